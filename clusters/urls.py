@@ -8,6 +8,7 @@ from clusters.views import (
     documents,
     find,
     incidents,
+    navigation,
     pages,
     powershell_module,
     queries,
@@ -17,10 +18,11 @@ from clusters.views import (
     sheets,
 )
 from clusters.views.acting import actions, as_command, board, breaking, follow_ups, forecasts
-from clusters.views.editing import networks, new_disks, new_node, new_role, placement, properties, quorum
+from clusters.views.editing import configuration, networks, new_disks, new_node, new_role, placement, properties, quorum
 
 urlpatterns: list[URLPattern | URLResolver] = [
     path("", pages.start, name="start"),
+    path("tree/", navigation.present_state, name="tree"),
     path("find/", find.find, name="find"),
     path("help/terms/<slug:language>/", documents.terms, name="terms"),
     path("help/pictures/<slug:name>.png", documents.picture, name="document-picture"),
@@ -38,6 +40,7 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/<slug:slug>/incidents/acknowledge/", incidents.acknowledge_all, name="acknowledge-all"),
     path("clusters/<slug:slug>/incidents/<int:number>/", incidents.incident, name="incident"),
     path("clusters/<slug:slug>/incidents/<int:number>/acknowledge/", incidents.acknowledge, name="acknowledge"),
+    path("clusters/<slug:slug>/configuration/", configuration.page, name="configuration"),
     path("clusters/<slug:slug>/placement/", placement.page, name="placement"),
     path("clusters/<slug:slug>/new-role/", new_role.page, name="new-role"),
     path("clusters/<slug:slug>/new-role/summary/", new_role.summary, name="new-role-summary"),

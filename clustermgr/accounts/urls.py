@@ -52,6 +52,7 @@ urlpatterns = [
     path("access/", rights.page, name="access"),
     path("access/people/<int:number>/", rights.person, name="access-person"),
     path("access/groups/<int:number>/", rights.group, name="access-group"),
+    path("access/groups/new/", giving.new_group, name="access-new-group"),
     path("access/give/", giving.give, name="access-give"),
     path("access/give/effect/", giving.effect, name="access-effect"),
     path("access/rights/<slug:table>/<int:number>/", giving.give, name="access-change"),

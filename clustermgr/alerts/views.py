@@ -157,5 +157,5 @@ def _show(request: UserRequest, **changed: Any) -> HttpResponse:
 
 
 def _frame(title: str = "") -> dict[str, Any]:
-    crumbs = [Crumb(_("Clusters"), reverse("start")), Crumb(_("Alerts"), reverse("alerts"))]
+    crumbs = [Crumb(_("Alerts"), reverse("alerts"))]
     return {"crumbs": (*crumbs, Crumb(title)) if title else tuple(crumbs), "themes": themes(), "title": title}

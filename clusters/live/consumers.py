@@ -40,7 +40,7 @@ FORBIDDEN = 4403
 TOO_MANY_PAGES = 4429
 
 CLOSED_TREE_PARAMETER = "closed"
-"""A page connects with `closed=1` while its tree has no lines below the other clusters."""
+"""A page connects with `closed=1` if its tree has lines only below its own cluster and those in `open`."""
 
 RESYNC = "<i data-resync hidden></i>"
 
@@ -206,7 +206,8 @@ class PageSocket:
     async def _permitted_view(self) -> View | None:
         view = await find_view(self._scope, self._query.get("page", ""), self._query.get("lang", ""))
         is_tree_closed = self._query.get(CLOSED_TREE_PARAMETER) == "1"
-        return page_views.with_closed_clusters(view) if view and is_tree_closed else view
+        opened = self._query.get("open", "").split(".")
+        return page_views.with_closed_clusters(view, opened) if view and is_tree_closed else view
 
     async def _check_permissions(self) -> None:
         """Check the permissions if they may have changed. Raises CloseSocket."""

@@ -35,7 +35,7 @@ from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.start import present_line, present_start
 from clusters.presenters.pages.status_strip import present_strip
-from clusters.presenters.pages.tree import TreeItem, cluster_item, cluster_line, flatten
+from clusters.presenters.pages.tree import TreeItem, cluster_line, flatten, open_item
 
 
 def _details(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any] | None:
@@ -57,6 +57,10 @@ def _incidents(clusters: list[Cluster], region: PageRegion, audience: Audience) 
 def _panel(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
     panel = present_panel(cluster)
     return {"panel": panel, "diagram": panel.diagram}
+
+
+def _tree(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
+    return {"item": open_item(cluster, region.subject)}
 
 
 def _selection(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
@@ -115,7 +119,7 @@ CORE_REGIONS = by_name(
     ),
     _rendered_on_change("notices", "clusters/frame/_notices.html", "notices", notices),
     _rendered_on_change("closed-tree", "clusters/frame/_treeitem.html", "item", cluster_line),
-    Region("tree", "clusters/frame/_treeitem.html", EVERY_KIND, presented("item", cluster_item), split=_split_tree),
+    Region("tree", "clusters/frame/_treeitem.html", EVERY_KIND, _tree, split=_split_tree),
     Region("line", "clusters/start/_line.html", EVERY_KIND, presented("line", present_line)),
     Region("start-strip", "clusters/start/_startstrip.html", EVERY_KIND, _start, personal=True),
     Region("start-head", "clusters/start/_starthead.html", EVERY_KIND, _start, personal=True),

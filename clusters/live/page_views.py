@@ -6,7 +6,7 @@ A websocket names its page by the address. The address is resolved here with the
 trusts nothing else that the browser sends.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import unquote, urlencode, urlsplit
@@ -20,7 +20,7 @@ from clusters.live import board_view
 from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
 from clusters.live.regions import ALL_CLUSTERS, PageRegion, View
-from clusters.models.cluster import all_clusters
+from clusters.models.cluster import Cluster, all_clusters
 from clusters.presenters.board.looks import LOOK, VIEW, chosen_look
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
@@ -85,15 +85,23 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     cluster_id = shown.pk
     page = LIVE_PAGES[name]
     own, page_list = page.content_of(cluster_id, kwargs, query)
+    if name == "node":
+        tree = tuple(
+            PageRegion("tree", cluster, kwargs["key"] if cluster == cluster_id else "") for cluster in clusters
+        )
     others = frozenset(clusters) - {cluster_id}
     frame = (PageRegion("strip", cluster_id), PageRegion("tray", cluster_id)) if page.framed else ()
     return View(clusters, (*own, *frame, *tree, *notices_of_all), page_list, language, audience, others)
 
 
-def with_closed_clusters(whole: View) -> View:
-    """Return the view of a page whose tree has lines only below its own cluster, if it has one."""
+def with_closed_clusters(whole: View, opened: Container[str] = ()) -> View:
+    """Return the view of a page whose tree has lines only below its own cluster, and those with an id in `opened`."""
     closed = whole.clusters if whole.shows_all_clusters else whole.other_clusters
-    trees = {PageRegion("tree", cluster): PageRegion("closed-tree", cluster) for cluster in closed}
+    trees = {
+        PageRegion("tree", cluster): PageRegion("closed-tree", cluster)
+        for cluster in closed
+        if str(cluster) not in opened
+    }
     return replace(whole, regions=tuple(trees.get(region, region) for region in whole.regions))
 
 
@@ -143,7 +151,9 @@ def report_page(region: str, identity: str = "number") -> ContentFunction:
 
 
 def _break_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
-    """Return the content of the page that simulates failures."""
+    """Return the content of the page that simulates failures. That of a real cluster only offers a copy."""
+    if not Cluster.objects.filter(pk=cluster, backend="simulator").exists():
+        return (), None
     parts = (PageRegion(name, cluster) for name in BREAK_REGIONS)
     return (*parts, PageRegion("power-cut", cluster, query.get("sel", ""))), None
 
@@ -162,7 +172,8 @@ LIVE_PAGES: Table[str, LivePage] = Table(
         "incident": LivePage(report_page("incident"), framed=False),
         "dependencies": LivePage(report_page("dependency-report", "key"), framed=False),
         "placement": LivePage(_regions_page("rules", "sites", "start-sets", "strip"), framed=False),
-        **dict.fromkeys(("plan", "lost", "add-disk", "add-node", "new-role", "network-settings", "quorum"), ONLY_STRIP),
+        "configuration": ONLY_STRIP,
+        **dict.fromkeys(("plan", "add-disk", "add-node", "new-role", "network-settings", "quorum"), ONLY_STRIP),
     }
 )
 """By URL name."""

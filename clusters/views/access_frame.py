@@ -25,7 +25,7 @@ def render_access_page(
 ) -> HttpResponse:
     """Render a template that extends accounts/access/base.html."""
     parents = () if title == _("Access") else (Crumb(_("Access"), reverse("access")),)
-    crumbs = (Crumb(_("Clusters"), reverse("start")), *parents, Crumb(title))
+    crumbs = (*parents, Crumb(title))
     context = {"crumbs": crumbs, "themes": themes(), "title": title, **content}
     return render(request, template, context, status=status)
 

@@ -2,7 +2,6 @@
 
 from django.http import HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
@@ -21,7 +20,6 @@ from clusters.presenters.search.results import search, things_to_do
 from clusters.presenters.search.suggestions import suggestions
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.views.login_required import signed_in
-from clusters.views.navigation import tree_of
 
 MAX_LETTERS = 100
 MAX_RECENT = 8
@@ -47,9 +45,8 @@ def find(request: UserRequest) -> HttpResponse:
         "most": MAX_ON_PAGE,
         "query": query,
         "cluster": searcher.copy,
-        "tree": tree_of(request, searcher.clusters),
         "notices_by_cluster": tuple(map(notices, searcher.clusters)),
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Find"))),
+        "crumbs": (Crumb(_("Find")),),
         "themes": themes(),
     }
     return render(request, "clusters/search/find.html", context)

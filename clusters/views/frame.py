@@ -114,9 +114,10 @@ def render_page(
 def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) -> dict[str, Any]:
     """Return the context for everything around the content of a page."""
     cluster = visit.cluster
-    clusters = all_clusters(load_states_once(selectors.clusters(visit.audience).order_by("name", "pk")), cluster)
+    readable = load_states_once(selectors.clusters(visit.audience).order_by("name", "pk"))
+    clusters = all_clusters(readable, cluster)
     own = Crumb(cluster.name, reverse("cluster", args=[cluster.slug]))
-    loaded = next((readable for readable in clusters if readable.pk == cluster.pk), cluster)
+    loaded = next((other for other in clusters if other.pk == cluster.pk), cluster)
     if visit.moment:
         tree = tree_of(request, clusters_then(clusters, cluster, visit.moment.at))
         shown: dict[str, Any] = {
@@ -126,7 +127,7 @@ def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) 
             "notices_by_cluster": (),
         }
     else:
-        tree = tree_of(request, clusters)
+        tree = tree_of(request, readable)
         shown = {"strip": present_strip(loaded), "tree": tree, "tray": tray(loaded), "live": True}
         shown["notices_by_cluster"] = tuple(notices(cluster) for cluster in clusters)
     return {
@@ -196,7 +197,7 @@ def no_access(request: UserRequest, slug: str) -> HttpResponse:
 
 def render_denial(request: HttpRequest, title: str, text: str, status: int = 403) -> HttpResponse:
     """Show a page that says why the user has no access, and who can help."""
-    crumbs = (Crumb(_("Clusters"), reverse("start")), Crumb(_("No access")))
+    crumbs = (Crumb(_("All clusters"), reverse("start")), Crumb(_("No access")))
     context = {"crumbs": crumbs, "themes": themes(), "title": title, "text": text}
     return render(request, "clusters/frame/noright.html", context, status=status)
 

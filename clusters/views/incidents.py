@@ -27,12 +27,14 @@ def listing(request: UserRequest) -> HttpResponse:
     """Show the incidents of all clusters."""
     clusters, context = context_of_all_clusters(request)
     chosen = parse_filter(request.GET)
+    named = (cluster for cluster in clusters if cluster.slug == request.GET.get("cluster"))
+    above = [Crumb(cluster.name, reverse("cluster", args=[cluster.slug])) for cluster in named]
     context |= {
         "incidents": present_incidents(clusters, chosen),
         "chosen": chosen,
         "clusters": [(cluster.slug, marked_name(cluster)) for cluster in clusters],
         "periods": PERIODS,
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Incidents"))),
+        "crumbs": (*above, Crumb(_("Incidents"))),
     }
     return render(request, "clusters/incidents/list.html", context)
 

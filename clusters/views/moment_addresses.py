@@ -10,7 +10,7 @@ from django.urls import Resolver404, resolve
 from clusters.domain.times.moments import PARAMETER, with_moment, write_moment
 
 LISTS = frozenset({"roles", "nodes", "storage", "networks", "events", "operations"})
-PAGES = LISTS | {"cluster", "role", "node", "quorum", "dependencies", "incident"}
+PAGES = LISTS | {"cluster", "role", "node", "configuration", "quorum", "dependencies", "incident"}
 PARTS = frozenset({"branch", "selection", "menu", "menu-root", "node-matches", "list-sheet", "move-sheet"})
 READINGS = frozenset({"readings", "usage", "node-roles", "processors", "balancing"})
 """Their `at` says which readings a page has, so the moment has another name."""

@@ -5,7 +5,9 @@ from functools import cache
 from typing import Any, cast
 
 from django.contrib.auth.models import User
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
 
 from clusters.access import permissions, selectors
 from clusters.models import Cluster
@@ -14,12 +16,13 @@ from clusters.presenters.current_state import load_states_once
 from clusters.presenters.pages.navigation import Navigation, present_navigation
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.places import ALL_HISTORY, HELP, SETTINGS, START
-from clusters.presenters.pages.tree import Tree, present_tree
+from clusters.presenters.pages.tree import Tree, cluster_item, cluster_line, present_tree
+from clusters.views.login_required import signed_in
 
 OPENED_COOKIE = "opened"
-"""The ids of the clusters that the user has opened in the tree (`static/clusters/js/frame/panes.js`)."""
+"""The id of the cluster that was last open in the tree (`static/clusters/js/frame/panes.js`)."""
 WITHOUT_TREE = "machine-screen"
-NAMED_IN_QUERY = {"incidents": "cluster", "find": "copy"}
+NAMED_IN_QUERY = {"incidents": "cluster", "find": "copy", "tree": "cluster"}
 """Pages whose query can name a cluster, with the parameter."""
 
 
@@ -28,8 +31,7 @@ def navigation_context(request: HttpRequest) -> dict[str, Any]:
 
     @cache
     def readable() -> list[Cluster]:
-        audience = permissions.audience(cast(User, request.user))
-        return load_states_once(selectors.clusters(audience).order_by("name", "pk"))
+        return _readable(request)
 
     @cache
     def navigation() -> Navigation | None:
@@ -43,7 +45,7 @@ def navigation_context(request: HttpRequest) -> dict[str, Any]:
     return {
         "navigation": navigation,
         "entries": {"start": START, "history": ALL_HISTORY, "settings": SETTINGS, "help": HELP},
-        "tree": cache(lambda: tree_of(request, shown())),
+        "tree": cache(lambda: tree_of(request, readable()) if _may_navigate(request) else Tree(())),
         "notices_by_cluster": cache(lambda: tuple(map(notices, shown()))),
     }
 
@@ -55,9 +57,26 @@ def navigation_of(request: HttpRequest, cluster: Cluster | None) -> Navigation |
 
 
 def tree_of(request: HttpRequest, clusters: Sequence[Cluster]) -> Tree:
-    """Return the tree of the page, in which its cluster and those that the user has opened are open."""
-    current = _cluster_of(request, clusters)
-    return present_tree(all_clusters(clusters, current), current, request.COOKIES.get(OPENED_COOKIE, "").split("."))
+    """Return the tree of the page, for the clusters and copies that the user may read."""
+    match = request.resolver_match
+    node = match.kwargs["key"] if match and match.url_name == "node" else ""
+    return present_tree(clusters, _cluster_of(request, clusters), request.COOKIES.get(OPENED_COOKIE, ""), node)
+
+
+@signed_in
+@require_safe
+def present_state(request: HttpRequest) -> HttpResponse:
+    """Return the lines of the clusters and their notifications, for pages without a websocket."""
+    readable = _readable(request)
+    clusters = all_clusters(readable, _cluster_of(request, readable))
+    opened = request.GET.get("open", "").split(".")
+    items = [cluster_item(cluster) if str(cluster.pk) in opened else cluster_line(cluster) for cluster in clusters]
+    return render(request, "clusters/frame/update.html", {"items": items, "lists": tuple(map(notices, clusters))})
+
+
+def _readable(request: HttpRequest) -> list[Cluster]:
+    audience = permissions.audience(cast(User, request.user))
+    return load_states_once(selectors.clusters(audience).order_by("name", "pk"))
 
 
 def _may_navigate(request: HttpRequest) -> bool:
@@ -77,4 +96,7 @@ def _slug(request: HttpRequest) -> str:
 
 def _cluster_of(request: HttpRequest, clusters: Sequence[Cluster]) -> Cluster | None:
     slug = _slug(request)
-    return next((cluster for cluster in clusters if cluster.slug == slug), None)
+    found = next((cluster for cluster in clusters if cluster.slug == slug), None)
+    if found or not slug or "\0" in slug:  # PostgreSQL refuses NUL characters
+        return found
+    return selectors.disabled_clusters(cast(User, request.user)).filter(slug=slug).first()

@@ -22,7 +22,7 @@ def handover(request: UserRequest) -> HttpResponse:
     clusters, context = context_of_all_clusters(request)
     context |= {
         "sections": present_handover(all_clusters(clusters)),
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Handover"))),
+        "crumbs": (Crumb(_("Handover")),),
     }
     return render(request, "clusters/reports/handover.html", context)
 

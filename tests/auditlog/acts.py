@@ -70,6 +70,7 @@ ON_CLUSTERS = [
 
 ON_THE_CONSOLE = [
     Act("/access/give/", RIGHTS, RIGHT),
+    Act("/access/groups/new/", RIGHTS, {"name": "Desk", "reader": "1"}),
     Act("/access/rights/person/{Grant}/", RIGHTS, {**RIGHT, "role": "operate"}),
     Act("/access/rights/person/{Grant}/remove/", RIGHTS),
     Act("/access/view-as/", "viewed-as", {"person": "bob"}),

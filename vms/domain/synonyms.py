@@ -49,6 +49,14 @@ SYNONYMS: Synonyms = {
     "set-monitoring": {VSPHERE: ("VM monitoring",)},
     "capacity": {
         VSPHERE: ("admission control",),
-        EVERYWHERE: ("n+1", "what if", "free memory", "forecast", "voorspelling"),
+        EVERYWHERE: (
+            "capacity planning",
+            "capaciteitsplanning",
+            "n+1",
+            "what if",
+            "free memory",
+            "forecast",
+            "voorspelling",
+        ),
     },
 }

@@ -1,10 +1,11 @@
-"""The questions of the page "Capacity planning"."""
+"""The questions of the page "Forecast"."""
 
 from collections.abc import Mapping
 from typing import Any
 
 from django import forms
 
+from clusters.domain.items import Node
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from vms.domain import capacity
@@ -28,7 +29,9 @@ class CapacityForm(forms.Form):
         super().__init__(data)
         field = self.fields["lost"]
         assert isinstance(field, forms.MultipleChoiceField)
-        nodes = (node for node in state.nodes() if node.state in (NodeState.UP, NodeState.PAUSED))
+        nodes = [node for node in state.nodes() if node.state in (NodeState.UP, NodeState.PAUSED)]
+        # A node that has failed meanwhile is no longer a choice. The other selected ones still count.
+        self._lost = [node for node in nodes if node.id in (self["lost"].data or ())]
         field.choices = [(node.id, node.name) for node in nodes]
         for name in ("count", "memory"):
             self.fields[name].widget.attrs |= {"class": "input number", "aria-describedby": f"wrong-{name}"}
@@ -39,9 +42,13 @@ class CapacityForm(forms.Form):
         count = self.cleaned_data.get("count")
         return int(bool(self.cleaned_data.get("memory"))) if count is None else int(count)
 
+    @property
+    def only_lost_node(self) -> Node | None:
+        """The node whose failure is the whole question, which the cluster's own planner can answer."""
+        return self._lost[0] if len(self._lost) == 1 and not self.wanted else None
+
     def plan(self) -> CapacityOutlook:
         """Return the result for the fields that are valid. Call `is_valid` first."""
         entered = self.cleaned_data
-        # A node that has failed meanwhile is no longer a choice.
-        lost = entered.get("lost") or ()
+        lost = [node.id for node in self._lost]
         return capacity.plan(self.state, self.wanted, entered.get("memory") or DEFAULT_MEMORY_MB, lost)

@@ -1,4 +1,4 @@
-"""The answer of the page "Capacity planning"."""
+"""The answer of the page "Forecast"."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

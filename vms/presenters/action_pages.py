@@ -11,6 +11,7 @@ from clusters.domain import codec
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Group
 from clusters.domain.actions.permits import Rights
+from clusters.domain.actions.submenus import IN_TABS
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
@@ -53,11 +54,12 @@ CURES = {
 }
 CAPACITY_PAGE = ObjectPage(
     "capacity",
-    lazy("Capacity planning…"),
+    lazy("Forecast"),
     "stack-2",
     lambda state, key: key.kind == "cluster",
     lambda state, key, rights: NOTHING,
     lambda slug, key: reverse("capacity", args=[slug]),
+    submenu=IN_TABS,
 )
 NEW_MACHINE_PAGE = ObjectPage(
     name="new-machine",

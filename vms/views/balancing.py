@@ -5,6 +5,7 @@ from hashlib import sha256
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.html import format_html
 from django.views.decorators.http import require_safe
 
 from clusters.views.frame import UserRequest, cluster_view
@@ -20,4 +21,6 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     version = sha256(repr(shown).encode()).hexdigest()[:16]
     if version == request.GET.get("at"):
         return HttpResponse(status=204)
+    if "brief" in request.GET and not shown.moves:
+        return HttpResponse(format_html('<i data-at="{}" hidden></i>', version))
     return render(request, "vms/_balancing.html", {"balancing": shown, "version": version})

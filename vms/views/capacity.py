@@ -1,4 +1,4 @@
-"""The page "Capacity planning": will everything still run with more machines, or without some nodes?"""
+"""The page "Forecast": will everything still run with more machines, or without some nodes?"""
 
 from hashlib import sha256
 
@@ -23,6 +23,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     snapshot = visit.snapshot
     query = request.GET.copy()
     query.pop("version", None)
+    query.pop("detailed", None)
     state = state_with_age(cluster)
     # Without the answer itself, because it takes up to a second to calculate for thousands of machines.
     version = sha256(
@@ -31,9 +32,15 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     if request.htmx and version == request.GET.get("version"):
         return HttpResponse(status=204)
     form = CapacityForm(state, query)
-    context = {"cluster": cluster, "form": form, "capacity": present_capacity(cluster.slug, form), "version": version}
+    context: dict[str, object] = {
+        "cluster": cluster,
+        "form": form,
+        "capacity": present_capacity(cluster.slug, form),
+        "version": version,
+    }
+    context["lost_node"] = None if visit.refusal else form.only_lost_node
     if not request.htmx:
-        return render_page(request, visit, "vms/capacity.html", (Crumb(_("Capacity planning")),), context)
+        return render_page(request, visit, "vms/capacity.html", (Crumb(_("Forecast")),), context)
     answer = render(request, "vms/capacityupdate.html", context | {"is_update": True})
     answer["HX-Replace-Url"] = f"{request.path}?{query.urlencode()}"
     return answer

@@ -2,7 +2,6 @@
 
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
@@ -17,7 +16,7 @@ from clusters.views.login_required import signed_in
 def page(request: UserRequest) -> HttpResponse:
     """Show each session with its browser, address, start and last use."""
     context = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("My sessions"))),
+        "crumbs": (Crumb(_("My sessions")),),
         "themes": themes(),
         "is_local": company_accounts.is_local(request.user),
         "lines": [line(session) for session in sessions.list_sessions(request.user, request.session.session_key)],

@@ -197,7 +197,7 @@ def _tokens_of(request: HttpRequest) -> QuerySet[ApiToken]:
 
 def _page_context(title: str) -> dict[str, Any]:
     own = Crumb(_("My sessions"), reverse("sessions"))
-    return {"crumbs": (Crumb(_("Clusters"), reverse("start")), own, Crumb(title)), "themes": themes()}
+    return {"crumbs": (own, Crumb(title)), "themes": themes()}
 
 
 @require_safe

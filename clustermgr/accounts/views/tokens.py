@@ -7,7 +7,6 @@ from typing import Any
 from django.contrib.auth.models import User
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -80,7 +79,7 @@ def show(request: UserRequest, content: Mapping[str, Any], status: int = 200) ->
     now = timezone.now()
     lines = token_lines(token_lists.listed(user, now), user, now)
     context = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Tokens"))),
+        "crumbs": (Crumb(_("Tokens")),),
         "themes": themes(),
         "own": [line for line in lines if line.token.owner == user],
         "others": [line for line in lines if line.token.owner != user],

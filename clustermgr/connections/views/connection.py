@@ -260,7 +260,6 @@ def _page_context(cluster: Cluster, title: str) -> dict[str, object]:
         "is_windows": cluster.backend == WINDOWS,
         "themes": themes(),
         "crumbs": (
-            Crumb(_("Clusters"), reverse("start")),
             Crumb(cluster.name, reverse("cluster", args=[cluster.slug]) if cluster.enabled else ""),
             Crumb(title),
         ),

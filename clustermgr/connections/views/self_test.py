@@ -85,7 +85,6 @@ def _progress(row: SelfTestRun) -> dict[str, object]:
 
 def _crumbs(cluster: Cluster) -> tuple[Crumb, ...]:
     return (
-        Crumb(_("Clusters"), reverse("start")),
         Crumb(cluster.name, reverse("cluster", args=[cluster.slug]) if cluster.enabled else ""),
         Crumb(_("Connection"), reverse("connection", args=[cluster.slug])),
         Crumb(_("Self-test")),

@@ -127,7 +127,7 @@ def render_step(
     title = _("Change the connection of %(name)s") % {"name": draft.name} if draft.changes else adding
     leave = reverse("connection", args=[draft.changes]) if draft.changes else reverse("start")
     context = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(title)),
+        "crumbs": (Crumb(_("All clusters"), reverse("start")), Crumb(title)),
         "themes": themes(),
         "title": title,
         "step": at,

@@ -57,7 +57,7 @@ def of_all_clusters(request: UserRequest) -> HttpResponse:
     clusters = all_clusters(readable)
     context = {
         "then": present_clusters(clusters, request.GET.get(PARAMETER, ""), request.get_full_path()),
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Look back"))),
+        "crumbs": (Crumb(_("Look back")),),
         "themes": themes(),
     }
     return render(request, "history/clusters.html", context)

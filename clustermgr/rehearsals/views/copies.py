@@ -131,9 +131,7 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
         "may_create": permissions.may_configure(visit.user),
         **(_contents(state) if state.nodes() else {}),
     }
-    return render_page(
-        request, visit, "rehearsals/copies/copy.html", [Crumb(_("Copy as a simulated cluster"))], content, status
-    )
+    return render_page(request, visit, "rehearsals/copies/copy.html", [Crumb(_("Make a copy"))], content, status)
 
 
 def _contents(state: State) -> dict[str, Any]:

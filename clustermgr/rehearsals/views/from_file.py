@@ -36,7 +36,7 @@ def page(request: UserRequest) -> HttpResponse:
     first = reverse("add")
     address = reverse("add-file")
     context = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(title)),
+        "crumbs": (Crumb(_("All clusters"), reverse("start")), Crumb(title)),
         "themes": themes(),
         "title": title,
         "step": FILE,

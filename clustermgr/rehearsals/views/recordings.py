@@ -15,6 +15,7 @@ from clustermgr.rehearsals.presenters.recordings import present_listed, present_
 from clustermgr.rehearsals.services import recordings
 from clusters.models import Cluster
 from clusters.operations.services import Refused
+from clusters.presenters.pages.copy_origin import copies_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page
 from clusters.views.visit import Visit
@@ -42,10 +43,13 @@ def switch(request: UserRequest, visit: Visit) -> HttpResponse:
 @require_safe
 @cluster_page
 def listing(request: UserRequest, visit: Visit) -> HttpResponse:
-    """Show the recordings of a cluster and of its copies."""
+    """Show the copies of a cluster, and the recordings of the cluster and of its copies."""
     rows = recordings.of_cluster(visit.cluster).filter(cluster__in=_readable_owners(visit))
-    context = {"recordings": [present_listed(row) for row in rows.defer("evaluation")]}
-    return render_page(request, visit, "rehearsals/recordings/list.html", [Crumb(_("Recorded rehearsals"))], context)
+    context = {
+        "copies": copies_of(visit.cluster, visit.audience),
+        "recordings": [present_listed(row) for row in rows.defer("evaluation")],
+    }
+    return render_page(request, visit, "rehearsals/recordings/list.html", [Crumb(_("Copies"))], context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -70,7 +74,7 @@ def page(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
         "row": row, "page": present_recording(row), "error": error, "is_waiting": is_waiting,
         "name": request.POST.get("name", row.name), "repeated_on": _repeated_on(row, visit),
     }  # fmt: skip
-    crumbs = Crumb(_("Recorded rehearsals"), reverse("recordings", args=[slug])), Crumb(row.name or _("Recording"))
+    crumbs = Crumb(_("Copies"), reverse("recordings", args=[slug])), Crumb(row.name or _("Recording"))
     return render_page(
         request, visit, "rehearsals/recordings/recording.html", crumbs, context, status=409 if error else 200
     )

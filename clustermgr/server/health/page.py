@@ -2,7 +2,6 @@
 
 from django.http import HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.views.decorators.http import require_safe
@@ -23,7 +22,7 @@ def health(request: UserRequest) -> HttpResponse:
     parts = check_parts()
     processes = check_processes()
     page: dict[str, object] = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Console health"))),
+        "crumbs": (Crumb(_("Console health")),),
         "themes": themes(),
         "parts": parts,
         "processes": processes,

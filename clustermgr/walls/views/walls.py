@@ -125,7 +125,7 @@ def _show(
         form = _new_wall()
     approval = approval or ApprovalForm(address_of(request))
     context = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Walls"))),
+        "crumbs": (Crumb(_("Walls")),),
         "themes": themes(),
         "summary": summary(len(walls), lines),
         "walls": walls,

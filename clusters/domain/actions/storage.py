@@ -110,6 +110,7 @@ ACTIONS = (
         failing=risks.of_stopping,
         questions=(Question("target", AnswerKind.NODE),),
         letter="m",
+        submenu=MOVES,
     ),
     Action(
         name="maintenance-on",

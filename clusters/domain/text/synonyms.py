@@ -82,7 +82,7 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
         "roles": {PROXMOX: ("HA resources",), PACEMAKER: ("resources",), EVERYWHERE: ("VMs", "services")},
         "storage": {VSPHERE: ("datastores",), EVERYWHERE: ("disks", "volumes", "CSV", "LUN", "schijven")},
         "networks": {VSPHERE: ("port groups",), EVERYWHERE: ("subnets", "NIC", "VLAN")},
-        "events": {EVERYWHERE: ("log", "event viewer", "logboek")},
+        "events": {EVERYWHERE: ("log", "event viewer", "events and history", "logboek", "gebeurtenissen en historie")},
         "operations": {VSPHERE: ("recent tasks",), PROXMOX: ("task log", "tasks"), EVERYWHERE: ("jobs", "taken")},
         "audit": {
             EVERYWHERE: ("who changed what", "who changed this", "wie heeft dit gewijzigd", "audit log", "history")
@@ -108,8 +108,10 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
                 "oefening",
             )
         },
-        "recordings": {EVERYWHERE: ("recording", "opname")},
-        "copy": {EVERYWHERE: ("make a copy", "kopie maken")},
+        "recordings": {EVERYWHERE: ("recorded rehearsals", "recording", "opgenomen oefeningen", "opname")},
+        "configuration": {EVERYWHERE: ("cluster properties", "protected objects", "eigenschappen van het cluster")},
+        "sessions": {EVERYWHERE: ("sign out", "log out", "afmelden", "uitloggen")},
+        "copy": {EVERYWHERE: ("copy as a simulated cluster", "kopie maken")},
         "bulk-edit": {EVERYWHERE: ("bulk edit", "edit machines", "mass edit", "change many machines", "bulkbewerking")},
         "approvals": {EVERYWHERE: ("approval", "four eyes", "goedkeuring")},
         "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},

@@ -142,7 +142,7 @@ OBJECT_PAGES: Rows[ObjectPage] = Rows(
         ),
         ObjectPage(
             "copy",
-            format_lazy("{}…", lazy("Copy as a simulated cluster")),
+            format_lazy("{}…", lazy("Make a copy")),
             "copy",
             lambda state, key: key.kind == "cluster",
             lambda state, key, rights: NOTHING,

@@ -7,6 +7,7 @@ from zoneinfo import ZoneInfo
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
+from clusters.access import selectors
 from clusters.access.copies import may_know_original
 from clusters.access.permissions import Audience
 from clusters.models import Cluster, Copy
@@ -46,3 +47,9 @@ def origin_of(cluster: Cluster, audience: Audience) -> Origin | None:
     return Origin(
         name, slug, copy.taken_at.astimezone(ZoneInfo(cluster.time_zone)), copy.names_replaced, copy.file_name
     )
+
+
+def copies_of(cluster: Cluster, audience: Audience) -> list[tuple[Cluster, Origin | None]]:
+    """Return the copies of a readable cluster that the user may read, the newest first."""
+    copies = selectors.clusters(audience).filter(copy__original=cluster).order_by("-pk")
+    return [(copy, origin_of(copy, audience)) for copy in copies]

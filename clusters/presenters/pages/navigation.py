@@ -13,6 +13,8 @@ class TabLink:
     label: str
     href: str
     is_current: bool
+    has_period: bool
+    leads_away: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,11 +28,15 @@ class Navigation:
 
 def present_navigation(page: str, cluster: Cluster | None, user: User) -> Navigation:
     """Return the place of the page with this name. `cluster` is the one that the page is about, if any."""
+    if cluster and not cluster.enabled:  # its only page is Connection
+        return Navigation(f"link-{cluster.slug}")
     entry, current = place_of(page, CLUSTER_ENTRIES if cluster else CONSOLE_ENTRIES)
     slug = cluster.slug if cluster else ""
     if entry is None:
         return Navigation(f"tree-{slug}" if slug else "")
     account = Account.SUPERUSER if user.is_superuser else Account.STAFF if user.is_staff else Account.USER
     shown = (tab for tab in entry.tabs if tab.account <= account and (cluster is None or tab.applies(cluster)))
-    tabs = tuple(TabLink(str(tab.label), tab.address(slug), tab is current) for tab in shown)
+    tabs = tuple(
+        TabLink(str(tab.label), tab.address(slug), tab is current, tab.has_period, tab.leads_away) for tab in shown
+    )
     return Navigation(f"tree-{slug}-{entry.name}" if slug else f"entry-{entry.name}", str(entry.label), tabs)

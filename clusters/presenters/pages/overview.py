@@ -1,4 +1,4 @@
-"""The overview of a cluster: quorum, nodes, issues, core resources and properties."""
+"""The overview of a cluster: quorum, nodes, issues and core resources."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -13,7 +13,6 @@ from clusters.domain.state import State
 from clusters.domain.states import QuorumModel, WitnessKind
 from clusters.domain.storage_pools import StoragePool
 from clusters.domain.values.tables import Rows
-from clusters.domain.versions.properties import has_effect
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, state_of
@@ -25,16 +24,15 @@ from clusters.presenters.lists.issues import MAX_ISSUES
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import href
 from clusters.presenters.pages.start import ClusterLine, present_line
-from clusters.presenters.protections import ProtectionLine, protected_objects_text, protection_line
+from clusters.presenters.protections import ProtectionLine, protection_line
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import Names, names_of
-from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.resources import type_text
 from clusters.presenters.words.sentences import sentence
 
 PANELS: Rows[Callable[[str], str]] = Rows()
-"""Functions that return the address of a panel, for the slug of a cluster. The page loads these panels by itself, and
-again every few seconds. `vms` adds its own."""
+"""Functions that return the address of a panel, for the slug of a cluster. The overview and the page Placement load
+them every few seconds. With `brief` in its query, a panel shows only what it recommends. `vms` adds its own."""
 FURTHER_FACTS: Rows[Callable[[Cluster], Fact]] = Rows()
 """Functions that return a line below the recent events, such as the result of the last validation."""
 
@@ -47,15 +45,10 @@ class Overview:
     facts: Facts
     core: FactTable
     core_owner: str
-    properties: Facts
     notes: tuple[Note, ...]
     panels: tuple[str, ...]
     pools: FactTable
     protection: ProtectionLine | None
-
-    @property
-    def property_count(self) -> int:
-        return sum(map(len, self.properties.columns))
 
 
 @cached_until_change
@@ -64,12 +57,9 @@ def present_overview(cluster: Cluster) -> Overview:
     info = state.find(ClusterInfo, "self")
     subject = TabSubject(cluster, state, names_of(state), "cluster", "self", info, {})
     notes = _notes(subject, info) if info else ()
-    if protected := protected_objects_text(state):
-        notes += (Note("", protected, "", page_address("protections", cluster.slug), _("Show protected objects")),)
-    panels = tuple(address(cluster.slug) for address in PANELS)
+    panels = tuple(f"{address(cluster.slug)}?brief=1" for address in PANELS)
     line = present_line(cluster, max_issues=MAX_ISSUES)
     facts = Facts(()) if info is None else Facts((_quorum(subject, info), _host_and_networks(subject, line)))
-    properties = _properties(info, subject.names)
     pools = _pool_table(state, subject.names)
     core_roles = sorted(role_counts(cluster).core)
     core = _core_resources(subject, core_roles)
@@ -79,7 +69,6 @@ def present_overview(cluster: Cluster) -> Overview:
         facts=facts,
         core=core,
         core_owner=_core_owner(subject, core_roles),
-        properties=properties,
         notes=notes,
         panels=panels,
         pools=pools,
@@ -140,21 +129,6 @@ def _recent_events(line: ClusterLine) -> tuple[Fact, ...]:
     text = events.counted or _("No errors or warnings in the last 24 hours")
     hint = _("in the last 24 hours") if events.counted else ""
     return (Fact(_("Recent Cluster Events"), text, events.href, hint=hint),)
-
-
-def _properties(info: ClusterInfo | None, names: Names) -> Facts:
-    if info is None:
-        return Facts(())
-    facts = tuple(
-        Fact(
-            name,
-            field_with_names(name, value, names) or "–",
-            hint="" if has_effect(info, name) else _("not simulated"),
-        )
-        for name, value in info.properties
-    )
-    half = (len(facts) + 1) // 2
-    return Facts((facts[:half], facts[half:]))
 
 
 def _core_resources(subject: TabSubject, core_roles: list[str]) -> FactTable:

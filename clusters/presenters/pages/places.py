@@ -32,6 +32,8 @@ class Tab:
     below: str = ""
     account: Account = Account.USER
     applies: Callable[[Cluster], bool] = lambda cluster: True
+    has_period: bool = False  # such tabs pass their period on to each other
+    leads_away: bool = False  # its page has no tabs, so it is a button beside them
 
     def address(self, slug: str = "") -> str:
         if not slug:
@@ -58,23 +60,22 @@ LOOK_BACK = lazy("Look back")
 
 CLUSTER_ENTRIES = (
     Entry("roles", lazy("Roles"), "list-details", below="role new-machine new-role machine-settings dependencies"),
-    Entry("nodes", lazy("Nodes"), "server-2", below="node add-node"),
+    Entry("nodes", lazy("Nodes"), "server-2", below="node add-node plan"),
     Entry("storage", lazy("Storage"), "database", below="add-disk evacuation"),
     Entry("networks", lazy("Networks"), "network"),
     Entry("events", HISTORY, "calendar-event", (
-        Tab("events", lazy("Cluster Events")),
+        Tab("events", lazy("Cluster Events"), has_period=True),
         Tab("incidents", lazy("Incidents"), "incident"),
-        Tab("operations", lazy("Operations")),
+        Tab("operations", lazy("Operations"), has_period=True),
         Tab("compare", lazy("Changes")),
-        Tab("audit", lazy("Audit")),
-        Tab("look-back", LOOK_BACK),
+        Tab("audit", lazy("Audit"), has_period=True),
+        Tab("look-back", LOOK_BACK, leads_away=True),
     )),
     Entry("what-if", lazy("What if?"), "flask", (
         Tab("rehearsals", lazy("What the cluster survives")),
-        Tab("capacity", lazy("Forecast"), "lost"),
-        Tab("break", lazy("Break panel"), applies=lambda cluster: cluster.backend == "simulator"),
-        Tab("copy", lazy("Make a copy"), "reset-copy"),
-        Tab("recordings", lazy("Recorded rehearsals"), "recording"),
+        Tab("capacity", lazy("Forecast")),
+        Tab("break", lazy("Break panel")),
+        Tab("recordings", lazy("Copies"), "copy reset-copy recording"),
     )),
     Entry("maintenance", lazy("Maintenance"), "stethoscope", (
         Tab("patching", lazy("Patching"), "patching"),
@@ -86,6 +87,7 @@ CLUSTER_ENTRIES = (
         ),
     )),
     Entry("configuration", lazy("Configuration"), "adjustments", (
+        Tab("configuration", lazy("Properties")),
         Tab("quorum", lazy("Quorum")),
         Tab("network-settings", lazy("Live migration"), applies=lambda cluster: bool(state_of(cluster).all(Network))),
         Tab("placement", lazy("Placement")),
@@ -110,7 +112,7 @@ SETTINGS = Entry("settings", lazy("Console settings"), "settings", (
     Tab("alerts", lazy("Alerts"), "alert", Account.SUPERUSER),
     Tab("walls", lazy("Walls"), "walls", Account.SUPERUSER),
     Tab("health", pgettext_lazy("of the console", "Health"), account=Account.SUPERUSER),
-    Tab("admin:index", lazy("Administration"), account=Account.STAFF),
+    Tab("admin:index", lazy("Administration"), account=Account.STAFF, leads_away=True),
 ))  # fmt: skip
 HELP = Entry("document", lazy("Help"), "question-mark")
 CONSOLE_ENTRIES = (START, ALL_HISTORY, SETTINGS, HELP)

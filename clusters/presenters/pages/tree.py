@@ -1,6 +1,6 @@
 """The navigation tree: clusters and their pages, with badges and counts."""
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from heapq import nlargest
@@ -12,6 +12,7 @@ from clusters.domain.items import Node
 from clusters.domain.keys import Key, dom_id
 from clusters.domain.operations import OPEN
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
@@ -24,9 +25,10 @@ from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 
 MAX_CLUSTERS = 6
-MAX_NODES = 8
+MAX_COPIES = 2
+MAX_NODES = 3
 MAX_TROUBLED = 4
-"""Of more clusters or nodes, the tree has only so many that need attention."""
+"""Of more clusters, the tree has only so many that need attention."""
 MAX_CACHED_NODES = 4096
 
 
@@ -49,23 +51,58 @@ class TreeItem:
     old: bool = False  # the cluster does not respond, so the badges show its last known state
     children: tuple["TreeItem", ...] = ()
     branch: str = ""
+    number: int = 0  # the id of the cluster
 
 
 @dataclass(frozen=True, slots=True)
 class Tree:
-    """The clusters of the tree. `more` is the number of those that only the start page lists."""
+    """The clusters and copies of the tree. `more` and `more_copies` count those that only the start page lists."""
 
     clusters: tuple[TreeItem, ...]
     more: int = 0
+    copies: tuple[TreeItem, ...] = ()
+    more_copies: int = 0
 
 
-def present_tree(clusters: Sequence[Cluster], current: Cluster | None, opened: Container[str]) -> Tree:
-    """Return the tree of a page. Only the current cluster and those with an id in `opened` have their children, because
-    those of many clusters would be most of the page."""
-    listed = clusters if len(clusters) <= MAX_CLUSTERS else _of_many(clusters, current)
-    lines = ((cluster, cluster_line(cluster)) for cluster in listed)
-    items = (cluster_item(cluster) if cluster == current or line.dom_id in opened else line for cluster, line in lines)
-    return Tree(tuple(items), len(clusters) - len(listed))
+def present_tree(readable: Sequence[Cluster], current: Cluster | None, last: str, node: str = "") -> Tree:
+    """Return the tree of a page about `current`, and perhaps about one of its nodes.
+
+    Outside clusters, the one whose line has the id `last` is open. The tree of a copy has only that copy.
+    """
+    if current and current.is_copy:
+        return Tree((), copies=(open_item(current, node),))
+    clusters = all_clusters(readable)
+    opened = current or next((cluster for cluster in clusters if f"tree-{cluster.slug}" == last), None)
+    listed = clusters if len(clusters) <= MAX_CLUSTERS else _of_many(clusters, opened)
+    items = [open_item(cluster, node) if cluster == opened else cluster_line(cluster) for cluster in listed]
+    if current and not current.enabled:
+        items.append(open_item(current))
+    tree = Tree(tuple(items), len(clusters) - len(listed))
+    copies = [cluster for cluster in readable if cluster.is_copy]
+    if len(copies) > MAX_COPIES:
+        return replace(tree, more_copies=len(copies))
+    return replace(tree, copies=tuple(_without_state(copy, "cluster") for copy in copies))
+
+
+def open_item(cluster: Cluster, node: str = "") -> TreeItem:
+    """Return the open cluster, with a line for the node whose page is open."""
+    if not cluster.enabled:
+        return replace(_without_state(cluster, "connection"), tag=_("Disabled"))
+    item = cluster_item(cluster)
+    if not node:
+        return item
+    nodes = _nodes(summarize(cluster), node)
+    parent = f"{item.dom_id}-nodes"
+    lines = (replace(line, children=nodes) if line.dom_id == parent else line for line in item.children)
+    return _as_acknowledged(replace(item, children=tuple(lines)), summarize(cluster))
+
+
+def _without_state(cluster: Cluster, page: str) -> TreeItem:
+    return TreeItem(f"link-{cluster.slug}", 1, _icon(cluster), cluster.name, page_address(page, cluster.slug))
+
+
+def _icon(cluster: Cluster) -> str:
+    return "copy" if cluster.is_copy else "topology-ring-3"
 
 
 def _of_many(clusters: Sequence[Cluster], current: Cluster | None) -> list[Cluster]:
@@ -82,10 +119,11 @@ def cluster_line(cluster: Cluster) -> TreeItem:
     summary = summarize(cluster)
     tag = _("copy") if cluster.is_copy else _("sim") if summary.simulated else _("real")
     line = TreeItem(
-        f"tree-{cluster.slug}", 1, "topology-ring-3", cluster.name, page_address("cluster", cluster.slug),
+        f"tree-{cluster.slug}", 1, _icon(cluster), cluster.name, page_address("cluster", cluster.slug),
         badge=_badge(summary.severity), tag=tag, old=summary.contact.old, branch=page_address("branch", cluster.slug),
+        number=cluster.pk,
     )  # fmt: skip
-    return line if summary.page_mark == summary.mark else _without_colour(line)
+    return _as_acknowledged(line, summary)
 
 
 @cached_until_change
@@ -104,6 +142,10 @@ def cluster_item(cluster: Cluster) -> TreeItem:
         "events": replace(lines["events"], badge=_history_badge(cluster, summary)),
     }
     item = replace(cluster_line(cluster), children=tuple(lines.values()))
+    return _as_acknowledged(item, summary)
+
+
+def _as_acknowledged(item: TreeItem, summary: ClusterSummary) -> TreeItem:
     return item if summary.page_mark == summary.mark else _without_colour(item)
 
 
@@ -153,11 +195,11 @@ def flatten(item: TreeItem) -> Iterator[TreeItem]:
         yield from flatten(child)
 
 
-def _nodes(summary: ClusterSummary) -> tuple[TreeItem, ...]:
-    """Return all nodes of a small cluster. More would push the lines below them out of sight."""
-    nodes: Sequence[Node] = summary.nodes
-    if len(nodes) > MAX_NODES:
-        nodes = nlargest(MAX_TROUBLED, filter(states.node_severity, nodes), key=states.node_severity)
+def _nodes(summary: ClusterSummary, opened: str = "") -> tuple[TreeItem, ...]:
+    """Return the worst nodes that are not up, and the one whose page is open. The board has all of them."""
+    worst = nlargest(MAX_NODES, filter(states.node_severity, summary.nodes), key=states.node_severity)
+    shown = {opened, *(node.id for node in worst)}
+    nodes = (node for node in summary.nodes if node.id in shown)
     language = get_language()
     return tuple(_node_item(summary.slug, node, summary.roles_on[node.id], language) for node in nodes)
 

@@ -42,10 +42,6 @@ def _always(state: State, key: Key) -> bool:
     return True
 
 
-def _is_simulated(state: State, key: Key) -> bool:
-    return Trait.SIMULATED in state.cluster.traits
-
-
 def _is_windows(state: State, key: Key) -> bool:
     return Trait.WINDOWS in state.cluster.traits
 
@@ -76,9 +72,10 @@ CLUSTER_PAGES = (
     _page("networks", lazy("Networks"), "network"),
     _page("events", lazy("Cluster Events"), "calendar-event"),
     _page("operations", lazy("Operations"), "clipboard-list"),
-    _page("break", lazy("Break panel"), "bug", _is_simulated),
+    _page("break", lazy("Break panel"), "bug"),
     _page("audit", lazy("Audit"), "history"),
-    _page("recordings", lazy("Recorded rehearsals"), "flask"),
+    _page("recordings", lazy("Copies"), "copy"),
+    _page("configuration", lazy("Configuration"), "adjustments"),
     _page("connection-self-test", lazy("Self-test"), "stethoscope", _is_windows, _open_to_superusers),
     _page("connection", lazy("Connection"), "plug", refusal=_open_to_superusers),
 )
@@ -104,6 +101,7 @@ CONSOLE_PAGES = Rows(
         ConsolePage("approvals", lazy("Requests"), "users", "approvals"),
         ConsolePage("access", lazy("Access"), "users", "access"),
         ConsolePage("access-give", lazy("Give access"), "plus", "access-give", Account.SUPERUSER),
+        ConsolePage("access-new-group", lazy("New group"), "users", "access-new-group", Account.SUPERUSER),
         ConsolePage("access-sign-in", lazy("Ways to sign in"), "login", "access-sign-in", Account.SUPERUSER),
         ConsolePage("view-as", lazy("View as"), "eye", "view-as", Account.SUPERUSER),
         ConsolePage("health", lazy("Console health"), "stethoscope", "health", Account.SUPERUSER),

@@ -9,6 +9,7 @@ from clusters.domain.items import key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.presenters.pages.added_panels import BREAK_PANELS, panels_context
 from clusters.presenters.pages.break_panel import guests_on, possible_faults, power_cut, present_panel, targets
+from clusters.presenters.pages.copy_origin import copies_of
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 
@@ -18,10 +19,10 @@ BREAKABLE = ("node", "role", "disk", "interface", "resource", "cluster", "access
 @require_safe
 @cluster_page
 def panel(request: UserRequest, visit: Visit) -> HttpResponse:
-    """Show possible and active faults, and how the cluster responds."""
-    # Real clusters have no such page.
+    """Show possible and active faults, and how the cluster responds. A real cluster offers a copy instead."""
     if visit.cluster.backend != "simulator":
-        raise Http404
+        offer = {"copies": copies_of(visit.cluster, visit.audience)}
+        return render_page(request, visit, "clusters/faults/real.html", (Crumb(_("Break panel")),), offer)
     state = visit.state
     rights = visit.rights
     nodes = state.nodes()

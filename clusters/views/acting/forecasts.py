@@ -5,9 +5,11 @@ The request is stored as an inquiry. The process that controls the cluster answe
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import wraps
+from urllib.parse import urlencode
 
 from django.http import Http404, HttpResponse, HttpResponseBase
-from django.shortcuts import render
+from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -28,7 +30,7 @@ from clusters.presenters.forecasts.forecast import ForecastPanel, failed_forecas
 from clusters.presenters.forecasts.placement_reasons import placement_reasons
 from clusters.presenters.words.verdict import forecast_subject
 from clusters.views.acting.actions import answers_of, requested_action
-from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.frame import UserRequest, cluster_page, cluster_view
 from clusters.views.visit import Visit
 
 
@@ -61,14 +63,12 @@ def action_forecast(request: UserRequest, visit: Visit, action: str) -> HttpResp
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
 def node_failure(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
-    """Show what the failure of a node would do. This changes nothing, so it is possible for every cluster."""
+    """Request the forecast for the failure of a node (POST), or open the page Forecast with that node selected."""
     node = visit.state.find(Node, key)
     if node is None:
         raise Http404
     if request.method != "POST":
-        return render_page(
-            request, visit, "clusters/forecasts/lost.html", (Crumb(_("If this node fails")),), {"node": node}
-        )
+        return redirect(f"{reverse('capacity', args=[visit.cluster.slug])}?{urlencode({'lost': node.id})}")
     if denied := visit.refusal:
         return _render_forecast(request, failed_forecast(visit.cluster, denied), status=403)
     if node.state not in (NodeState.UP, NodeState.PAUSED):

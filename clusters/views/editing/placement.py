@@ -21,6 +21,7 @@ from clusters.presenters.editing.preferred_owners import ACTION, chosen_role, pr
 from clusters.presenters.editing.sites import present_sites
 from clusters.presenters.editing.start_order import present_start_order
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.pages.overview import PANELS
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.actions import answers_of
 from clusters.views.acting.outcomes import request_command
@@ -63,6 +64,7 @@ def _show(request: UserRequest, visit: Visit, role: Role | None, error: str = ""
         "refusal": sentence(Refusals(visit.state).everything, visit.names),
         "rules": present_rules(visit.cluster),
         "start_order": present_start_order(visit.cluster),
+        "panels": [address(visit.cluster.slug) for address in PANELS],
         "sites": present_sites(visit.cluster),
         "roles": sorted(shown.name for shown in shown_roles(visit.state))[:MAX_SUGGESTED_ROLES],
     }

@@ -63,7 +63,7 @@ def test_a_failure_is_understood_and_its_cure_is_tried_on_a_copy(console, sign_i
     check("3-comparison")
     # The moment of that change: the machine is limited to its node, and the node is still up.
     admin.clicks_on(limited.locator("td.nowrap a"))
-    admin.presses("Copy as a simulated cluster")
+    admin.presses("Make a copy")
     expect(page.locator("#earlier")).to_be_checked()
     check("4-copy")
     admin.presses("Create copy")

@@ -16,7 +16,7 @@ APPLY_FRAME = """async (item) => {
 back."""
 
 
-def test_a_cluster_is_opened_with_the_keyboard_and_stays_open(sign_in: Callable[..., Page]) -> None:
+def test_a_cluster_is_opened_with_the_keyboard_and_stays_open_outside_clusters(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/")
     other = page.locator('.tree-box [aria-level="1"][aria-expanded="false"]').first
@@ -29,7 +29,8 @@ def test_a_cluster_is_opened_with_the_keyboard_and_stays_open(sign_in: Callable[
     expect(opened).to_be_focused()
     page.keyboard.press("ArrowDown")
     expect(below.first).to_be_focused()
-    page.reload()
+    expect(page.locator("#tree-amsterdam")).to_have_attribute("aria-expanded", "false")
+    page.goto("/tokens/")
     expect(opened).to_have_attribute("aria-expanded", "true")
     expect(below.first).to_be_visible()
     opened.locator("[data-twist]").first.click()
@@ -56,9 +57,20 @@ def test_a_page_asks_for_the_lines_below_other_clusters_after_one_was_opened(sig
     page = sign_in()
     with page.expect_websocket(lambda socket: "roles" in socket.url) as first:
         page.goto("/clusters/amsterdam/roles/")
-    assert "&closed=1&" in first.value.url
-    with page.expect_websocket(lambda socket: "&closed=0&" in socket.url):
-        page.locator('.tree-box [aria-level="1"][aria-expanded="false"] [data-twist]').first.click()
-    with page.expect_websocket() as after_loading:
-        page.reload()
-    assert "&closed=0&" in after_loading.value.url
+    own, other = (page.locator(f"#tree-{slug}").get_attribute("data-number") for slug in ("amsterdam", "utrecht"))
+    assert f"&closed=1&open={own}&" in first.value.url
+    with page.expect_websocket(lambda socket: f"&open={own}.{other}&" in socket.url):
+        page.locator("#tree-utrecht [data-twist]").click()
+
+
+def test_a_page_without_a_websocket_updates_its_tree_or_shows_its_age(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/tokens/")
+    returns = "document.dispatchEvent(new Event('visibilitychange'))"
+    page.route("**/tree/?*", lambda route: route.fulfill(status=302, headers={"Location": "/"}), times=1)
+    page.evaluate(returns)
+    expect(page.locator("#not-updated")).to_contain_text("Not updated since")
+    expect(page.locator("#tree-utrecht.old")).to_be_visible()
+    page.evaluate(returns)
+    expect(page.locator("#not-updated")).to_be_hidden()
+    expect(page.locator("#tree-utrecht.old")).to_have_count(0)

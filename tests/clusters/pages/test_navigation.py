@@ -2,12 +2,14 @@
 
 import re
 from html import unescape
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
 
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
+from django.urls import get_resolver
 
+from clusters.presenters.pages.places import CLUSTER_ENTRIES, CONSOLE_ENTRIES, place_of
 from tests.support.responses import text
 
 AMS = "/clusters/ams/"
@@ -20,14 +22,44 @@ PLACES = {
     "tree-ams-events": [
         f"{AMS}events/", "/incidents/", *(f"{AMS}{page}/" for page in ("operations", "compare", "audit", "look-back")),
     ],
-    "tree-ams-what-if": [f"{AMS}{page}/" for page in ("rehearsals", "capacity", "break", "copy", "recordings")],
+    "tree-ams-what-if": [f"{AMS}{page}/" for page in ("rehearsals", "capacity", "break", "recordings")],
     "tree-ams-maintenance": [f"{AMS}{page}/" for page in ("patching", "validation/latest", "logs")],
-    "tree-ams-configuration": [f"{AMS}{page}/" for page in ("quorum", "network-settings", "placement", "connection")],
+    "tree-ams-configuration": [
+        f"{AMS}{page}/" for page in ("configuration", "quorum", "network-settings", "placement", "connection")
+    ],
     "entry-settings": [
         "/access/", "/access/requests/", "/access/sign-in/", "/tokens/", "/alerts/", "/walls/", "/health/details/",
         "/admin/",
     ],
 }  # fmt: skip
+BELOW = {
+    ("entry-start", ""): ["/", "/clusters/add/", "/clusters/add/file/"],
+    ("entry-history", "Audit log"): ["/access/audit/receivers/new/"],
+    ("tree-ams-roles", ""): ["roles/dc-02", "machines/new/", "new-role/", "settings/dc-02", "dependencies/dc-02"],
+    ("tree-ams-nodes", ""): ["nodes/ams-hv01", "add-node/", "plan/pause-drain?kind=node&key=ams-hv01"],
+    ("tree-ams-storage", ""): ["add-disk/", "evacuate/csv-02"],
+    ("tree-ams-what-if", "Forecast"): ["lost/ams-hv01"],
+    ("tree-ams-what-if", "Copies"): ["copy/"],
+    ("tree-ams-maintenance", "Validation"): ["validation/"],
+    ("tree-ams-configuration", "Connection"): ["connection/remove/"],
+    ("entry-settings", "Access"): ["/access/give/", "/access/groups/new/", "/access/view-as/"],
+    ("entry-settings", "Tokens"): ["/tokens/new/"],
+    ("entry-document", ""): ["/help/terms/"],
+    ("", ""): ["/find/", "/sessions/", "/accounts/factors/", "/accounts/password_change/"],
+}
+"""The pages below an entry and its tab."""
+WORDS = {
+    f"{AMS}rehearsals/": ["rehearsal", "rehearse", "oefening", "what if", "wat als"],
+    f"{AMS}recordings/": ["recording", "recorded rehearsals", "opname"],
+    f"{AMS}capacity/": ["capacity planning", "capaciteitsplanning"],
+    f"{AMS}copy/": ["copy as a simulated cluster", "kopie maken"],
+    f"{AMS}nodes/": ["board", "bord"],
+    f"{AMS}events/": ["event 1135", "gebeurtenis 1135"],
+    "/admin/": ["bulk edit", "bulkbewerking"],
+    "/sessions/": ["sign out", "afmelden"],
+    "Settings…": ["vm settings", "vm instellingen"],
+    "Pause, drain roles": ["knooppunt leegmaken"],
+}
 LEAVE_THEIR_PLACE = (f"{AMS}look-back/", "/admin/")
 
 
@@ -46,7 +78,7 @@ def entry_address(page, entry):
 def tabs_of(page):
     """Return the address and the text of each tab, and whether it is the current one."""
     bar = page.partition('id="page-tabs"')[2].partition("</nav>")[0]
-    found = re.findall(r'<a href="([^"]+)"( aria-current="page")?>([^<]+)', bar)
+    found = re.findall(r'<a href="([^"]+)"( aria-current="page")?[^>]*>([^<]+)', bar)
     return [(unescape(address), label.strip(), bool(current)) for address, current, label in found]
 
 
@@ -92,3 +124,47 @@ def test_pages_outside_clusters_name_no_cluster_without_access(charlie):
     assert "tree-ams" not in text(charlie.get("/tokens/"))
     assert not tabs_of(text(charlie.get(f"{AMS}quorum/")))
     assert 'data-line="entry-history"' in text(charlie.get("/incidents/?cluster=ams"))
+
+
+@pytest.mark.slow
+def test_pages_below_a_tab_keep_its_place_and_the_bell(root):
+    wrong = []
+    for (entry, tab), addresses in BELOW.items():
+        for address in addresses:
+            page = text(root.get(urljoin(AMS, address), follow=True))
+            current = "".join(label for _, label, is_current in tabs_of(page) if is_current)
+            wrong += [] if f'data-line="{entry}"' in page and "data-bell" in page and current == tab else [address]
+    assert not wrong
+
+
+@pytest.mark.parametrize(
+    ("folder", "tab"),
+    [
+        ("access/audit/receivers/", "audit-log"), ("access/people/", "access"), ("access/rights/", "access"),
+        ("access/requests/", "approvals"), ("access/sign-in/", "access-sign-in"), ("tokens/", "tokens"),
+        ("alerts/", "alerts"), ("…/recordings/", "recordings"), ("…/copy/", "recordings"), ("…/patching/", "patching"),
+        ("…/validation/%", "validation-latest"),
+    ],
+)  # fmt: skip
+def test_all_addresses_of_a_folder_belong_to_its_tab(folder, tab):
+    routes = {name: found[0][0][0] for name, found in get_resolver().reverse_dict.items() if isinstance(name, str)}
+    names = [name for name, route in routes.items() if route.replace("clusters/%(slug)s", "…").startswith(folder)]
+    tabs = {name: place_of(name, CLUSTER_ENTRIES if "…" in folder else CONSOLE_ENTRIES)[1] for name in names}
+    assert {found.page if found else name for name, found in tabs.items()} == {tab}
+
+
+@pytest.mark.slow
+def test_the_search_knows_the_words_that_people_use(root):
+    def results(word):
+        return text(root.get("/find/", {"q": word}, headers={"HX-Request": "true"}))
+
+    assert not [word for wanted, words in WORDS.items() for word in words if wanted not in results(word)]
+
+
+def test_the_break_panel_of_a_real_cluster_only_offers_a_copy(root, cluster):
+    cluster.backend = "pacemaker"
+    cluster.save()
+    page = text(root.get(f"{AMS}break/"))
+    assert f'href="{AMS}copy/"' in page
+    assert "/do/break-" not in page
+    assert root.get(f"{AMS}break/faults/?target=role/dc-02").status_code == 404

@@ -199,7 +199,7 @@ def test_a_copy_cannot_be_reset_from_an_earlier_moment(original, root):
 
 def test_tree_and_walls_mark_a_copy(original, root):
     copy, browser = create_copy(original, root, "Trial"), browser_of(root)
-    assert [item.tag for item in browser.get("/clusters/trial/").context["tree"].clusters] == ["copy"]
+    assert [item.tag for item in browser.get("/clusters/trial/").context["tree"].copies] == ["copy"]
     assert WallNames(copy, masked=False).of_cluster == "Trial (copy)"
     assert WallNames(copy, masked=True).of_cluster.endswith(" (copy)")
 

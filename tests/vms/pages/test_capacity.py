@@ -1,4 +1,4 @@
-"""The page "Capacity planning"."""
+"""The page "Forecast"."""
 
 import re
 from dataclasses import replace

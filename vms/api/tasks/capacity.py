@@ -1,4 +1,4 @@
-"""Says how many nodes a cluster can lose, and answers the questions of the page "Capacity planning"."""
+"""Says how many nodes a cluster can lose, and answers the questions of the page "Forecast"."""
 
 from typing import Annotated
 

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.contrib.auth.models import User
+from django.db import transaction
 from django.http import Http404, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
@@ -10,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_safe
 
+from clustermgr.accounts.forms.group import GroupForm
 from clustermgr.accounts.forms.right import RightForm, already_given
 from clustermgr.accounts.presenters.right_effect import effect_of, remaining
 from clustermgr.accounts.services import administrators, given_rights, giving
@@ -46,6 +48,28 @@ def give(request: UserRequest, table: str = "", number: int = 0) -> HttpResponse
     }
     title = _("Change access") if old else _("Give access")
     return render_access_page(request, "accounts/access/give.html", title, content, 422 if form.is_bound else 200)
+
+
+@manages_access
+@sensitive_post_parameters("password")
+@require_http_methods(["GET", "HEAD", "POST"])
+def new_group(request: UserRequest) -> HttpResponse:
+    """Ask for a name, and create the group: without rights, or as a reader of all clusters."""
+    form = GroupForm(request.POST if request.method == "POST" else None)
+    error = ""
+    if form.is_valid() and not (error := identity_error(request)):
+        with transaction.atomic():
+            group = form.save()
+            if "reader" in request.POST:
+                giving.give(Right(group, AccessRole.READER), None)
+        return _to_page_of(group)
+    content = {
+        "form": form,
+        "errors": [error] if error else form["name"].errors,
+        "needs_password": signin.is_password_entry_old(request),
+    }
+    status = 422 if form.is_bound else 200
+    return render_access_page(request, "accounts/access/newgroup.html", _("New group"), content, status)
 
 
 @manages_access

@@ -49,7 +49,24 @@
         [...first.querySelectorAll('b, .muted')].map((part) => part.textContent).join('. '),
       );
   };
+  /* The line "96 more clusters" of the tree shows the worst notice of those clusters. */
+  const markUnlisted = () => {
+    const badge = document.querySelector('[data-more-badge]');
+    if (!badge) return;
+    const isListed = (notice) => document.getElementById(notice.closest('section').id.replace('notices-', 'tree-'));
+    const marks = notices()
+      .filter((notice) => !isListed(notice))
+      .map((notice) => notice.querySelector('.state'));
+    const withTone = (tone) => marks.find((mark) => mark.classList.contains(tone));
+    const tone = ['tone-crit', 'tone-unk', 'tone-warn'].find(withTone);
+    badge.hidden = !tone;
+    document.querySelector('[data-more-word]').textContent = tone ? withTone(tone).textContent : '';
+    if (!tone) return;
+    badge.className = `tree-badge ${tone}`;
+    badge.replaceChildren(withTone(tone).querySelector('.shape').cloneNode(true));
+  };
   const render = () => {
+    markUnlisted();
     const read = stored(),
       numbers = latest(),
       open = list.matches(':popover-open');

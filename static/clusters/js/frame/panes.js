@@ -105,19 +105,21 @@
     all[(current + (event.shiftKey ? all.length - 1 : 1)) % all.length]?.focus();
   });
 
-  /* The tree: one tab stop, arrow keys, and typing the first letters. The browser stores which items are collapsed. Clusters
-     are collapsed, except the one of this page and those that the user has expanded. */
+  /* The tree: one tab stop, arrow keys, and typing the first letters. One cluster is open at a time. */
   const items = () =>
     [...document.querySelectorAll('.tree-box [role="treeitem"]')].filter(
       (item) => item.firstElementChild.offsetParent !== null,
     );
-  const collapsed = new Set(JSON.parse(stored('folded') || '[]')),
-    expanded = new Set(JSON.parse(stored('opened') || '[]'));
-  /* The server sends the lines below these clusters with each page. */
-  const storeExpanded = () => {
-    const ids = [...document.querySelectorAll('.tree-box [data-branch]')].map((item) => item.id);
-    if (ids.length)
-      document.cookie = `opened=${ids.filter((id) => expanded.has(id)).join('.')}; path=/; max-age=31536000; samesite=lax`;
+  const clusters = () => [...document.querySelectorAll('.tree-box [data-branch]')];
+  const loadedBranches = () =>
+    clusters()
+      .filter((item) => item.querySelector('[role="group"]'))
+      .map((item) => item.dataset.number)
+      .join('.');
+  /* Pages outside clusters come with this cluster open. A copy is open only on its own pages. */
+  const rememberOpen = (item, open = true) => {
+    if (item && !item.closest('.tree-copies'))
+      document.cookie = `opened=${open ? item.id : ''}; path=/; max-age=31536000; samesite=lax`;
   };
   /* Load the lines below a cluster. Return whether they are on the page. */
   const loadBranch = async (item) => {
@@ -137,15 +139,9 @@
     if (!item.hasAttribute('aria-expanded')) return;
     if (open && !item.querySelector('[role="group"]') && !(await loadBranch(item))) return;
     item.setAttribute('aria-expanded', String(open));
-    for (const [set, on] of [
-      [collapsed, !open],
-      [expanded, open],
-    ])
-      if (on) set.add(item.id);
-      else set.delete(item.id);
-    store('folded', JSON.stringify([...collapsed]));
-    store('opened', JSON.stringify([...expanded]));
-    storeExpanded();
+    if (!item.dataset.branch) return;
+    for (const other of clusters()) if (open && other !== item) other.setAttribute('aria-expanded', 'false');
+    rememberOpen(item, open);
   };
   /* Mark the link of the open node, or else of the entry that the server names. Return its item. */
   const markCurrent = () => {
@@ -160,14 +156,13 @@
   };
   const restore = () => {
     const current = markCurrent();
-    for (const item of document.querySelectorAll('.tree-box [role="treeitem"][aria-expanded="true"]'))
-      if (
-        !(current && item.contains(current)) &&
-        (collapsed.has(item.id) || (item.ariaLevel === '1' && !expanded.has(item.id)))
-      )
-        item.setAttribute('aria-expanded', 'false');
-    const focused = document.activeElement.closest('.tree-box [role="treeitem"]');
-    setTabStop(focused || current || document.querySelector('.tree-box [role="treeitem"]'));
+    /* Updates leave this attribute alone, but add and remove the lines below Nodes. */
+    for (const item of document.querySelectorAll('.tree-box [role="treeitem"]'))
+      if (item.querySelector('[role="group"]')) item.ariaExpanded ??= 'true';
+      else item.ariaExpanded = item.dataset.branch ? 'false' : null;
+    const focused = document.activeElement.closest('.tree-box [role="treeitem"]'),
+      closed = current?.parentElement.closest('[aria-expanded="false"]');
+    setTabStop(focused || closed || current || document.querySelector('.tree-box [role="treeitem"]'));
   };
   const setTabStop = (item) => {
     for (const other of document.querySelectorAll('.tree-box [tabindex="0"]')) other.tabIndex = -1;
@@ -190,7 +185,10 @@
       tree.querySelector('[role="treeitem"][tabindex="0"]')?.focus();
     } else opener.focus();
   };
-  window.clusterConsole = Object.assign(window.clusterConsole || {}, { closeTree: () => showTree(false) });
+  window.clusterConsole = Object.assign(window.clusterConsole || {}, {
+    loadedBranches,
+    closeTree: () => showTree(false),
+  });
   let typed = '',
     typedAt = 0;
   document.addEventListener('click', (event) => {
@@ -244,7 +242,7 @@
     if (tray) showTray(tray, stored('tray') === 'true');
   };
   restoreAll();
-  storeExpanded();
+  rememberOpen(clusters().find((item) => item.ariaExpanded === 'true'));
   document.addEventListener('htmx:afterSettle', restoreAll);
   document.addEventListener('htmx:oobAfterSwap', (event) => {
     if (event.target.closest?.('.tree, .tray')) restoreAll();

@@ -7,7 +7,7 @@
   const store = document.getElementById('terms'),
     box = document.getElementById('explanation');
   if (!store || !box?.showPopover) return;
-  const LABELS = 'h1, h2, h3, thead th, dt, legend, .caption, .group-title';
+  const LABELS = 'h2, h3, thead th, dt, legend, .caption, .group-title';
   const POINTED_MS = 500;
   const WITHOUT_TERMS = '.sr-only, [translate="no"], nav, [lang="en"]:not(html)';
   const PLURAL = '(?:s|es|en|len)?';

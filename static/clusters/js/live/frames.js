@@ -144,6 +144,9 @@
     return { changes, unmarked: 0 };
   };
 
+  /* Apply fragments without a position. */
+  const applyParts = (html) => [...parse(html).children].forEach(update);
+
   /* Change the whole page into a fresh one. */
   const replacePage = (fresh) => {
     window.clusterConsole.rememberLayout?.();
@@ -160,5 +163,11 @@
     settle(old);
   };
 
-  window.clusterConsole = Object.assign(window.clusterConsole ?? {}, { applyFrame, replacePage, merge, updateAges });
+  window.clusterConsole = Object.assign(window.clusterConsole ?? {}, {
+    applyFrame,
+    applyParts,
+    replacePage,
+    merge,
+    updateAges,
+  });
 })();

@@ -22,14 +22,13 @@
     findBand = () => document.getElementById('band'),
     readPosition = () => document.getElementById('at').dataset,
     address = () => location.pathname + location.search,
-    ownBranches = Number(location.pathname.startsWith('/clusters/')),
-    areOthersClosed = () => document.querySelectorAll('[data-branch] > [role="group"]').length <= ownBranches;
+    loadedBranches = () => window.clusterConsole.loadedBranches();
   if (!document.getElementById('at')) return;
 
   let { position, token } = readPosition();
   let socket = null,
     connectedAddress = '',
-    wereOthersClosed = false /* when connecting: the server then sends no lines below the other clusters of the tree */,
+    connectedBranches = '' /* the clusters of the tree below which the server sends the lines */,
     attempts = 0,
     timer = 0,
     lastMessage = Date.now(),
@@ -54,7 +53,7 @@
      than the page: it may show something that ends before the next frame, and the server would then see no difference. */
   const catchUp = (arrived) => {
     const marks = new Set(position.split(' ')),
-      isSameView = address() === connectedAddress && areOthersClosed() === wereOthersClosed;
+      isSameView = address() === connectedAddress && loadedBranches() === connectedBranches;
     if (isSameView && arrived.split(' ').every((mark) => marks.has(mark))) return;
     position = olderPosition(position, arrived);
     reconnect();
@@ -121,7 +120,7 @@
     clearTimeout(timer);
     if (refusal || isReloading) return;
     connectedAddress = address();
-    wereOthersClosed = areOthersClosed();
+    connectedBranches = loadedBranches();
     const query = new URLSearchParams({
       page: connectedAddress,
       lang: document.documentElement.lang,
@@ -129,7 +128,8 @@
       list: token,
       version,
       waits: 1,
-      closed: Number(wereOthersClosed),
+      closed: 1,
+      open: connectedBranches,
       group: otherVersions ? Math.random() : location.pathname.split('/', 3).join('/'),
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';

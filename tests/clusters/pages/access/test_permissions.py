@@ -23,7 +23,7 @@ USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "docu
 USER_ADDRESSES |= {"timebar-clusters": (), "access": (), "view-as-stop": ()}
 USER_ADDRESSES |= {"approvals": (), "approval-count": (), "document-picture": ("nodes",)}
 USER_ADDRESSES |= {f"approval-{end}": ("ap-1",) for end in ("approve", "reject", "withdraw", "emergency", "forecast")}
-USER_ADDRESSES |= {"view": ("node",), "powershell-module": ()}
+USER_ADDRESSES |= {"view": ("node",), "powershell-module": (), "tree": ()}
 USER_ADDRESSES |= {"tokens": (), "token-new": (), "token-renew": (1,), "token-end": (1,), "program-token": (1,)}
 CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
@@ -35,7 +35,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
         ).split(),
         (),
     ),
-    **dict.fromkeys(("protections", "protect", "unprotect"), ()),
+    **dict.fromkeys(("configuration", "protections", "protect", "unprotect"), ()),
     **dict.fromkeys(("logs", "logs-progress", "logs-cancel"), ()),
     **dict.fromkeys(("recordings", "recording-switch"), ()),
     **dict.fromkeys(("recording", "recording-scenario"), ("1",)),
@@ -83,7 +83,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "all-sessions-end": (1,),
     "mapped-groups": ("proxy",),
     **dict.fromkeys(("mapped-group", "mapped-group-remove"), ("proxy", 1)),
-    **dict.fromkeys(("access-give", "access-effect", "view-as"), ()),
+    **dict.fromkeys(("access-give", "access-new-group", "access-effect", "view-as"), ()),
     **dict.fromkeys(("access-person", "access-group"), (1,)),
     **dict.fromkeys(("access-change", "access-change-effect", "access-remove"), ("person", 1)),
     **dict.fromkeys(

@@ -381,7 +381,7 @@ def test_moving_or_stopping_a_machine_shows_possible_data_loss(alice: Client, ac
 
 
 def test_the_loss_of_a_node_can_be_forecast(alice: Client) -> None:
-    assert "If AMS-HV01 fails now" in alice.get("/clusters/ams/lost/ams-hv01").content.decode()
+    assert "If AMS-HV01 fails now" in alice.get("/clusters/ams/lost/ams-hv01", follow=True).content.decode()
     ask(alice, "/clusters/ams/lost/ams-hv01")
     assert inquiries.commands_of(Inquiry.objects.get()) == (InjectFault(Fault(FaultType.POWER, "ams-hv01")),)
 

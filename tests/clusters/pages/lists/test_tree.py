@@ -1,4 +1,4 @@
-"""The navigation tree: a page has the lines below its own cluster, and below those that the user has opened."""
+"""The navigation tree: a page has the lines below one cluster."""
 
 import pytest
 from django.contrib.auth.models import User
@@ -8,7 +8,7 @@ from clusters.domain.states import NodeState
 from clusters.ledger import positions
 from clusters.models import Cluster, Grant
 from clusters.operations import services
-from clusters.presenters.pages.tree import MAX_CLUSTERS, MAX_NODES, cluster_item, flatten
+from clusters.presenters.pages.tree import MAX_CLUSTERS, MAX_COPIES, MAX_NODES, cluster_item, flatten
 from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
 from tests.clusters.domain.verdicts.small_cluster import node
 from tests.clusters.live.simulated_browser import Element, read
@@ -45,9 +45,10 @@ def test_only_the_current_cluster_is_open(alice: Client, other: Cluster) -> None
 
 
 @pytest.mark.slow
-def test_clusters_that_the_user_has_opened_stay_open(alice: Client, other: Cluster) -> None:
-    alice.cookies["opened"] = "tree-removed.tree-utr"
-    assert "/clusters/utr/nodes/" in pages_below(line(alice, "/clusters/ams/roles/", "utr"))
+def test_outside_clusters_the_last_one_stays_open(alice: Client, other: Cluster) -> None:
+    alice.cookies["opened"] = "tree-utr"
+    assert "/clusters/utr/nodes/" in pages_below(line(alice, "/tokens/", "utr"))
+    assert not pages_below(line(alice, "/clusters/ams/roles/", "utr"))
 
 
 @pytest.mark.slow
@@ -70,7 +71,40 @@ def test_of_many_clusters_the_tree_has_the_open_one_and_those_that_need_attentio
     assert "4 more clusters" in page.text
 
 
-def test_of_many_nodes_the_tree_has_those_that_are_not_up(alice: Client, cluster: Cluster) -> None:
+def test_the_tree_has_the_nodes_that_are_not_up_and_the_open_one(alice: Client, cluster: Cluster) -> None:
     more = [node(f"M{number}") for number in range(MAX_NODES)]
     observe(cluster, small_cluster(INFO, *more, node("N3", state=NodeState.DOWN)))
     assert [item.label for item in flatten(cluster_item(cluster)) if item.level == 3] == ["N3"]
+    [opened] = alice.get("/clusters/ams/nodes/M1").context["tree"].clusters
+    assert {item.label for item in flatten(opened) if item.level == 3} == {"M1", "N3"}
+
+
+def add_copy(slug: str, enabled: bool = True) -> None:
+    options = {"sample": "copy"}
+    sample_cluster.store(Cluster.objects.create(slug=slug, name=slug, backend="simulator", options=options))
+    Cluster.objects.filter(slug=slug).update(enabled=enabled)
+
+
+@pytest.mark.slow
+def test_copies_are_apart_without_their_state_and_many_are_one_line(admin_client: Client, cluster: Cluster) -> None:
+    for number in range(MAX_COPIES):
+        add_copy(f"c{number}")
+    tree = admin_client.get("/clusters/ams/").context["tree"]
+    assert [(item.label, item.badge, item.branch) for item in tree.copies] == [("c0", None, ""), ("c1", None, "")]
+    add_copy("last")
+    assert "3 copies" in admin_client.get("/tokens/").text
+
+
+@pytest.mark.slow
+def test_a_disabled_copy_has_no_real_cluster_in_tree_or_bell(admin_client: Client, cluster: Cluster) -> None:
+    add_copy("off", enabled=False)
+    page = admin_client.get("/clusters/off/connection/").text
+    assert 'id="link-off"' in page
+    assert "/clusters/ams/" not in page + admin_client.get("/tree/?cluster=off").text
+
+
+def test_updates_without_a_websocket_have_only_readable_clusters(alice: Client, charlie: Client) -> None:
+    parts = read(alice.get("/tree/").text)
+    assert parts.find("tree-ams")
+    assert parts.find("notices-ams")
+    assert not charlie.get("/tree/?cluster=ams").text.strip()

@@ -1,0 +1,24 @@
+"""The tab Properties of a cluster."""
+
+from django.http import HttpResponse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from clusters.domain.commands import CLUSTER
+from clusters.presenters.actions.links import properties_address
+from clusters.presenters.pages.configuration import present_properties, protection_note
+from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
+from clusters.views.visit import Visit
+
+
+@require_safe
+@cluster_page
+def page(request: UserRequest, visit: Visit) -> HttpResponse:
+    """Show the properties. Their dialog changes them."""
+    slug = visit.cluster.slug
+    context = {
+        "properties": present_properties(visit.state),
+        "note": protection_note(slug, visit.state),
+        "dialog": properties_address(slug, [CLUSTER]),
+    }
+    return render_page(request, visit, "clusters/overview/configuration.html", (Crumb(_("Properties")),), context)
