@@ -20,7 +20,7 @@ from clusters.live import board_view
 from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
 from clusters.live.regions import ALL_CLUSTERS, PageRegion, View
-from clusters.models.cluster import Cluster, all_clusters
+from clusters.models.cluster import all_clusters
 from clusters.presenters.board.looks import LOOK, VIEW, chosen_look
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
@@ -83,7 +83,8 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     if name not in LIVE_PAGES or shown is None:
         return None
     cluster_id = shown.pk
-    page = LIVE_PAGES[name]
+    only_offers_copy = name == "break" and not selectors.clusters(audience).filter(pk=cluster_id, backend="simulator")
+    page = ONLY_STRIP if only_offers_copy else LIVE_PAGES[name]
     own, page_list = page.content_of(cluster_id, kwargs, query)
     if name == "node":
         tree = tuple(
@@ -151,9 +152,7 @@ def report_page(region: str, identity: str = "number") -> ContentFunction:
 
 
 def _break_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
-    """Return the content of the page that simulates failures. That of a real cluster only offers a copy."""
-    if not Cluster.objects.filter(pk=cluster, backend="simulator").exists():
-        return (), None
+    """Return the content of the page that simulates failures."""
     parts = (PageRegion(name, cluster) for name in BREAK_REGIONS)
     return (*parts, PageRegion("power-cut", cluster, query.get("sel", ""))), None
 

@@ -30,8 +30,6 @@ class CapacityForm(forms.Form):
         field = self.fields["lost"]
         assert isinstance(field, forms.MultipleChoiceField)
         nodes = [node for node in state.nodes() if node.state in (NodeState.UP, NodeState.PAUSED)]
-        # A node that has failed meanwhile is no longer a choice. The other selected ones still count.
-        self._lost = [node for node in nodes if node.id in (self["lost"].data or ())]
         field.choices = [(node.id, node.name) for node in nodes]
         for name in ("count", "memory"):
             self.fields[name].widget.attrs |= {"class": "input number", "aria-describedby": f"wrong-{name}"}
@@ -45,10 +43,11 @@ class CapacityForm(forms.Form):
     @property
     def only_lost_node(self) -> Node | None:
         """The node whose failure is the whole question, which the cluster's own planner can answer."""
-        return self._lost[0] if len(self._lost) == 1 and not self.wanted else None
+        lost = self.cleaned_data["lost"] if self.is_valid() else ()
+        return self.state.find(Node, lost[0]) if len(lost) == 1 and not self.wanted else None
 
     def plan(self) -> CapacityOutlook:
         """Return the result for the fields that are valid. Call `is_valid` first."""
         entered = self.cleaned_data
-        lost = [node.id for node in self._lost]
+        lost = entered.get("lost") or ()
         return capacity.plan(self.state, self.wanted, entered.get("memory") or DEFAULT_MEMORY_MB, lost)

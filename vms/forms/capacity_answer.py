@@ -61,6 +61,10 @@ class CapacityAnswer:
 
 def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
     """Return the answer for the values that are entered now."""
+    if "lost" in form.errors:
+        return CapacityAnswer(
+            "unknown", "unk", _("Unknown"), (_("A selected node is no longer up. Select another one."),)
+        )
     if not form.is_valid():
         return CapacityAnswer("unknown", "unk", _("Unknown"), (_("Correct the values that are marked."),))
     names = names_of(form.state)

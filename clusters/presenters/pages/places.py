@@ -99,7 +99,7 @@ START = Entry("start", lazy("All clusters"), "home", below="add")
 ALL_HISTORY = Entry("history", HISTORY, "calendar-event", (
     Tab("incidents", lazy("Incidents")),
     Tab("handover", lazy("Handover")),
-    Tab("audit-log", lazy("Audit log"), "audit-receiver", Account.SUPERUSER),
+    Tab("audit-log", lazy("Audit log"), "audit", Account.SUPERUSER),
     Tab("timebar-clusters", LOOK_BACK),
 ))  # fmt: skip
 SETTINGS = Entry("settings", lazy("Console settings"), "settings", (

@@ -39,6 +39,7 @@ from clusters.presenters.words.states import StateMark
 
 # Of each kind in each cluster: below the box, and on the page.
 MAX_PER_KIND = 8
+BEFORE_EVENT_ID = ("event", "id", "gebeurtenis", "gebeurtenis-id")
 MAX_ON_PAGE = 50
 MAX_EVENT = 999_999
 MIN_LETTERS = 1
@@ -234,8 +235,9 @@ def _events(clusters: Sequence[Cluster], query: str, limit: int) -> Mapping[int,
 
 
 def _event_id(query: str) -> Q:
-    """Return the condition for a number; an empty one for other texts."""
-    return Q(code=int(query)) if is_between(query, 0, MAX_EVENT) else Q()
+    """Return the condition for a number, or a text such as "event 1135"; an empty one for other texts."""
+    number = " ".join(word for word in query.casefold().split() if word not in BEFORE_EVENT_ID)
+    return Q(code=int(number)) if is_between(number, 0, MAX_EVENT) else Q()
 
 
 def _about(word: str, named: Sequence[Cluster]) -> Q:

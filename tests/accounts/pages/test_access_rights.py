@@ -209,6 +209,7 @@ def test_every_change_needs_a_recent_confirmation(root, alice, erin):
         reverse("access-change", args=["person", grant.pk]): sentence(grant.user),
         reverse("access-remove", args=["person", grant.pk]): {},
         MAPPED: {"identifier": "desk", "new_group": "Desk"},
+        reverse("access-new-group"): {"name": "Desk", "reader": "1"},
         f"{MAPPED}{mapping.pk}/remove/": {},
     }.items():
         assert 'name="password"' in text(root.get(address))
@@ -318,3 +319,11 @@ def test_wrong_mappings_name_their_cause(root):
         assert cause in text(root.post(MAPPED, fields))
     assert (DirectoryGroup.objects.count(), Group.objects.count()) == (1, 1)
     assert root.get("/access/sign-in/groups/openid-7/").status_code == 404
+
+
+def test_a_new_group_reads_all_clusters_only_if_asked(root):
+    address = reverse("access-new-group")
+    root.post(address, {"name": "Plain"})
+    root.post(address, {"name": "Desk", "reader": "1"})
+    assert "already exists" in text(root.post(address, {"name": "Plain", "reader": "1"}))
+    assert list(GroupGrant.objects.values_list("group__name", "cluster", "tier")) == [("Desk", None, Grant.Tier.READER)]

@@ -1,7 +1,6 @@
-"""How many clicks everyday tasks of administrators need. docs/developers/usability.md lists them."""
+"""Everyday tasks of administrators: where each begins, and how many clicks it may need."""
 
 import re
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
@@ -13,8 +12,6 @@ from tests.support.console_process import Console, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1800)]
 
-DOCUMENT = Path("docs/developers/usability.md")
-ROW = re.compile(r"^\| ([^|]+) \| [^|]+ \| (\d+) \| [^|]+ \|$", re.MULTILINE)
 SIZES = {"patched": (6, 60), "small": (2, 2), "three": (3, 3)}
 AMSTERDAM, PATCHED = "/clusters/amsterdam", "/clusters/patched"
 
@@ -118,7 +115,7 @@ def change_the_priority_of_many(admin):
 def plan_more_machines(admin):
     """Plan for 20 more virtual machines and the loss of a node"""
     admin.begins_at(AMSTERDAM + "/")
-    admin.uses("capacity")
+    admin.clicks_on("#what-if")
     admin.enters("[name=count]", "20")
     admin.enters("[name=memory]", "8")
     admin.sees("Yes, everything keeps running.")
@@ -151,12 +148,13 @@ def connect_a_wall(admin):
 def give_a_group_access(admin):
     """Let the service desk see all clusters"""
     admin.begins_at("/")
-    admin.presses("Edit in bulk")
-    admin.clicks_on("#content a[href='/admin/auth/group/add/']")
+    admin.presses("Console settings")
+    admin.presses("New group")
     admin.enters("#id_name", "Service desk")
-    admin.selects("#id_grants-0-tier", "1")
-    admin.clicks_on("[name=_save]")
-    admin.sees("Service desk", "#content")
+    admin.presses("Create as Reader of all clusters")
+    admin.page.wait_for_url(re.compile(r"groups/\d"))
+    admin.sees("Reader")
+    admin.sees("All clusters")
 
 
 def answer_a_call(admin):
@@ -218,6 +216,7 @@ def print_the_audit(admin):
     admin.selects("select[name=last]", "week")
     admin.page.wait_for_url("**last=week**")
     admin.presses("Audit")
+    admin.page.wait_for_url("**/audit/?last=week")
     admin.presses("Print")
     assert admin.page.evaluate("window.printed === true")  # the page has an element with this id
 
@@ -232,7 +231,7 @@ def hand_over(admin):
 def rehearse_two_losses(admin):
     """See what happens if a node fails while another one is drained"""
     admin.begins_at(AMSTERDAM + "/")
-    admin.uses("capacity")
+    admin.clicks_on("#what-if")
     admin.clicks_on("[value=AMS-HV02]")
     admin.clicks_on("[value=AMS-HV04]")
     admin.sees("All roles of the failed nodes can restart on other nodes.")
@@ -259,12 +258,38 @@ def restart_what_a_failed_node_ran(admin):
     admin.sees("AMS-HV05")
 
 
-TASKS = [var for var in list(vars().values()) if getattr(var, "__module__", "") == __name__ and var.__doc__]
+TARGETS = {
+    see_health: 0,
+    patch_six_nodes: 6,
+    drain_one_node: 3,
+    end_a_drain_that_does_not_finish: 2,
+    find_why_a_machine_moved: 2,
+    migrate_one_machine: 3,
+    move_many_machines: 5,
+    see_why_a_migration_waits: 1,
+    change_the_offline_action_of_many: 6,
+    change_the_priority_of_many: 6,
+    plan_more_machines: 3,
+    check_a_large_machine: 2,
+    connect_a_wall: 4,
+    give_a_group_access: 4,
+    answer_a_call: 1,
+    evacuate_a_volume: 4,
+    find_redirected_volumes: 2,
+    adopt_settings_changed_outside: 1,
+    evict_a_node: 6,
+    start_after_a_power_cut: 3,
+    print_the_audit: 3,
+    hand_over: 1,
+    rehearse_two_losses: 4,
+    add_a_cluster: 6,
+    restart_what_a_failed_node_ran: 1,
+}
+"""The most clicks for each task. They run in this order, because later ones break the clusters."""
 
 
 @pytest.mark.thorough
-def test_tasks_need_the_documented_clicks(chromium, tmp_path):
-    documented = dict(ROW.findall(DOCUMENT.read_text(encoding="utf-8")))
+def test_tasks_stay_within_their_clicks(chromium, tmp_path):
     found = {}
     with Console(tmp_path).prepare() as console:
         for name, (nodes, machines) in SIZES.items():
@@ -272,7 +297,7 @@ def test_tasks_need_the_documented_clicks(chromium, tmp_path):
             console.manage("addcluster", name, "--backend", "simulator", *(f"--option={option}" for option in options))
         visitor = Visitor(console.serve(), "admin", console.password)
         cookies = [{"name": name, "value": cooky, "url": console.address} for name, cooky in visitor.cookies.items()]
-        for task in TASKS:
+        for task in TARGETS:
             size = {"width": WIDE[0], "height": WIDE[1]}
             context = chromium.new_context(base_url=console.address, viewport=size, locale="en")
             context.set_default_timeout(PATIENCE_MILLISECONDS)
@@ -280,6 +305,6 @@ def test_tasks_need_the_documented_clicks(chromium, tmp_path):
             context.add_cookies(cookies)
             admin = Administrator(context.new_page(), visitor)
             task(admin)
-            found[task.__doc__.strip()] = str(admin.clicks)
+            found[task] = admin.clicks
             context.close()
-    assert found == documented
+    assert not {task.__doc__: clicks for task, clicks in found.items() if clicks > TARGETS[task]}

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from clusters.access import permissions
 from clusters.domain.items import ClusterInfo, Node, Role
+from clusters.domain.states import NodeState
 from clusters.ledger import positions
 from clusters.live import updates
 from clusters.live.page_views import view_of, with_closed_clusters
@@ -16,7 +17,7 @@ from tests.clusters.live.ledger_writer import LedgerWriter, role
 from tests.clusters.live.page_updates import page_of
 from tests.clusters.live.simulated_browser import Browser
 
-NODES = tuple(Node(f"n{number}", f"N{number}") for number in range(7))
+NODES = tuple(Node(f"n{number}", f"N{number}", paused=number in (1, 2, 3)) for number in range(7))
 
 
 @pytest.fixture
@@ -40,8 +41,8 @@ def test_a_moved_role_updates_two_nodes_of_the_tree(ledger: LedgerWriter, page: 
     assert 'id="tree-lab"' not in html
 
 
-def test_a_new_node_updates_the_whole_tree(ledger: LedgerWriter, page: Page) -> None:
-    ledger.write(Node("n99", "N99"))
+def test_a_new_line_updates_the_whole_tree(ledger: LedgerWriter, page: Page) -> None:
+    ledger.write(Node("n99", "N99", state=NodeState.DOWN))
     assert 'id="tree-lab"' in _frame(page).html
 
 

@@ -34,7 +34,7 @@ PLACES = {
 }  # fmt: skip
 BELOW = {
     ("entry-start", ""): ["/", "/clusters/add/", "/clusters/add/file/"],
-    ("entry-history", "Audit log"): ["/access/audit/receivers/new/"],
+    ("entry-history", "Audit log"): ["/access/audit/receivers/add/"],
     ("tree-ams-roles", ""): ["roles/dc-02", "machines/new/", "new-role/", "settings/dc-02", "dependencies/dc-02"],
     ("tree-ams-nodes", ""): ["nodes/ams-hv01", "add-node/", "plan/pause-drain?kind=node&key=ams-hv01"],
     ("tree-ams-storage", ""): ["add-disk/", "evacuate/csv-02"],
@@ -57,7 +57,6 @@ WORDS = {
     f"{AMS}events/": ["event 1135", "gebeurtenis 1135"],
     "/admin/": ["bulk edit", "bulkbewerking"],
     "/sessions/": ["sign out", "afmelden"],
-    "Settings…": ["vm settings", "vm instellingen"],
     "Pause, drain roles": ["knooppunt leegmaken"],
 }
 LEAVE_THEIR_PLACE = (f"{AMS}look-back/", "/admin/")

@@ -148,8 +148,8 @@ def test_the_search_says_if_there_are_more_results(alice: Client, cluster: Clust
 
 
 def test_a_page_without_a_tree_has_a_back_link(alice: Client) -> None:
-    page = alice.get("/sessions/").content.decode()
-    assert 'href="/" aria-label="Back to Clusters"' in page
+    page = alice.get("/clusters/ams/roles/dc-02/screen/").content.decode()
+    assert 'aria-label="Back to DC-02"' in page
     assert "Back to" not in alice.get("/").content.decode()
 
 
@@ -179,11 +179,6 @@ def test_the_break_panel_keeps_its_selection_when_it_is_updated(alice: Client) -
     offered = page.partition('id="target-faults"')[2].partition("</section>")[0]
     assert set(re.findall(r"key=([\w-]+)", offered)) == {"dc-02"}
     assert alice.get("/clusters/ams/break/?target=nothing").status_code == 404
-
-
-def test_a_real_cluster_has_no_break_panel(alice: Client, cluster: Cluster) -> None:
-    Cluster.objects.filter(pk=cluster.pk).update(backend="pacemaker")
-    assert alice.get("/clusters/ams/break/").status_code == 404
 
 
 def test_a_cluster_without_an_observation_can_be_shown(alice: Client, cluster: Cluster) -> None:

@@ -7,7 +7,7 @@ from clusters.domain.items import ClusterInfo, Node, Role, Witness
 from clusters.domain.states import WitnessKind
 from clusters.models import Cluster
 from clusters.presenters.lists.quorum import quorum_words
-from clusters.presenters.pages.tree import cluster_item, flatten
+from clusters.presenters.pages.tree import flatten, open_item
 from clusters.presenters.words import counts
 from tests.support import sample_cluster
 
@@ -27,7 +27,7 @@ def test_every_count_has_both_forms_in_dutch(what: str) -> None:
 
 def test_the_tree_uses_the_singular_for_one_role(cluster: Cluster) -> None:
     sample_cluster.store(cluster, instead=(Node("lonely", "LONELY"), Role("r1", "R1", owner="lonely")))
-    titles = {item.label: item.count_label for item in flatten(cluster_item(cluster))}
+    titles = {item.label: item.count_label for item in flatten(open_item(cluster, "lonely"))}
     assert titles["LONELY"] == "1 role"
     assert titles["Nodes"] == "7 nodes"
 

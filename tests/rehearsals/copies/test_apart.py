@@ -122,7 +122,13 @@ def test_a_failure_of_a_copy_is_on_no_page_about_all_clusters(copy, browser, roo
     for page in pages:
         assert "trial" not in update_page(page, root).casefold(), page.address
     for path in paths[:-1]:
-        assert "trial" not in re.sub("<option.*?</option>", "", browser.get(path).text).casefold(), path
+        assert (
+            "trial"
+            not in re.sub(
+                '<option.*?</option>|id="link-trial"((?!badge).)*?</a>', "", browser.get(path).text
+            ).casefold()
+        ), path
+    assert [shown for shown, _origin in browser.get("/clusters/ams/recordings/").context["copies"]] == [copy]
     start = browser.get("/")
     assert [line.slug for line in start.context["start"].lines] == ["ams"]
     assert [shown for shown, _origin in start.context["copies"]] == [copy]

@@ -130,9 +130,9 @@ def test_a_reader_downloads_the_file_but_creates_no_copy(original):
     assert AuditEntry.objects.filter(event="cluster-copied").count() == 1
 
 
-def test_the_menu_and_the_search_offer_the_copy(original, root):
+def test_the_tab_and_the_search_offer_the_copy(original, root):
     browser = browser_of(root)
-    assert PAGE in browser.get("/clusters/ams/").text
+    assert PAGE in browser.get("/clusters/ams/recordings/").text
     assert PAGE in browser.get("/find/", {"q": "copy as a simulated"}).text
 
 
@@ -199,7 +199,7 @@ def test_a_copy_cannot_be_reset_from_an_earlier_moment(original, root):
 
 def test_tree_and_walls_mark_a_copy(original, root):
     copy, browser = create_copy(original, root, "Trial"), browser_of(root)
-    assert [item.tag for item in browser.get("/clusters/trial/").context["tree"].copies] == ["copy"]
+    assert [item.icon for item in browser.get("/clusters/trial/").context["tree"].copies] == ["copy"]
     assert WallNames(copy, masked=False).of_cluster == "Trial (copy)"
     assert WallNames(copy, masked=True).of_cluster.endswith(" (copy)")
 

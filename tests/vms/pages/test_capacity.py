@@ -68,3 +68,17 @@ def test_the_memory_of_a_node_that_accepts_no_roles_names_its_state(bob, cluster
     node = state_of(cluster).find(Node, "ams-hv03")
     sample_cluster.store(cluster, instead=(replace(node, state=NodeState.PAUSED, paused=True),))
     assert re.search(r"AMS-HV03.*?%, paused", bob.get(PAGE).content.decode(), re.DOTALL)
+
+
+def test_the_answer_says_that_a_selected_node_is_gone(bob):
+    assert "A selected node is no longer up." in bob.get(PAGE, {"lost": ["ams-hv01", "gone"]}).text
+
+
+def test_the_planner_is_asked_once_for_a_single_node(alice):
+    def asks(**query):
+        return "/lost/ams-hv01" in alice.get(PAGE, {"lost": "ams-hv01", **query}, headers={"HX-Request": "true"}).text
+
+    assert asks(detailed="")
+    assert not asks(detailed="ams-hv01")
+    assert not asks(count="2")
+    assert not asks(lost=["ams-hv01", "ams-hv02"])

@@ -56,6 +56,7 @@ def test_the_tree_has_the_menus_of_its_objects(sign_in: Callable[..., Page]) -> 
         expect(menu.get_by_role("menuitem", name=item)).to_be_visible()
         page.keyboard.press("Escape")
         expect(menu).to_be_hidden()
+    page.goto("/clusters/amsterdam/nodes/AMS-HV02")
     node = page.get_by_role("treeitem", name=re.compile("AMS-HV02")).last
     node.focus()
     page.keyboard.press("Shift+F10")

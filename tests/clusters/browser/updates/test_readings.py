@@ -130,6 +130,6 @@ def test_another_period_stays_chosen_and_keeps_the_focus(sign_in: Callable[..., 
 
 def test_the_buttons_of_a_panel_that_was_loaded_later_work(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
-    page.goto("/clusters/amsterdam/")
+    page.goto("/clusters/amsterdam/placement/")
     page.locator("#balancing").get_by_role("button", name="Change settings").click()
     expect(page.get_by_role("dialog")).to_contain_text("Recommend only")

@@ -75,7 +75,7 @@ def test_menu_dialog_and_details_show_the_protection(alice, bob, cluster):
         shown = bob.get(f"/clusters/ams/{page}").content.decode()
         assert "Switched on by alice on <time" in shown
         assert "&lt;b&gt;keep" in shown
-    assert "1 object has delete protection." in text(bob.get("/clusters/ams/"))
+    assert "1 object has delete protection." in text(bob.get("/clusters/ams/configuration/"))
     assert availability(state_of(cluster), [MACHINE]) != mark
 
 

@@ -80,9 +80,8 @@ def test_the_tree_has_the_nodes_that_are_not_up_and_the_open_one(alice: Client, 
 
 
 def add_copy(slug: str, enabled: bool = True) -> None:
-    options = {"sample": "copy"}
-    sample_cluster.store(Cluster.objects.create(slug=slug, name=slug, backend="simulator", options=options))
-    Cluster.objects.filter(slug=slug).update(enabled=enabled)
+    sample_cluster.store(services.add_cluster(slug, slug, "simulator"))
+    Cluster.objects.filter(slug=slug).update(enabled=enabled, options={"sample": "copy"})
 
 
 @pytest.mark.slow

@@ -99,7 +99,9 @@ def test_all_open_pages_share_one_calculation(cluster, monkeypatch):
 
 def test_the_page_of_the_cluster_loads_the_panel_and_an_unchanged_panel_is_not_sent_again(alice, cluster):
     store(cluster)
-    assert f'data-readings="{PANEL}"' in alice.get(reverse("cluster", args=["ams"])).content.decode()
+    assert f'data-readings="{PANEL}"' in alice.get(reverse("placement", args=["ams"])).text
+    assert "Load balancing" in alice.get(PANEL, {"brief": "1"}).text
+    assert f'data-readings="{PANEL}?brief=1"' in alice.get(reverse("cluster", args=["ams"])).content.decode()
     version = re.search(r'data-at="(\w+)"', alice.get(PANEL).content.decode())[1]
     assert alice.get(PANEL, {"at": version}).status_code == 204
 
@@ -112,3 +114,8 @@ def test_the_settings_are_changed_in_a_dialog_and_can_be_undone(alice, cluster):
     answers = {"key": "self", "balancer_mode": "2", "balancer_level": "3"}
     assert alice.post(unescape(address), answers).status_code == 204
     assert Operation.objects.get().command["values"] == [["AutoBalancerMode", "2"], ["AutoBalancerLevel", "3"]]
+
+
+def test_the_overview_has_no_panel_without_recommended_moves(alice):
+    assert "Load balancing" in alice.get(PANEL).text
+    assert "Load balancing" not in alice.get(PANEL, {"brief": "1"}).text
