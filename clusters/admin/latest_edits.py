@@ -1,4 +1,4 @@
-"""The latest requests for several roles at once, for the first page of the administration."""
+"""The latest requests for several roles, for the first page of the administration."""
 
 from collections import defaultdict
 from dataclasses import dataclass
