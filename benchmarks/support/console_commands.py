@@ -40,10 +40,10 @@ from clusters.ledger.pace import Pace
 from clusters.live import page_views, updates
 from clusters.live.frames import local_frames
 from clusters.live.list_window import ROW_TOKENS
-from clusters.live.regions import PageRegion, View
+from clusters.live.regions import EVERY_KIND, REGIONS, PageRegion, Region, View, by_name, presented
 from clusters.models import Cluster, Ledger
 from clusters.presenters.lists.page import list_page
-from clusters.presenters.pages.start import present_line
+from clusters.presenters.pages.all_clusters import present_card
 
 GROUP = "plain"
 
@@ -54,6 +54,9 @@ def one_line(slug: str, audience: Audience) -> View:
     return View((cluster,), (PageRegion("line", cluster),), None, "en", audience)
 
 
+REGIONS.plus_new(
+    by_name(Region("line", "clusters/start/_line.html", EVERY_KIND, presented("card", present_card)))
+).install()
 page_views.OWN_VIEWS.plus_new({"bench": one_line}).install()
 
 
@@ -196,7 +199,7 @@ class Commands:
 
 def _fragment(cluster: int) -> str:
     found = Cluster.objects.get(pk=cluster)
-    return render_to_string("clusters/start/_line.html", {"cluster": found, "line": present_line(found)})
+    return render_to_string("clusters/start/_line.html", {"cluster": found, "card": present_card(found)})
 
 
 def _served(path: str, times: int) -> float:

@@ -35,13 +35,13 @@ REQUESTER = "demo"
 class Request:
     """An operation of the first hour, and how long after its beginning it is requested.
 
-    `watched`: for so long, the cluster is observed often although the operation has ended.
+    `followed`: for so long, the cluster is observed often although the operation has ended.
     """
 
     after: timedelta
     command: Command
     reason: str
-    watched: timedelta = timedelta()
+    followed: timedelta = timedelta()
 
 
 FAILED_NODE = "AMS-HV04"
@@ -110,12 +110,12 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock) -> None:
     # With the clock of the simulation as stopwatch, the graphs have no gaps on a slow computer.
     controller = Controller(cluster.pk, backend, term, clock=clock.moment, stopwatch=clock.seconds)
     evaluator = Evaluator(cluster.pk, term)
-    began = watched_until = clock.now
+    began = followed_until = clock.now
     is_busy = False
     requests = list(REQUESTS.get(cluster.options["sample"], ()))
     while clock.now < timezone.now():
         while requests and clock.now - began >= requests[0].after:
-            watched_until = clock.now + requests[0].watched
+            followed_until = clock.now + requests[0].followed
             await _in_thread(_request)(cluster, requests.pop(0), clock.now)
             is_busy = True
         has_changed = await controller.step() is not None
@@ -123,7 +123,7 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock) -> None:
         # Not during a drain: its progress is measured against the last response, which has the real time.
         if has_changed and not is_busy:
             await _in_thread(_evaluate)(evaluator, clock.now)
-        clock.now += BUSY_STEP if is_busy or clock.now < watched_until else IDLE_STEP
+        clock.now += BUSY_STEP if is_busy or clock.now < followed_until else IDLE_STEP
     # The last step may be up to a minute ago, and the cluster continues from its last observation.
     clock.now = timezone.now()
     await controller.step()

@@ -70,6 +70,7 @@ TEXTS = (
     model_names(models.MaskedNumber, lazy("masked name"), lazy("masked names")),
     model_names(models.Gauge, lazy("measured object"), lazy("measured objects")),
     model_names(models.Sample, lazy("measurement"), lazy("measurements")),
+    model_names(models.FirstSteps, lazy("first steps of a user"), lazy("first steps of users")),
     model_names(models.HiddenColumns, lazy("column selection"), lazy("column selections")),
     model_names(models.SavedQuery, lazy("saved query"), lazy("saved queries")),
     model_names(models.Grant, lazy("access right"), lazy("access rights")),

@@ -27,13 +27,13 @@ from clusters.presenters.editing.sites import present_sites
 from clusters.presenters.editing.start_order import present_start_order
 from clusters.presenters.incidents.listing import parse_filter, present_incidents
 from clusters.presenters.operations.pane import Tray, tray
+from clusters.presenters.pages.all_clusters import ClusterCards, present_cards, present_start
 from clusters.presenters.pages.break_panel import power_cut, present_panel
 from clusters.presenters.pages.dependency_report import present_dependencies
 from clusters.presenters.pages.handover import present_handover
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.overview import present_overview
-from clusters.presenters.pages.start import present_line, present_start
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import TreeItem, cluster_line, flatten, open_item
 
@@ -74,6 +74,7 @@ def _power_cut(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapp
 
 
 _start = presented("start", lambda clusters: present_start(all_clusters(clusters)))
+_cards = presented("shown", lambda clusters: present_cards(all_clusters(clusters)))
 _incident = stored_row("incident", Incident.objects, present_incident)
 
 
@@ -99,6 +100,15 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
     )
 
 
+def _split_cards(context: Mapping[str, Any]) -> Split:
+    """Split the start page into its clusters. While they keep their places, only changed ones are sent."""
+    shown: ClusterCards = context["shown"]
+    shape = tuple(card.line.slug for card in shown.cards), tuple(row.slug for row in shown.rows)
+    cards = (("clusters/start/_line.html", "card", card) for card in shown.cards)
+    rows = (("clusters/start/_row.html", "row", row) for row in shown.rows)
+    return Split(("clusters/start/_clusters.html", "shown", shown), shape, (*cards, *rows))
+
+
 def _rendered_on_change(name: str, template: str, variable: str, present: Callable[[Any], object]) -> Region:
     """Return a region that is rendered only if its value differs, which it does after few changes."""
 
@@ -120,10 +130,9 @@ CORE_REGIONS = by_name(
     _rendered_on_change("notices", "clusters/frame/_notices.html", "notices", notices),
     _rendered_on_change("closed-tree", "clusters/frame/_treeitem.html", "item", cluster_line),
     Region("tree", "clusters/frame/_treeitem.html", EVERY_KIND, _tree, split=_split_tree),
-    Region("line", "clusters/start/_line.html", EVERY_KIND, presented("line", present_line)),
     Region("start-strip", "clusters/start/_startstrip.html", EVERY_KIND, _start, personal=True),
     Region("start-head", "clusters/start/_starthead.html", EVERY_KIND, _start, personal=True),
-    Region("start-columns", "clusters/start/_startcols.html", EVERY_KIND, _start, personal=True),
+    Region("start-clusters", "clusters/start/_clusters.html", EVERY_KIND, _cards, personal=True, split=_split_cards),
     Region("overview", "clusters/overview/_overview.html", EVERY_KIND, presented("overview", present_overview)),
     Region(
         "details", "clusters/details/_details.html", EVERY_KIND, _details, otherwise="clusters/details/_nodetails.html"

@@ -70,9 +70,8 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     tree = tuple(PageRegion("tree", cluster) for cluster in clusters)
     with_copies = tuple(cluster.pk for cluster in readable)  # for pages that name the copies
     if name == "start":
-        lines = (PageRegion("line", cluster) for cluster in clusters)
-        around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-columns"))
-        return View(with_copies, (*around, *lines, *tree, *notices_of_all), None, language, audience)
+        around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-clusters"))
+        return View(with_copies, (*around, *tree, *notices_of_all), None, language, audience)
     if name in ("incidents", "handover"):
         listed = PageRegion("start-strip", ALL_CLUSTERS), PageRegion(name, ALL_CLUSTERS, query=query.urlencode())
         followed = with_copies if name == "incidents" else clusters

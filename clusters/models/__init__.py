@@ -13,7 +13,7 @@ from clusters.models.api_token import ApiToken
 from clusters.models.approval import Approval, ApprovalRule, GeneralApprovalRule
 from clusters.models.audit import AuditChain, AuditEntry, AuditReceiver, RefusalCount
 from clusters.models.change_count import ChangeCount
-from clusters.models.choice import HiddenColumns, SavedQuery
+from clusters.models.choice import FirstSteps, HiddenColumns, SavedQuery
 from clusters.models.cluster import Cluster
 from clusters.models.company_account import CompanyAccount, DirectoryGroup
 from clusters.models.copy import Copy
@@ -61,6 +61,7 @@ __all__ = (
     "DirectoryGroup",
     "Disk",
     "EndedRole",
+    "FirstSteps",
     "Gauge",
     "GeneralApprovalRule",
     "Grant",

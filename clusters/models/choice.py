@@ -24,6 +24,17 @@ class HiddenColumns(models.Model):
         return f"{self.user}: {self.kind}"
 
 
+class FirstSteps(models.Model):
+    """The first steps on the start page that a user has tried. Without a row, there are none."""
+
+    user = models.OneToOneField(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="first_steps")
+    tried_steps = models.JSONField(default=list)
+    dismissed = models.BooleanField(default=False)
+
+    def __str__(self) -> str:
+        return str(self.user)
+
+
 class SavedQuery(models.Model):
     """A query of the page Events that a user saved under a name.
 

@@ -24,9 +24,9 @@ from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.operations.pane import tray
+from clusters.presenters.pages.all_clusters import present_start
 from clusters.presenters.pages.earlier_moment import clusters_then, present_band
 from clusters.presenters.pages.notices import notices
-from clusters.presenters.pages.start import present_start
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence

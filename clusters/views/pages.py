@@ -10,13 +10,16 @@ from django.views.decorators.http import require_safe
 from clusters.access import columns, permissions, selectors, token_lists
 from clusters.access.saved_queries import saved_queries
 from clusters.ledger import positions
+from clusters.models.cluster import all_clusters
 from clusters.presenters.actions.list_actions import list_actions
 from clusters.presenters.details import details as detail
 from clusters.presenters.lists.column_choices import choices
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
+from clusters.presenters.pages.all_clusters import present_cards
 from clusters.presenters.pages.copy_origin import origin_of
+from clusters.presenters.pages.first_steps import present_first_steps
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.tree import cluster_item
 from clusters.views.acting.action_menus import actions_of, selected_ids
@@ -30,11 +33,13 @@ from clusters.views.visit import Visit
 @signed_in
 @require_safe
 def start(request: UserRequest) -> HttpResponse:
-    """Show all clusters, one on each line."""
+    """Show all clusters, the first steps and the copies."""
     readable, context = context_of_all_clusters(request)
     audience = permissions.audience(request.user)
     context["copies"] = [(copy, origin_of(copy, audience)) for copy in readable if copy.is_copy]
-    context |= {"off": selectors.disabled_clusters(request.user), "crumbs": (Crumb(_("Clusters")),)}
+    context |= {"off": selectors.disabled_clusters(request.user), "crumbs": (Crumb(_("All clusters")),)}
+    context["shown"] = present_cards(all_clusters(readable))
+    context["first_steps"] = present_first_steps(request.user, audience, readable)
     context["expiring_tokens"] = list(token_lists.expiring_for(request.user, timezone.now()))
     return render(request, "clusters/start/start.html", context)
 

@@ -181,5 +181,6 @@ WITHOUT_ACT = """
     new-machine-summary new-role-summary machine-changes network-changes quorum-changes add-node-checks command
     properties-command forecast lost inquiry-again approval-forecast wait_for_operations walls-find add screen
     machine-screen-ticket openid-sign-in openid-confirm openid-test columns view query-save query-delete set_language
+    first-steps
 """.split()
 """Previews, first steps and personal preferences. `unrecorded.py` fails if one of them changes anything else."""

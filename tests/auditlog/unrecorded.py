@@ -12,7 +12,13 @@ from clusters.audit.changes import RECORDED
 
 WRITE = re.compile(r'\s*(?:INSERT(?: OR \w+)? INTO|UPDATE|DELETE FROM) "?(\w+)')
 ENTRIES = "clusters_auditentry"
-PERSONAL = {"django_session", "clusters_hiddencolumns", "clusters_savedquery", "clusters_factornotice"}
+PERSONAL = {
+    "django_session",
+    "clusters_hiddencolumns",
+    "clusters_savedquery",
+    "clusters_factornotice",
+    "clusters_firststeps",
+}
 BOOKKEEPING = {
     "clusters_apitoken",  # the time of its last use
     "clusters_inquiry",  # forecasts

@@ -15,7 +15,7 @@ from clusters.live.updates import Frame, Page
 from tests.clusters.live.simulated_browser import Browser, Element
 
 REGIONS = (
-    "strip", "tray", "treebox", "chips", "list-count", "more", "start-head", "start-columns", "main", "details",
+    "strip", "tray", "treebox", "chips", "list-count", "more", "start-head", "start-clusters", "main", "details",
     "speed", "faults-on", "topology", "actions", "wall-counts", "wall-strips", "wall-problems", "wall-board",
     "wall-capacity", "wall-moves", "incidents", "wall-planned", "machine", "handover", "node-board",
     "node-count",

@@ -19,7 +19,7 @@ from clustermgr.accounts.services import administrators
 from clustermgr.accounts.services.right_words import last_administrator
 from clusters.access import company_accounts, permissions
 from clusters.admin.readonly import BySuperusers, ConsoleRecords
-from clusters.models import CompanyAccount, GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
+from clusters.models import CompanyAccount, FirstSteps, GroupGrant, HiddenColumns, RefusedSignIn, SavedQuery, WrongTries
 
 if TYPE_CHECKING:
     People = UserAdmin[User]
@@ -159,6 +159,15 @@ class HiddenColumnsAdmin(ConsoleRecords):
 
     list_display = ("user", "kind", "names")
     list_filter = ("kind",)
+    search_fields = ("user__username",)
+    list_select_related = ("user",)
+
+
+@admin.register(FirstSteps)
+class FirstStepsAdmin(ConsoleRecords):
+    """The first steps that users have tried. Deleting a row shows them as new again."""
+
+    list_display = ("user", "tried_steps", "dismissed")
     search_fields = ("user__username",)
     list_select_related = ("user",)
 

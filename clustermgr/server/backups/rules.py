@@ -76,7 +76,7 @@ KEPT = (
         "clusters",
         "Cluster Copy Credential Secret Directory OpenIdProvider ApprovalRule Protection AlertAddress "
         "AlertAddress_clusters AlertRule QuietHours AcceptedLoss Wall Wall_clusters MaskedNumber HiddenColumns "
-        "SavedQuery GeneralApprovalRule",
+        "FirstSteps SavedQuery GeneralApprovalRule",
     ),
     Kept(
         OBSERVED,

@@ -6,7 +6,7 @@ from datetime import datetime
 from django.db.models import QuerySet
 
 from clusters.domain.incidents.causes import by_cause, lost_paths
-from clusters.domain.incidents.incident import SETTLED
+from clusters.domain.incidents.incident import SETTLED, IncidentOutcome
 from clusters.domain.keys import Key
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
@@ -30,6 +30,8 @@ class Cause:
     roles: frozenset[str]
     nodes: tuple[str, ...]
     seen_by: str
+    restarted: int  # of the roles that the first incident has affected
+    affected: int
 
 
 @cached_until_change
@@ -59,4 +61,6 @@ def _cause(incidents: list[Incident]) -> Cause:
         frozenset(stopped - {subject.id for subject in subjects if subject.kind == "role"}),
         lost_paths(first.rule, summary_of(first)),
         first.acknowledged_by_name if all(row.acknowledged_at for row in incidents) else "",
+        sum(role["state"] == IncidentOutcome.RESTARTED for role in first.roles),
+        len(first.roles),
     )

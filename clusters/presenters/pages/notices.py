@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.keys import Key
 from clusters.incidents.acknowledging import unseen
 from clusters.incidents.records import cause_of_row
 from clusters.models import Cluster, Incident
@@ -40,6 +41,8 @@ class Notice:
     at: datetime  # cluster time
     href: str
     acknowledge_href: str  # address to post to
+    rule: str
+    subject: Key
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,4 +75,6 @@ def _notice(cluster: Cluster, rows: list[Incident]) -> Notice:
         at=first.at,
         href=first.href,
         acknowledge_href=reverse("acknowledge", args=[cluster.slug, first.number]),
+        rule=rows[0].rule,
+        subject=Key(rows[0].kind, rows[0].key),
     )

@@ -122,6 +122,8 @@ FIELDS: Table[str, _StrPromise] = Table(
         "requested_at": lazy("requested at"),
         "ended_at": lazy("ended at"),
         "kind": lazy("kind"),
+        "tried_steps": lazy("tried steps"),
+        "dismissed": lazy("dismissed"),
         "names": lazy("hidden columns"),
         "key": lazy("key"),
         "what": lazy("what"),

@@ -20,7 +20,8 @@ def see_health(admin):
     """See whether all clusters are well"""
     admin.begins_at("/")
     admin.sees("AMS-CLUSTER01")
-    admin.sees("Can lose 4 nodes, one after the other. Limit: memory.")
+    admin.sees("Can lose 4 nodes, one after the other.")
+    admin.sees("Limit: memory.")
 
 
 def patch_six_nodes(admin):
@@ -47,8 +48,8 @@ def end_a_drain_that_does_not_finish(admin):
     admin.has_requested("small", "set-clock", "cluster", "self", speed="100")
     admin.has_requested("small", "pause-drain", "node", "SMALL-HV01")
     admin.begins_at("/")
-    admin.sees("SMALL-HV01 Drain stopped")
-    admin.presses("SMALL-HV01 Drain stopped")
+    admin.sees("Drain stopped SMALL-HV01")
+    admin.presses("Drain stopped SMALL-HV01")
     admin.sees("VM-0001 could not leave, so the drain stopped")
     admin.clicks_on("#drain .buttons button")
     expect(admin.page.locator(".page-header")).to_contain_text("Up")
@@ -178,7 +179,7 @@ def find_redirected_volumes(admin):
     """Find volumes with redirected access"""
     admin.has_requested("amsterdam", "redirect-on", "disk", "CSV-SQL-01")
     admin.begins_at("/")
-    admin.sees("CSV-SQL-01 Redirected access")
+    admin.sees("Redirected access CSV-SQL-01")
 
 
 def adopt_settings_changed_outside(admin):

@@ -241,16 +241,11 @@ def test_the_start_page_shows_the_age_of_the_data_of_each_cluster(alice: Client,
     assert f'<time data-seen-of="{cluster.pk}" data-show="wall-age">' in alice.get("/").content.decode()
 
 
-def test_the_start_page_links_the_latest_moves_to_their_history(alice: Client) -> None:
-    moves = alice.get("/").content.decode().partition("Latest moves")[2]
-    assert "/clusters/ams/roles/sql-prod-02?tab=history" in moves
-
-
 def test_the_start_page_says_since_when_a_role_needs_attention(alice: Client, cluster: Cluster) -> None:
     at = sample_cluster.NOON - timedelta(minutes=19)
     found = Transition(cluster=cluster, seq=1, at=at, recorded_at=at, kind="role", key="gis-01", what="status")
     found.save()
-    needed = alice.get("/").content.decode().partition('aria-labelledby="needs"')[2]
+    needed = alice.get("/").content.decode().partition('class="deviations"')[2]
     assert at.isoformat() in needed
 
 

@@ -272,6 +272,8 @@ def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alic
         night()
         assert open_incidents() == ["rehearsal-worse"]
     assert "survives less than before" in text(alice.get("/handover/"))
+    bell, _main, cards = alice.get("/").text.partition('id="main"')
+    assert all("survives less than before" in part for part in (bell, cards))
     assert "cases are not survived" in text(alice.get("/clusters/ams/"))
     row = DrillRun.objects.first()
     for outcome in rehearsal_runs.report_of(row).outcomes:

@@ -181,6 +181,7 @@ def test_every_admin_table_with_clusters_is_restricted() -> None:
     assert (
         unrestricted
         == {"Cluster", "Grant", "GroupGrant", "HiddenColumns", "RefusedSignIn", "SavedQuery", "WrongTries"}
+        | {"FirstSteps"}
         | of_superusers
     )
 

@@ -13,7 +13,7 @@ from clusters.domain.operations import Status
 from clusters.domain.text.original_texts import with_original
 from clusters.models import Claim, Cluster, Operation
 from clusters.operations import services
-from clusters.presenters.pages.start import present_start
+from clusters.presenters.pages.all_clusters import present_cards
 
 
 def pane(client: Client) -> str:
@@ -64,11 +64,9 @@ def test_the_start_page_reads_open_operations_in_one_query(cluster: Cluster) -> 
     for other in clusters:
         end(other, Status.QUEUED, 4, minutes_ago=other.pk)
     with CaptureQueriesContext(connection) as queries:
-        shown = present_start(clusters)
-    assert (len(shown.operations), shown.operation_count) == (
-        8,
-        12 + Operation.objects.filter(status=Status.RUNNING).count(),
-    )
+        shown = present_cards(clusters)
+    assert [len(card.operations) for card in shown.cards] == [4, 4, 4]
+    assert sum(card.more_operations for card in shown.cards) == Operation.objects.filter(status=Status.RUNNING).count()
     assert sum('FROM "clusters_operation"' in query["sql"] for query in queries.captured_queries) == 2
 
 

@@ -25,8 +25,7 @@ def test_operations_are_counted_beyond_the_shown_ones(alice: Client) -> None:
     for name in MANY:
         alice.post(f"/clusters/ams/do/set-priority?kind=role&key={name}", {"priority": "1000", "token": name})
     assert Operation.objects.filter(status=Status.QUEUED).count() == len(MANY)
-    work = alice.get("/").content.decode().partition('id="work"')[2]
-    assert f'<span class="muted">{len(MANY)}</span>' in work
+    assert f'/operations/">and {len(MANY) - 4} more</a>' in alice.get("/").text
 
 
 def test_the_tree_shows_new_errors_as_a_badge(alice: Client) -> None:
