@@ -118,14 +118,18 @@ def open_causes(rows: Iterable[Row]) -> list[list[Row]]:
     return sorted(causes, key=lambda cause: place[cause[0]])
 
 
-def joined_paths(rows: Iterable[Row]) -> list[list[Row]]:
-    """Return each incident by itself, except those of paths that were lost at the same moment."""
-
-    def cause(row: Row) -> Hashable:
-        nodes = lost_paths(row.rule, summary_of(row))
-        return (row.cluster_id, nodes, row.began_at) if nodes else row.pk
-
-    return by_cause(rows, cause)
+def joined_paths(rows: Sequence[Row]) -> list[list[Row]]:
+    """Return each incident by itself, except those of paths that the same nodes were missing at the same time."""
+    first_of: dict[Row, Row] = {}
+    latest: dict[Hashable, list[Row]] = {}
+    for row in sorted(rows, key=lambda row: row.began_at):
+        if nodes := lost_paths(row.rule, summary_of(row)):
+            same = latest.setdefault((row.cluster_id, nodes), [])
+            if all(other.ended_at and other.ended_at < row.began_at for other in same):
+                same.clear()
+            same.append(row)
+            first_of[row] = same[0]
+    return by_cause(rows, lambda row: first_of.get(row, row))
 
 
 def present_cause(cluster: Cluster, rows: Sequence[Row]) -> IncidentLine:

@@ -53,13 +53,14 @@ def _cause(incidents: list[Incident]) -> Cause:
     subjects = tuple(Key(row.kind, row.key) for row in incidents)
     # Thousands of roles may be affected, so they are not decoded.
     stopped = {role["id"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
+    nodes = lost_paths(first.rule, summary_of(first))
     return Cause(
         first.pk,
-        first.began_at,
+        min(row.began_at for row in incidents) if nodes else first.began_at,
         subjects,
         first.name,
         frozenset(stopped - {subject.id for subject in subjects if subject.kind == "role"}),
-        lost_paths(first.rule, summary_of(first)),
+        nodes,
         first.acknowledged_by_name if all(row.acknowledged_at for row in incidents) else "",
         sum(role["state"] == IncidentOutcome.RESTARTED for role in first.roles),
         len(first.roles),

@@ -76,13 +76,14 @@ def _failures(cluster: Cluster, incidents: Iterable[Incident], now: datetime) ->
     pks = [row.pk for row in rows]
     seen = dict(with_seen_at(cluster).filter(pk__in=pks).values_list("pk", "seen_at")) if pks else {}
     for same in joined_paths(rows):
-        row = max(same, key=lambda row: row.ended_at or now)
+        row = min(same, key=lambda row: row.began_at)
+        ended = max(one.ended_at or now for one in same)
         row.roles = []  # there may be thousands, and the title needs none
         title = paths_title(cluster, same) if len(same) > 1 else incident_title(incident_of(row))
         weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
         for failure in (codec.decode_as(EarlierFailure, stored | {"roles": []}) for stored in row.earlier):
             yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)
-        yield Episode(row.began_at, row.ended_at or now, row.began_at, weight, title, seen=seen.get(row.pk))
+        yield Episode(row.began_at, ended, row.began_at, weight, title, seen=seen.get(row.pk))
 
 
 def operations(cluster: Cluster, window: Window, now: datetime, names: Names) -> list[Episode]:

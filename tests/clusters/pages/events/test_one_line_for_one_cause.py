@@ -1,6 +1,7 @@
 """Pages show one line for each cause. What somebody has acknowledged has no colour."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 from django.test import Client
@@ -156,6 +157,8 @@ def test_the_strip_names_the_cause_of_its_level_also_after_an_acknowledgement(cl
 
 def test_a_lost_path_is_one_mark_in_the_time_bar(cluster: Cluster) -> None:
     lose_path(cluster)
+    Incident.objects.filter(key=VOLUMES[0]).update(began_at=NOON + timedelta(seconds=2))  # it moved to another node
+    assert issues(cluster)[0].since == notices(cluster).found[0].at == NOON
     found = episodes.incidents(cluster, window_around(LENGTHS[0], NOON, NOON), NOON)
     assert [(episode.name, episode.began) for episode in found] == [("AMS-HV01: no direct path to 4 volumes", NOON)]
 
