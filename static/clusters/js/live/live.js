@@ -22,7 +22,7 @@
     findBand = () => document.getElementById('band'),
     readPosition = () => document.getElementById('at').dataset,
     address = () => location.pathname + location.search,
-    loadedBranches = () => window.clusterConsole.loadedBranches();
+    loadedBranches = () => window.clusterConsole.loadedBranches?.() ?? ''; /* a wall has no tree */
   if (!document.getElementById('at')) return;
 
   let { position, token } = readPosition();
