@@ -7,6 +7,7 @@ from datetime import datetime
 from django.urls import reverse
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from clusters.domain.items import Role
 from clusters.domain.keys import Key, dom_id
@@ -71,7 +72,8 @@ def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> Machin
     if not reason and role.replication_health in UNHEALTHY:
         reason = replication_text(role)
     restarted_at = None if severity else board.failures.restarts.get((role.id, node))
-    text = _text(board, role, mark, reason, is_arriving) if severity else _("Restarted") if restarted_at else ""
+    restarted = pgettext("on a narrow tile", "Restarted") if restarted_at else ""
+    text = _text(board, role, mark, reason, is_arriving) if severity else restarted
     memory = values.memory(role.memory_mb)
     title = role.name, mark.word, memory if role.memory_mb else "", text, reason if severity else ""
     return MachineTile(
@@ -96,7 +98,7 @@ def _text(board: BoardFacts, role: Role, mark: StateMark, reason: str, is_arrivi
     """Return what happens to the role, or why it needs attention."""
     if step := step_word(role):
         target = board.names.get(role.target, role.target)
-        return _("Arriving") if is_arriving else f"{step} → {target}" if target else step
+        return f"{step} → {target}" if target and not is_arriving else step
     if role.status in MOVE_STATUSES and role.target:
         progress = "" if role.progress is None else values.percentage(role.progress)
         move = _("Arriving") if is_arriving else target_text(role, board.names)

@@ -225,6 +225,7 @@ def test_a_quick_migration_shows_its_step_and_its_target(cluster, bob):
     sample_cluster.store(cluster, instead=(saving,))
     cluster.refresh_from_db()
     assert tile(cluster, "ams-hv03", "exch-02").text == "Saving → AMS-HV06"
+    assert tile(cluster, "ams-hv06", "exch-02").text == "Saving"
     assert "To AMS-HV06. Step 1 of 2: saving." in page_of(bob, "/clusters/ams/roles/?q=exch-02").text()
 
 
