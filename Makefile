@@ -11,7 +11,7 @@ NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
 unexport PYTHONDONTWRITEBYTECODE  # each of the many programs would compile all modules again
 
-.PHONY: help run install test check bench full libraries lab winlab
+.PHONY: help run install test check bench full libraries pictures lab winlab
 
 help: ## list what can be made
 	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -59,6 +59,9 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 
 libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne and Twisted, the releases before, and on the plain way
 	$(BIN)/python .ci/libraries
+
+pictures: .venv/.development $(NOVNC) ## take the pictures of the README and the tour again; needs Chromium
+	$(BIN)/python -m tests.pictures
 
 lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/developers/tests.md)
 	@tests/lab/lab $(VERB)

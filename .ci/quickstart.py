@@ -114,11 +114,9 @@ def _visit(server: "subprocess.Popen[str]", address: str) -> int:
     assert path == "/", f"signing in led to {path}"
     clusters = sorted(set(re.findall(r'href="(/clusters/[\w-]+/)', page)))
     assert clusters, "the start page shows no cluster"
-    for cluster in clusters:
-        with browser.open(f"{address}{cluster}", timeout=REQUEST_SECONDS) as answer:
-            print(f"quick start: {cluster} answers {answer.status}, {len(answer.read())} bytes")
-    with browser.open(f"{address}/static/novnc/core/rfb.js", timeout=REQUEST_SECONDS) as answer:
-        print(f"quick start: noVNC answers {answer.status}")
+    for path in (*clusters, "/static/novnc/core/rfb.js", "/help/tour/", "/help/pictures/start.png"):
+        with browser.open(f"{address}{path}", timeout=REQUEST_SECONDS) as answer:
+            print(f"quick start: {path} answers {answer.status}, {len(answer.read())} bytes")
     return 0
 
 

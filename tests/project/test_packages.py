@@ -18,6 +18,7 @@ RUNTIME, TEST, DEV = PROJECT["dependencies"], EXTRAS["test"], EXTRAS["dev"]
 OPTIONAL = EXTRAS["ldap"] + EXTRAS["kerberos"]
 OWN = {*EVERYTHING, "ccon", "clients"}
 OTHER_NAMES = {
+    "PIL": "pillow",
     "allauth": "django-allauth",
     "jwt": "pyjwt",
     "ldap": "python-ldap",

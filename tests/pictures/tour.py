@@ -1,0 +1,76 @@
+"""Follows docs/start/tour.md in a browser."""
+
+from playwright.sync_api import expect
+
+from tests.pictures.camera import Film, photograph
+
+MACHINE = "APP-PROD-01"
+FAILING_NODE = "AMS-HV03"
+CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
+
+
+def follow_tour(page):
+    page.goto("/")
+    photograph(page, "start")
+    _first_step(page, "Drain a node")
+    expect(page.get_by_role("button", name="Start draining")).to_be_visible()
+    page.wait_for_load_state("networkidle")
+    photograph(page, "drain")
+    page.locator("#tree").get_by_role("link", name="What if?").or_(
+        page.get_by_role("treeitem", name="What if?", exact=True)
+    ).first.click()
+    expect(page.locator("#main")).to_contain_text("DC-PROD")
+    photograph(page, "survives")
+    _first_step(page, "Look back")
+    photograph(page, "look-back")
+    _first_step(page, "Move a machine")
+    film = Film(page)
+    _live_migrate(page, film)
+    _cut_the_power(page, film)
+    film.save("failover")
+
+
+def _first_step(page, name):
+    page.goto("/")
+    with page.expect_navigation(wait_until="networkidle"):
+        page.locator(".first-steps").get_by_role("button", name=name).click()
+
+
+def _live_migrate(page, film):
+    film.show(1000)
+    machine = page.locator(f".machine[data-name='{MACHINE}']")
+    machine.hover()
+    box = machine.bounding_box()
+    page.mouse.down()
+    page.mouse.move(box["x"] + 30, box["y"] + 30, steps=4)
+    target = page.locator(f".node-card:not([data-name='{FAILING_NODE}']) button.node-answer").first
+    target.wait_for()
+    film.show(700)
+    target.hover()
+    film.show(1200)
+    photograph(page, "nodes")
+    page.mouse.up()
+    page.locator(CONFIRM).wait_for()
+    film.show(1500)
+    page.locator(CONFIRM).click()
+    arriving = page.locator(".machine.is-arriving")
+    arriving.wait_for()
+    film.record_until(arriving.is_hidden)
+    film.show(1200)
+
+
+def _cut_the_power(board, film):
+    panel = board.context.new_page()
+    _first_step(panel, "Cut the power")
+    panel.locator("#faults-node").get_by_text("Cut the power").click()
+    panel.locator(CONFIRM).click()
+    expect(panel.locator("#dialog")).to_be_hidden()
+    panel.close()
+    node = board.locator(f".node-card[data-name='{FAILING_NODE}']")
+    expect(node).not_to_contain_text("1 vote")
+    film.record_until(lambda: not (node.locator(".machine").count() or board.locator(".machine.tone-work").count()))
+    expect(node).not_to_contain_text("starting")
+    film.show(3000)
+    with board.expect_navigation(wait_until="networkidle"):
+        node.get_by_role("link", name="Show the incident").click()
+    photograph(board, "incident")
