@@ -11,6 +11,8 @@ from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.pages import overview
+from clusters.presenters.properties.edits import OWN_FIELDS
+from clusters.presenters.words.property_headings import TIMES
 from vms import admin, live, models, words
 from vms.domain import items
 from vms.domain.actions import ACTIONS, SUPERSEDED, machine_losses
@@ -24,6 +26,8 @@ from vms.domain.protections import LOSSES, machines_on
 from vms.domain.rights import RIGHTS
 from vms.domain.rules import RULES, STORED_CLASSES
 from vms.domain.synonyms import SYNONYMS
+from vms.forms.dialog.own_fields import own_fields
+from vms.forms.dialog.times import time_of_answer
 from vms.presenters import action_pages, balancing, checkpoints, command_lines, details, screen
 
 PROGRESS = ("migration_progress", "migration_round", "migration_left_mb")
@@ -66,6 +70,8 @@ EXTENSION = Extension(
         *checkpoints.TABS,
         *details.TABS,
         *action_pages.LINKS,
+        OWN_FIELDS.plus(own_fields),
+        TIMES.plus({"set-machine": time_of_answer}),
         OBJECT_PAGES.plus(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),
         overview.PANELS.plus(balancing.panel_address),
     ),

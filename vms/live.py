@@ -17,13 +17,18 @@ def _screen_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> P
     return (own, PageRegion("strip", cluster)), None
 
 
+def _settings_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
+    return (PageRegion("item", cluster, f"role/{kwargs['key']}", query.urlencode()),), None
+
+
 def _machine(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
     return {"screen": present_screen(cluster, region.subject, audience.rights(cluster.pk))}
 
 
 PAGES = {
+    "machine-settings": LivePage(_settings_page),
     "machine-screen": LivePage(_screen_page, framed=False),
-    **dict.fromkeys(("capacity", "evacuation", "new-machine", "machine-settings"), ONLY_STRIP),
+    **dict.fromkeys(("capacity", "evacuation", "new-machine"), ONLY_STRIP),
 }
 
 REGIONS = by_name(Region("machine", "vms/screen/_machine.html", EVERY_KIND, _machine, personal=True))

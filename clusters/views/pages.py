@@ -86,12 +86,21 @@ def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
 @cluster_page
 def item(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpResponse:
     """Show the page of one role or node."""
+    crumbs, context = item_content(request, visit, kind, key)
+    return render_page(
+        request, visit, "clusters/details/item.html", crumbs, context, 200 if context["details"] else 404
+    )
+
+
+def item_content(
+    request: UserRequest, visit: Visit, kind: str, key: str
+) -> tuple[tuple[Crumb, ...], dict[str, object]]:
+    """Return the path to that page, and the values of its template."""
     details = opened_details(visit.cluster, kind, key, request.GET.get("tab", ""), request.GET.dict())
     page = Crumb(_("Roles") if kind == "role" else _("Nodes"), reverse(KINDS[kind].page, args=[visit.cluster.slug]))
     crumbs = page, Crumb(details.name if details else _("Gone"))
     menu = actions_of(request, visit, kind, [key] if details else [])
-    context = {"details": details, "kind": kind, "selected": key, "menu": menu}
-    return render_page(request, visit, "clusters/details/item.html", crumbs, context, status=200 if details else 404)
+    return crumbs, {"details": details, "kind": kind, "selected": key, "menu": menu}
 
 
 @require_safe

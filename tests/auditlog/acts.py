@@ -167,7 +167,7 @@ IN_OWN_TESTS = {
     "accounts/pages/test_access_rights.py": "mapped-groups mapped-group mapped-group-remove",
     "accounts/pages/test_directory_settings.py": "directory directory-remove",
     "rehearsals/pages/test_rehearsals.py": "rehearsals-accept",
-    "vms/pages/test_machine_settings.py": "machine-settings",
+    "vms/pages/test_released_settings_form.py": "machine-settings",
     "clusters/pages/configuration/test_network_settings.py": "network-settings",
     "clusters/pages/configuration/test_new_disks.py": "add-disk",
     "walls/pages/test_pairing.py": "walls-approve walls-revoke",
@@ -178,7 +178,8 @@ IN_OWN_TESTS = {
 """Addresses that need more than the sample cluster, by the tests that use them. `unrecorded.py` demands the entries."""
 
 WITHOUT_ACT = """
-    new-machine-summary new-role-summary machine-changes network-changes quorum-changes add-node-checks command
+    new-machine-summary new-role-summary machine-changes properties-changes
+    network-changes quorum-changes add-node-checks command
     properties-command forecast lost inquiry-again approval-forecast wait_for_operations walls-find add screen
     machine-screen-ticket openid-sign-in openid-confirm openid-test columns view query-save query-delete set_language
     first-steps

@@ -43,7 +43,7 @@ SYNONYMS: Synonyms = {
         VSPHERE: ("edit settings", "VM startup and shutdown"),
         PROXMOX: ("hardware", "start at boot"),
         FAILOVER_CLUSTER_MANAGER: ("Automatic Start Action", "Automatic Stop Action"),
-        EVERYWHERE: ("CPU", "RAM", "VLAN", "Secure Boot", "rename", "naam wijzigen"),
+        EVERYWHERE: ("CPU", "RAM", "VLAN", "Secure Boot", "rename", "naam wijzigen", "properties", "eigenschappen"),
     },
     "set-machine": {EVERYWHERE: ("CPU", "RAM", "vCPU", "resize")},
     "set-monitoring": {VSPHERE: ("VM monitoring",)},

@@ -39,8 +39,3 @@ class GigabytesField(forms.Field):
         if megabytes > self._most_gb * GB:
             raise ValidationError(self.error_messages["large"], "large", {"most": self._most_gb})
         return megabytes
-
-
-def gigabytes(megabytes: int) -> str:
-    """Return the amount as such a field shows it: a number of GB, or MB with the unit."""
-    return str(megabytes // GB) if megabytes % GB == 0 else f"{megabytes} MB"

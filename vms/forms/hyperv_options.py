@@ -1,6 +1,6 @@
 """The fields in the settings of a machine that only real Windows clusters have.
 
-An option that has not been read has no field. Only a value that differs from the one shown is a change.
+An option that has not been read has no field.
 """
 
 from collections.abc import Iterator
@@ -16,7 +16,6 @@ from vms.domain.windows_settings import mac_digits
 
 MAC = "mac-"
 SERVICE = "integration-"
-SEEN = "seen-"
 MAX_DELAY_SECONDS = 999_999_999
 
 
@@ -46,21 +45,19 @@ class HyperVOptions:
             form.fields[name] = forms.CharField(max_length=2000, required=False)
 
     @property
-    def seen(self) -> dict[str, str]:
-        """The values that the page showed, by field."""
-        sent = self._form.data
-        return {option.field: sent.get(SEEN + option.field, setting_text(option.value)) for option in self._options}
+    def option_fields(self) -> tuple[str, ...]:
+        return tuple(option.field for option in self._options)
 
     @property
-    def service_fields(self) -> tuple[tuple[str, forms.BoundField], ...]:
-        return tuple((option.service, self._form[option.field]) for option in self._options if option.service)
+    def service_fields(self) -> dict[str, str]:
+        """The names of the integration services, by field."""
+        return {option.field: option.service for option in self._options if option.service}
 
     def changed(self) -> Iterator[tuple[Option, str]]:
         """Yield the changed options with their new values, as commands contain them."""
         for option in self._options:
-            seen = self._form.data.get(SEEN + option.field)
             entered = self._form.cleaned_data.get(option.field)
-            if seen is not None and entered is not None and setting_text(entered) != seen:
+            if entered is not None and entered != option.value:
                 yield option, setting_text(entered)
 
     @property

@@ -1,8 +1,4 @@
-"""The form with the settings of one virtual machine.
-
-It sends the values that the page showed when it was opened (`SEEN`). Only what differs from them is changed, so that
-two people can change different settings of a machine at the same time.
-"""
+"""The form that checks the settings of one virtual machine, for its dialog and for the API."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -23,6 +19,7 @@ from clusters.forms.host_addresses import parse_name
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.values import gigabytes
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import Power, VirtualMachine
@@ -30,14 +27,13 @@ from vms.domain.settings import refusal
 from vms.domain.versions import secure_boot_choices
 from vms.domain.vlans import MAX_VLAN, can_have_vlan
 from vms.domain.windows_settings import is_real_windows
-from vms.forms.fields import GigabytesField, gigabytes
+from vms.forms.fields import GigabytesField
 from vms.forms.hyperv_options import HyperVOptions
 from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB, choices_of
 from vms.presenters.machine_settings import SETTINGS, MachineSetting
 from vms.words.actions import OFFLINE_ACTIONS
-from vms.words.hardware import SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
+from vms.words.hardware import BOOT_DEVICES, SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
 
-SEEN = "seen-"
 DISK_SIZE = "size-"
 DETACH = "detach-"
 SWITCH = "switch-"
@@ -49,14 +45,16 @@ VLAN = "vlan-"
 class MachineSettingsForm(forms.Form):
     """All settings of a machine; its disks and adapters have fields of their own."""
 
-    name = forms.CharField(max_length=100, required=False)  # only on the page if machines can be renamed
+    name = forms.CharField(max_length=100, required=False)  # only offered if machines can be renamed
     memory = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB)
     dynamic = forms.BooleanField(required=False)
     minimum = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
     maximum = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
     cpus = forms.IntegerField(min_value=1, max_value=MAX_CPUS)
     dvd = forms.ChoiceField(required=False)
-    boot = forms.MultipleChoiceField(required=False, choices=[(device.value, device.value) for device in BootDevice])
+    boot = forms.MultipleChoiceField(
+        required=False, choices=[(device.value, BOOT_DEVICES[device]) for device in BootDevice]
+    )
     protected_network = forms.ChoiceField(required=False)
     monitor_heartbeat = forms.BooleanField(required=False)
     monitor_applications = forms.BooleanField(required=False)
@@ -67,7 +65,7 @@ class MachineSettingsForm(forms.Form):
     stop_action = forms.ChoiceField(choices=list(STOP_ACTIONS.items()), required=False)
     secure_boot = forms.ChoiceField(required=False)
     tags = forms.CharField(max_length=1000, required=False)
-    notes = forms.CharField(max_length=10_000, required=False, widget=forms.Textarea({"rows": 3}))
+    notes = forms.CharField(max_length=10_000, required=False)
     new_disk = forms.CharField(max_length=100, required=False)
     new_size = GigabytesField(most_gb=MAX_DISK_GB, required=False)
     new_volume = forms.ChoiceField(required=False)
@@ -79,7 +77,8 @@ class MachineSettingsForm(forms.Form):
         self.state = state
         self.vm = vm
         self.role = role
-        super().__init__(data, initial=self._shown_values())
+        self._named = set[str]()
+        super().__init__(data, initial=initial_values(self.stored))
         self._add_hardware_fields()
         self.hyperv = HyperVOptions(self, vm) if is_real_windows(state) else None
         offered = choices_of(state)
@@ -102,10 +101,15 @@ class MachineSettingsForm(forms.Form):
             field = self.fields[name]
             assert isinstance(field, forms.ChoiceField)
             field.choices = list(choices.items())
-        for field in self.fields.values():
-            is_number = isinstance(field, GigabytesField | forms.IntegerField)
-            is_flag = isinstance(field, forms.BooleanField)
-            field.widget.attrs["class"] = "" if is_flag else "input number" if is_number else "input"
+
+    def with_entries(self, entered: Mapping[str, object]) -> "MachineSettingsForm":
+        """Return the form with these values by field. All other settings stay exactly as they are."""
+        data = QueryDict(mutable=True)
+        for field, value in {**{field: self[field].initial for field in self.fields}, **entered}.items():
+            data.setlist(field, value if isinstance(value, list) else ["" if value is None else str(value)])
+        form = MachineSettingsForm(self.state, self.vm, self.role, data)
+        form._named = {*entered, *(("minimum", "maximum") if "dynamic" in entered else ())}
+        return form
 
     @property
     def has_definition_file(self) -> bool:
@@ -151,29 +155,6 @@ class MachineSettingsForm(forms.Form):
         return {setting.field: waiting.get(setting.name) or setting.read(self.vm, self.role) for setting in SETTINGS}
 
     @cached_property
-    def seen(self) -> Mapping[str, str]:
-        """The values that the page showed when it was opened."""
-        return {setting.field: self._seen(setting) for setting in SETTINGS}
-
-    def _seen(self, setting: MachineSetting) -> str:
-        """Return the value that the browser sent, or the stored one if that is not a value of the setting."""
-        stored = self.stored[setting.field]
-        text = plain_lines(self.data.get(SEEN + setting.field, stored))
-        try:
-            setting.show(text)
-        except ValueError:
-            return stored
-        return text
-
-    @property
-    def seen_devices(self) -> Mapping[str, str]:
-        """The switches, VLANs and options that the page showed, by field."""
-        present = {SWITCH + adapter.id: adapter.switch for adapter in self.vm.adapters}
-        present |= {VLAN + adapter.id: str(adapter.vlan) for adapter in self.vm.adapters}
-        seen = {field: self.data.get(SEEN + field, text) for field, text in present.items()}
-        return seen | (self.hyperv.seen if self.hyperv else {})
-
-    @cached_property
     def entered(self) -> Mapping[str, str]:
         """The entered values, in the same form. Only for a valid form."""
         cleaned = self.cleaned_data
@@ -187,17 +168,19 @@ class MachineSettingsForm(forms.Form):
             **{name: str(cleaned[name] or cleaned["memory"]) if is_dynamic else "0" for name in ("minimum", "maximum")},
             **{name: setting_text(cleaned[name]) for name in ("monitor_heartbeat", "monitor_applications")},
             **{
-                name: self.seen[name] if self.hyperv else without_spaces(cleaned[name]) for name in ("services", "tags")
+                name: self.stored[name] if self.hyperv else without_spaces(cleaned[name])
+                for name in ("services", "tags")
             },
             "boot": ",".join(cleaned["boot"]) or self.stored["boot"],
         }
 
     def changed(self) -> tuple[MachineSetting, ...]:
         """Return the settings that the user has changed."""
-        return tuple(setting for setting in SETTINGS if self.entered[setting.field] != self.seen[setting.field])
+        named = (setting for setting in SETTINGS if setting.field in self._named)
+        return tuple(setting for setting in named if self.entered[setting.field] != self.stored[setting.field])
 
     def clean(self) -> dict[str, Any]:
-        """Check what depends on several fields, and report what somebody else has changed meanwhile."""
+        """Check what depends on several fields."""
         cleaned: dict[str, Any] = super().clean() or {}
         if cleaned.get("dynamic") and cleaned.get("memory"):
             self._check_memory(cleaned["memory"], cleaned.get("minimum"), cleaned.get("maximum"))
@@ -213,8 +196,6 @@ class MachineSettingsForm(forms.Form):
         if self.hyperv:
             self.hyperv.check()
             self._check_disk_name(cleaned.get("new_disk", ""), cleaned.get("new_file", ""))
-        if not self.errors:
-            self._check_conflicts()
         return cleaned
 
     def _check_memory(self, memory_mb: int, least_mb: int | None, most_mb: int | None) -> None:
@@ -230,30 +211,6 @@ class MachineSettingsForm(forms.Form):
         elif name.casefold() in {disk.name.casefold() for disk in self.vm.disks}:
             self.add_error("new_size", _("The virtual machine already has a disk with this name."))
 
-    def _check_conflicts(self) -> None:
-        text = _("Somebody else has changed this to %(value)s. Apply again to replace it.")
-        for setting in self.changed():
-            if self.stored[setting.field] not in (self.seen[setting.field], self.entered[setting.field]):
-                self.add_error(setting.field, text % {"value": setting.show(self.stored[setting.field])})
-
-    def _shown_values(self) -> dict[str, Any]:
-        """Return the initial values of the fields."""
-        stored = self.stored
-        is_dynamic = stored["maximum"] != "0"
-        return {
-            **stored,
-            "memory": gigabytes(int(stored["memory"])),
-            "dynamic": is_dynamic,
-            "minimum": gigabytes(int(stored["minimum"] if is_dynamic else stored["memory"])),
-            "maximum": gigabytes(int(stored["maximum"] if is_dynamic else stored["memory"])),
-            "boot": stored["boot"].split(","),
-            "monitor_heartbeat": stored["monitor_heartbeat"] == "on",
-            "monitor_applications": stored["monitor_applications"] == "on",
-            "services": stored["services"].replace(",", ", "),
-            "tags": stored["tags"].replace(",", ", "),
-            "new_adapter": "-",
-        }
-
     def _add_hardware_fields(self) -> None:
         for disk in self.vm.disks:
             size = gigabytes(disk.size_mb) if disk.size_mb else ""  # unknown
@@ -261,14 +218,31 @@ class MachineSettingsForm(forms.Form):
             self.fields[DETACH + disk.id] = forms.BooleanField(required=False)
         switches = dict(choices_of(self.state)["switch"])
         for adapter in self.vm.adapters:
-            own = (adapter.switch, self.data.get(SEEN + SWITCH + adapter.id, adapter.switch))
-            choices = list({**{name: name or _("Not connected") for name in own}, **switches}.items())
+            choices = list({adapter.switch: adapter.switch or _("Not connected"), **switches}.items())
             switch = forms.ChoiceField(choices=choices, required=False, initial=adapter.switch)
             self.fields[SWITCH + adapter.id] = switch
             self.fields[UNPLUG + adapter.id] = forms.BooleanField(required=False)
             if can_have_vlan(self.state, adapter):
                 vlan = forms.IntegerField(min_value=1, max_value=MAX_VLAN, required=False, initial=adapter.vlan or None)
                 self.fields[VLAN + adapter.id] = vlan
+
+
+def initial_values(stored: Mapping[str, str]) -> dict[str, Any]:
+    """Return what the fields show for these values, which are texts as in commands."""
+    is_dynamic = stored["maximum"] != "0"
+    return {
+        **stored,
+        "memory": gigabytes(int(stored["memory"])),
+        "dynamic": is_dynamic,
+        "minimum": gigabytes(int(stored["minimum"] if is_dynamic else stored["memory"])),
+        "maximum": gigabytes(int(stored["maximum"] if is_dynamic else stored["memory"])),
+        "boot": stored["boot"].split(","),
+        "monitor_heartbeat": stored["monitor_heartbeat"] == "on",
+        "monitor_applications": stored["monitor_applications"] == "on",
+        "services": stored["services"].replace(",", ", "),
+        "tags": stored["tags"].replace(",", ", "),
+        "new_adapter": "-",
+    }
 
 
 def plain_lines(text: object) -> str:

@@ -1,14 +1,14 @@
-"""What a user has changed in the settings of a virtual machine: the command for it, and a summary for the page."""
+"""What a user has changed in the settings of a virtual machine: the command for it, and a summary for the API."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from hashlib import blake2s
 
-from django.forms import BoundField
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.commands import Command
+from clusters.domain.state import State
 from clusters.domain.verdicts.age import OUTDATED, is_marked_as_old
 from clusters.domain.versions.features import not_in_version
 from clusters.presenters.words import values
@@ -17,9 +17,9 @@ from clusters.presenters.words.sentences import sentence
 from vms.domain import settings, sizing
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter, NewDisk
+from vms.domain.items import VirtualMachine
 from vms.domain.live_changes import waits_for_start
 from vms.domain.windows_settings import needs_off
-from vms.forms.hyperv_options import SERVICE
 from vms.forms.settings import DETACH, DISK_SIZE, SWITCH, UNPLUG, VLAN, MachineSettingsForm
 from vms.presenters.device_changes import device_changes
 
@@ -31,51 +31,6 @@ class Change:
     label: str
     text: str
     waits: bool
-
-
-@dataclass(frozen=True, slots=True)
-class Changes:
-    """All changes, those that are applied immediately first.
-
-    Real Windows clusters refuse those in `at_next_start` until the machine is off.
-    `fit` says whether the machine still fits on its node, `refusal` why the cluster would refuse the changes.
-    """
-
-    at_once: tuple[Change, ...]
-    at_next_start: tuple[Change, ...]
-    fit: str = ""
-    refusal: str = ""
-    effects: tuple[str, ...] = ()  # what they interrupt or destroy
-
-    @property
-    def count(self) -> int:
-        return len(self.at_once) + len(self.at_next_start)
-
-
-WITHOUT_MESSAGES = (
-    "dynamic",
-    "boot",
-    "monitor_",
-    "new_disk",
-    "new_file",
-    "new_volume",
-    DETACH,
-    SWITCH,
-    UNPLUG,
-    "start_action",
-    "stop_action",
-    "secure_",
-    "has_tpm",
-    "processor_",
-    SERVICE,
-)
-"""Beginnings of the names of fields that accept everything that the page can send."""
-
-
-def fields_with_messages(form: MachineSettingsForm) -> tuple[BoundField, ...]:
-    """Return the fields that may show an error."""
-    hidden = ("tags", "services", *(() if "has_tpm" in form.fields else ("tpm_confirmed",))) if form.hyperv else ()
-    return tuple(form[name] for name in form.fields if not name.startswith((*WITHOUT_MESSAGES, *hidden)))
 
 
 def command(form: MachineSettingsForm) -> SetMachine:
@@ -109,13 +64,13 @@ def command(form: MachineSettingsForm) -> SetMachine:
 def _changed_adapters(
     form: MachineSettingsForm, adapters: list[str], prefix: str, empty: str
 ) -> Iterator[tuple[str, str]]:
-    """Yield the values that differ from those that the page showed. An adapter that it did not show stays as it is."""
+    """Yield the values that differ from the present ones."""
     for adapter in adapters:
         field = prefix + adapter
-        if field in form.data and field in form.cleaned_data:
-            text = str(form.cleaned_data[field] or empty)
-            if text != form.seen_devices[field]:
-                yield adapter, text
+        if field in form.fields and (text := str(form.cleaned_data[field] or empty)) != str(
+            form[field].initial or empty
+        ):
+            yield adapter, text
 
 
 def _new_disks(form: MachineSettingsForm) -> Iterator[NewDisk]:
@@ -139,41 +94,40 @@ def _free_id(form: MachineSettingsForm) -> str:
     return next(name for number in range(1, len(used) + 2) if (name := f"net{number}") not in used)
 
 
-def present_changes(form: MachineSettingsForm) -> Changes:
-    """Return the summary of the form; an empty one while it has errors."""
-    if not form.is_valid():
-        return Changes((), ())
+def present_changes(form: MachineSettingsForm) -> list[Change]:
+    """Return the changes of a valid form, those that are applied immediately first."""
     wanted = command(form)
-    changes = (*_changes(form, wanted), *_option_changes(form, wanted))
-    at_once, later = ([change for change in changes if change.waits is waits] for waits in (False, True))
-    refusal = not_in_version(form.state, wanted) or settings.refusal(form.state, wanted)
-    names = names_of(form.state)
-    effects = tuple(sentence(effect, names) for effect in content_effects([wanted], form.state))
-    return Changes(tuple(at_once), tuple(later), _fit(form), sentence(refusal, names), effects)
+    return sorted((*_changes(form, wanted), *_option_changes(form, wanted)), key=lambda change: change.waits)
 
 
-def _waits(form: MachineSettingsForm, name: str, text: str = "") -> bool:
-    return waits_for_start(form.state, form.vm, name, text) or needs_off(form.state, form.vm, name, text)
+def refusal_of(state: State, wanted: Command) -> str:
+    """Return why the cluster would refuse the changes, or ""."""
+    return sentence(not_in_version(state, wanted) or settings.refusal(state, wanted), names_of(state))
+
+
+def waits(state: State, vm: VirtualMachine, name: str, text: str = "") -> bool:
+    """Return whether the value is stored for the next start or, on Windows, refused until the machine is off."""
+    return waits_for_start(state, vm, name, text) or needs_off(state, vm, name, text)
 
 
 def _changes(form: MachineSettingsForm, wanted: SetMachine) -> Iterator[Change]:
     for setting in form.changed():
-        texts = setting.show(form.seen[setting.field]), setting.show(form.entered[setting.field])
+        texts = setting.show(form.stored[setting.field]), setting.show(form.entered[setting.field])
         text = _("changed") if setting.field == "notes" else " → ".join(text or "–" for text in texts)
-        yield Change(str(setting.label), text, _waits(form, setting.name, form.entered[setting.field]))
+        yield Change(str(setting.label), text, waits(form.state, form.vm, setting.name, form.entered[setting.field]))
     for change in device_changes(form.vm, wanted, names_of(form.state)):
-        yield Change(change.label, change.text, bool(change.part) and _waits(form, change.part))
+        yield Change(change.label, change.text, bool(change.part) and waits(form.state, form.vm, change.part))
 
 
 def _option_changes(form: MachineSettingsForm, wanted: SetMachine) -> Iterator[Change]:
     words = {"on": _("on"), "off": _("off")}
     for option, text in form.hyperv.changed() if form.hyperv else ():
-        yield Change(option.label, words.get(text) or f"{text} s", _waits(form, option.field, text))
+        yield Change(option.label, words.get(text) or f"{text} s", waits(form.state, form.vm, option.field, text))
     for service, text in wanted.monitored:
         yield Change(_("Monitoring of %(name)s") % {"name": service}, words[text], waits=False)
 
 
-def _fit(form: MachineSettingsForm) -> str:
+def fit_text(form: MachineSettingsForm) -> str:
     """Return whether the machine still fits on its node with its new memory, or "" if that does not change."""
     memory_mb = form.cleaned_data["memory"]
     if memory_mb == form.role.memory_mb or not form.role.owner or form.shows_memory_in_use:

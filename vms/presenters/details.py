@@ -102,7 +102,7 @@ def _hardware(subject: TabSubject, vm: VirtualMachine) -> tuple[Fact, ...]:
     shared = disk is not None and disk.use == DiskUse.SHARED_VOLUME
     processors = _("unknown") if vm.cpus is None else _("%(count)s virtual") % {"count": vm.cpus}
     facts = [
-        Fact(_("Memory"), values.memory(vm.memory_mb), setting="memory_mb"),
+        Fact(_("Memory"), values.memory(vm.memory_mb), setting="memory"),
         Fact(_("Processors"), processors, setting="cpus"),
     ]
     if disk is not None:

@@ -1,130 +1,70 @@
-"""The page with the settings of a virtual machine. All changes are applied together, with one command."""
-
-from uuid import uuid4
+"""The address of a machine's settings: its page with the dialog open. The dialog itself posts to "properties"."""
 
 from django.http import Http404, HttpResponse, QueryDict
-from django.shortcuts import redirect, render
-from django.urls import reverse
-from django.utils.translation import gettext as _
+from django.shortcuts import redirect
 from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.access.permissions import Denied
-from clusters.domain.items import Role
+from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.limits import Refusals
-from clusters.domain.requests.form_tokens import form_token
-from clusters.ledger import notify
-from clusters.operations import services
 from clusters.presenters.forecasts.present_verdicts import state_with_age
-from clusters.presenters.words import states
+from clusters.presenters.properties.edits import Edit
 from clusters.presenters.words.sentences import sentence
-from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.acting.outcomes import request_command
+from clusters.views.editing.properties import form_context, show_changes
+from clusters.views.frame import UserRequest, cluster_page, cluster_view, render_page
+from clusters.views.pages import item_content
 from clusters.views.visit import Visit
 from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
-from vms.domain.windows_settings import is_real_windows
-from vms.forms.hardware_rows import adapter_rows, boot_rows, disk_rows
-from vms.forms.known_settings import known_settings
-from vms.forms.settings import SEEN, MachineSettingsForm
-from vms.forms.settings_changes import command, fields_with_messages, present_changes
-from vms.forms.settings_sections import sections
-from vms.words.hardware import FIRMWARE, SECURE_BOOT
-
-ACTION = "configure-machine"
+from vms.forms.dialog.own_fields import ACTION
+from vms.forms.dialog.page_posts import as_from_dialog
+from vms.forms.settings import MachineSettingsForm
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
 def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
-    """Show the settings (GET), or request the changes (POST)."""
-    vm, role = _machine(visit, key)
-    if "waiting" in request.GET:  # the page without a form asks whether the settings have been read
-        return HttpResponse(status=204, headers={} if unknown_settings(vm) else {"HX-Refresh": "true"})
-    if request.method == "GET" and is_real_windows(visit.state):
-        notify.role_opened(visit.cluster.pk, key)
-    if unknown_settings(vm):
-        return _show_known(request, visit, vm, role)
+    """Show the dialog (GET), or request the changes of a form in the released format (POST)."""
+    edit = _edit(request, visit, key)
+    is_unread = edit.own is not None and edit.own.is_unread
+    if "waiting" in request.GET:
+        return HttpResponse(status=204, headers={} if is_unread else {"HX-Refresh": "true"})
     if request.method != "POST":
-        return _show(request, visit, _form(visit, key))
-    visit.require_action(ACTION, [Key(Role.kind, key)])
-    form = _form(visit, key, request.POST)
-    if not form.is_valid():
-        return _show(request, visit, form, status=422)
-    if present_changes(form).count:
-        try:
-            services.request(
-                visit.cluster, command(form), visit.user, token=form_token(request.POST.get("token", ""))[:40]
-            )
-        except (services.Refused, Denied) as refused:
-            form.add_error(None, sentence(refused.message, visit.names))
-            return _show(request, visit, form, status=403 if isinstance(refused, Denied) else 409)
+        return _show(request, visit, edit)
+    if is_unread:
+        return _show(request, visit, edit, status=409)
+    visit.require_action(ACTION, edit.keys)
+    if edit.errors or edit.has_conflict:
+        return _show(request, visit, edit, status=422)
+    try:
+        if edit.commands and (refusal := request_command(request, visit, edit.commands[0])):
+            return _show(request, visit, edit, refusal, 409)
+    except Denied as denied:
+        return _show(request, visit, edit, sentence(denied.message, visit.names), 403)
     return redirect("role", visit.cluster.slug, key)
 
 
 @require_POST
 @cluster_view
 def changes(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
-    """Return the summary of the changes that are entered now."""
+    """List the changes of a form in the released format."""
     visit.require_action(ACTION, [Key(Role.kind, key)])
-    form = _form(visit, key, request.POST)
-    context = {
-        "cluster": visit.cluster,
-        "form": form,
-        "changes": present_changes(form),
-        "fields": fields_with_messages(form),
-        "is_update": True,
-    }
-    return render(request, "vms/changesupdate.html", context)
+    return show_changes(request, visit, _edit(request, visit, key))
 
 
-def _machine(visit: Visit, key: str) -> tuple[VirtualMachine, Role]:
-    """Return a machine and its role. Raises Http404."""
-    vm = visit.state.find(VirtualMachine, key)
-    role = visit.state.find(Role, key)
+def _edit(request: UserRequest, visit: Visit, key: str) -> Edit:
+    """Return the settings of the machine with what is posted, which is at most one command. Raises Http404."""
+    state = state_with_age(visit.cluster)
+    vm, role = state.find(VirtualMachine, key), state.find(Role, key)
     if vm is None or role is None:
         raise Http404
-    return vm, role
+    has_entries = request.method == "POST" and not unknown_settings(vm)
+    posted = as_from_dialog(MachineSettingsForm(state, vm, role), request.POST) if has_entries else QueryDict()
+    return Edit(state, [key_of(role)], visit.rights, posted)
 
 
-def _form(visit: Visit, key: str, data: QueryDict | None = None) -> MachineSettingsForm:
-    """Return the form of a machine. Raises Http404, also if there is no form because settings are unknown."""
-    vm, role = _machine(visit, key)
-    if unknown_settings(vm):
-        raise Http404
-    return MachineSettingsForm(state_with_age(visit.cluster), vm, role, data)
-
-
-def _crumbs(visit: Visit, vm: VirtualMachine) -> tuple[Crumb, ...]:
-    machine = Crumb(vm.name, reverse("role", args=[visit.cluster.slug, vm.id]))
-    return Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), machine, Crumb(_("Settings"))
-
-
-def _show_known(request: UserRequest, visit: Visit, vm: VirtualMachine, role: Role) -> HttpResponse:
-    """Show the settings without a form, whose fields would have to invent values."""
-    context = {"vm": vm, "settings": known_settings(visit.state, vm, role)}
-    status = 409 if request.method == "POST" else 200
-    return render_page(request, visit, "vms/knownsettings.html", _crumbs(visit, vm), context, status)
-
-
-def _show(request: UserRequest, visit: Visit, form: MachineSettingsForm, status: int = 200) -> HttpResponse:
-    denied = visit.action_refusal(ACTION, Key(Role.kind, form.role.id))
-    context = {
-        "form": form,
-        "vm": form.vm,
-        "mark": states.role_mark(form.role),
-        "owner": visit.names.get(form.role.owner, form.role.owner),
-        "disks": disk_rows(form),
-        "adapters": adapter_rows(form),
-        "boot": boot_rows(form),
-        "sections": sections(form),
-        "firmware": FIRMWARE[form.vm.firmware],
-        "secure_boot": SECURE_BOOT[form.vm.secure_boot] if form.vm.secure_boot else "",
-        # A value that was reported as changed by somebody else may now be replaced.
-        "seen": [(SEEN + name, form.stored[name] if name in form.errors else text) for name, text in form.seen.items()],
-        "seen_devices": [(SEEN + name, text) for name, text in form.seen_devices.items()],
-        "changes": present_changes(form) if form.is_bound else None,
-        "token": uuid4().hex,
-        "may_change": not denied,
-        "refusal": sentence(Refusals(visit.state).everything or (denied if visit.has_actions else None), visit.names),
-    }
-    return render_page(request, visit, "vms/settings.html", _crumbs(visit, form.vm), context, status)
+def _show(request: UserRequest, visit: Visit, edit: Edit, error: str = "", status: int = 200) -> HttpResponse:
+    crumbs, content = item_content(request, visit, Role.kind, edit.keys[0].id)
+    context = content | form_context(visit, edit, error)
+    return render_page(request, visit, "vms/settings/page.html", crumbs, context, status)

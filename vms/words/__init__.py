@@ -6,8 +6,9 @@ from clusters.presenters.words.catalogue.eventlog import EVENTS
 from clusters.presenters.words.comparison import PARTS
 from clusters.presenters.words.events import CATEGORIES, LOGS, SOURCES
 from clusters.presenters.words.fields import FIELDS, VALUES
+from clusters.presenters.words.property_headings import HEADINGS
 from clusters.presenters.words.sentences import catalogue_plus
-from clusters.presenters.words.submenus import HINTS, SECTIONS
+from clusters.presenters.words.submenus import HINTS
 from vms.words import (
     actions,
     comparison,
@@ -19,6 +20,7 @@ from vms.words import (
     needs,
     repairs,
     sentences,
+    settings,
 )
 
 TEXTS = (
@@ -29,7 +31,7 @@ TEXTS = (
     OPERATIONS.plus(actions.OPERATIONS | lifecycle_actions.OPERATIONS | repairs.OPERATIONS),
     QUESTIONS.plus(actions.QUESTIONS | lifecycle_actions.QUESTIONS),
     CHOICES.plus(actions.CHOICES),
-    SECTIONS.plus(actions.SECTIONS),
+    HEADINGS.plus(settings.HEADINGS),
     HINTS.plus(actions.HINTS),
     KNOWN.plus(actions.KNOWN | lifecycle_actions.KNOWN),
     READS.plus(actions.READS | lifecycle_actions.READS),

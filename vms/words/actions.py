@@ -102,10 +102,6 @@ ACTIONS = {
         hint=lazy("as Hyper-V Manager would"),
     ),
 }
-SECTIONS = {
-    "configure-machine": lazy("Disks, network adapters, notes…"),
-    "set-monitoring": lazy("Monitoring"),
-}
 HINTS = {
     "shut-down": lazy("Closes the applications first"),
     "save": lazy("Keeps the memory on disk, and continues from there"),

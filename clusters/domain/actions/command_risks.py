@@ -68,6 +68,11 @@ def immediate_effects(commands: Sequence[Command], state: State) -> tuple[Messag
     return (*_joined(_immediate(commands, state)), *weakenings(commands, state))
 
 
+def later_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
+    """Return only what the stored settings make other actions do later."""
+    return _joined(effect for one in commands for effect in side_effects.effects(one, state) if effect.is_later)
+
+
 def effects_beyond(command: Command, state: State, risk: int, immediate: int) -> tuple[Message, ...]:
     """Return the effects that exceed earlier results of `risk_of` and `immediate_risk`.
 

@@ -10,6 +10,7 @@ from clusters.domain.bookings import INACTIVE, Bookings
 from clusters.domain.commands import Command
 from clusters.domain.editing.affinity_changes import rule_of
 from clusters.domain.items import Item, Node, Resource, Role, key_of
+from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed, split_names
@@ -63,11 +64,14 @@ CHANGED_ITEMS: Table[type, Callable[[Any, State], Iterable[Item]]] = Table({
 
 
 def changed_items(requested: Sequence[Command], state: State) -> list[Item]:
-    changed: list[Item] = []
-    for command in requested:
-        with suppress(ValueError):  # such a command is refused
-            changed += CHANGED_ITEMS[type(command)](command, state) if type(command) in CHANGED_ITEMS else ()
-    return changed
+    """Return the items after these commands. Commands of different classes may change the same item."""
+    changed: dict[Key, Item] = {}
+    for kind in dict.fromkeys(type(command) for command in requested if type(command) in CHANGED_ITEMS):
+        before = state.with_changes(changed.items()) if changed else state
+        for command in (command for command in requested if type(command) is kind):
+            with suppress(ValueError):  # such a command is refused
+                changed.update((key_of(item), item) for item in CHANGED_ITEMS[kind](command, before))
+    return list(changed.values())
 
 
 def weakenings(requested: Sequence[Command], state: State) -> tuple[Message, ...]:

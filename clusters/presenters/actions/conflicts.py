@@ -27,7 +27,7 @@ UNCOMPARED = frozenset({AnswerKind.NODE, AnswerKind.DISK, AnswerKind.OBJECT})
 def with_values(dialog: Dialog, action: Action, state: State, keys: Sequence[Key], posted: QueryDict) -> Dialog:
     """Return the dialog with the stored values, and with both values of each setting that another user has changed
     since `posted` was shown."""
-    stored = {question.name: _stored(question, action, state, keys) for question in _settings(action)}
+    stored = {question.name: stored_answers(question, action, state, keys) for question in _settings(action)}
     names = names_of(state)
     conflicts = {
         question.name: _both_values(question, action, value, _entered(question, posted), names)
@@ -48,7 +48,7 @@ def changed_meanwhile(
     for question in _settings(action):
         shown = posted.getlist(SEEN + question.name)
         entered = _entered(question, posted)
-        stored = _stored(question, action, state, keys)
+        stored = stored_answers(question, action, state, keys)
         # A setting that is selected by name has a value for each name: only the selected one would be overwritten.
         value = next((value for value in stored if value.startswith(f"{entered}: ")), stored[0])
         if shown and value not in shown and value != entered:
@@ -71,7 +71,7 @@ def _settings(action: Action) -> list[Question]:
     return [question for question in action.questions if question.answer not in UNCOMPARED]
 
 
-def _stored(question: Question, action: Action, state: State, keys: Sequence[Key]) -> tuple[str, ...]:
+def stored_answers(question: Question, action: Action, state: State, keys: Sequence[Key]) -> tuple[str, ...]:
     """Return the stored value in the form of an answer."""
     if answers := KNOWN.get((action.name, question.name)):
         return tuple(text for _name, text in answers(state, keys[0])) or ("",)

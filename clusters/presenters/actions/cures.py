@@ -15,7 +15,8 @@ from clusters.domain.observing.lifecycle import WARNING
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.tables import Table
-from clusters.presenters.actions.links import action_title, address
+from clusters.presenters.actions.links import action_title, address, properties_address
+from clusters.presenters.actions.property_parts import main_resources
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
 
@@ -76,13 +77,15 @@ def other_owners(state: State, slug: str, role: Role) -> Iterator[Cure]:
     limited = (one for one in state.resources_of(role.id) if one.possible_owners is not None)
     keys = [key_of(one) for one in limited if others and others.isdisjoint(one.possible_owners or ())]
     if keys and registry.check_action(action, state, keys, Tier.OPERATOR).accepts:
+        is_in_form = tuple(keys) == main_resources(state, [key_of(role)])
+        form = f"{properties_address(slug, [key_of(role)])}&setting=possible_owners"
         yield Cure(
             label=action_label(action.name),
             title=action_title(action, role.name),
             text=gettext("Allows further nodes. Then drain the node again."),
             cost="",
             icon=action.icon,
-            href=address(action, slug, keys),
+            href=form if is_in_form else address(action, slug, keys),
             immediate=False,
         )
 

@@ -12,14 +12,19 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
-from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
-from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS, action_title, command_address, forecast_address
+from clusters.presenters.actions.links import (
+    MAX_FORECAST_OBJECTS,
+    action_title,
+    are_machines,
+    command_address,
+    forecast_address,
+)
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import counts
 from clusters.presenters.words.actions import ACTIONS
@@ -84,7 +89,7 @@ def dialog(
     titles = {key: name_of(state, key) for key in keys}
     text = ACTIONS.get(action.name)
     affected = entry.accepts or keys
-    title = action_title(action, titles[keys[0]] if len(keys) == 1 else _count_text(state, affected))
+    title = action_title(action, titles[keys[0]] if len(keys) == 1 else selection_text(state, affected))
     raised = raised_risks.of_action(action, state, keys, answers)
     risk = max(action.risk, raised.risk)
     effects = dict.fromkeys((*raised.effects, *registry.consequences(action, state, affected)))
@@ -148,7 +153,7 @@ def _reason(entry: OfferedAction, key: Key, names: dict[str, str]) -> str:
     return next((sentence(reason, names) for refused, reason in entry.refuses if refused == key), "")
 
 
-def _count_text(state: State, keys: Sequence[Key]) -> str:
+def selection_text(state: State, keys: Sequence[Key]) -> str:
     """Return the number of objects with their kind, such as "3 virtual machines"."""
-    machines = all(isinstance(item := state.get(key), Role) and item.type == "virtual-machine" for key in keys)
+    machines = are_machines(state, keys)
     return counts.count_text("machines", len(keys)) if machines else counts.of_kind(keys[0].kind, len(keys))

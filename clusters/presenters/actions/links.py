@@ -1,15 +1,18 @@
 """Titles, addresses and refusals of actions, for menus, dialogs and links on pages."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from urllib.parse import urlencode
 
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, AnswerKind
 from clusters.domain.actions.permits import Rights
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.states import RoleType
 from clusters.domain.values.tables import Table
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.names import names_of
@@ -90,6 +93,17 @@ def command_address(action: Action, slug: str, kind: str) -> str:
 def submenu_address(submenu: str, slug: str, keys: Sequence[Key], list_filter: str = "") -> str:
     """Return the address of the actions in a submenu, for these objects or for the filter that selects them."""
     return f"{reverse('menu-root', args=[slug])}?{list_filter or _query(keys)}&{urlencode({'submenu': submenu})}"
+
+
+def are_machines(state: State, keys: Iterable[Key]) -> bool:
+    """Return whether all these objects are virtual machines."""
+    roles = (state.find(Role, key.id) if key.kind in ("role", "vm") else None for key in keys)
+    return all(role is not None and role.type is RoleType.VIRTUAL_MACHINE for role in roles)
+
+
+def properties_label(state: State, keys: Sequence[Key]) -> str:
+    """Return the name of the form with all settings of these objects."""
+    return _("Settings") if are_machines(state, keys) else _("Properties")
 
 
 def properties_address(slug: str, keys: Sequence[Key], list_filter: str = "") -> str:

@@ -23,6 +23,7 @@ from clusters.presenters.actions.links import (
     opens_node_menu,
     opens_patching,
     properties_address,
+    properties_label,
     submenu_address,
 )
 from clusters.presenters.actions.pages import OBJECT_PAGES
@@ -115,7 +116,7 @@ def action_menu(
         title = f"{SUBMENUS[submenu]} · {title}" if submenu in SUBMENUS else title
         return Menu(title, "", _in_groups(shown), is_submenu=True)
     notice = sentence(entries[0].refusal) if rights is Tier.READER and entries else ""
-    folded = _folded(lines, cluster.slug, keys, list_filter)
+    folded = _folded(lines, state, cluster.slug, keys, list_filter)
     visible = {line.item.name for line in folded}
     shortcuts = tuple(line.item for line in actions if line.item.letter and line.item.name not in visible)
     return Menu(title, state_word, _in_groups(map(_for_pane, folded) if pane else folded), notice, shortcuts=shortcuts)
@@ -143,25 +144,25 @@ def _one_by_one(entry: OfferedAction, state: State, keys: Sequence[Key], rights:
     return registry.check_action(action, state, keys, rights)
 
 
-def _folded(lines: Sequence[Line], slug: str, keys: Sequence[Key], list_filter: str) -> list[Line]:
+def _folded(lines: Sequence[Line], state: State, slug: str, keys: Sequence[Key], list_filter: str) -> list[Line]:
     """Return the lines of the menu itself. A submenu is one line. If it has one action, that action is the line."""
     folded = [line for line in lines if line.submenu is None]
     for submenu in dict.fromkeys(line.submenu for line in lines if line.submenu and line.submenu is not IN_TABS):
         inside = [line.item for line in lines if line.submenu == submenu]
         if submenu is PROPERTIES and keys[0].kind in WITH_PROPERTIES:
-            item = _properties_item(slug, keys, list_filter)
+            item = _properties_item(state, slug, keys, list_filter)
         else:
             item = inside[0] if len(inside) == 1 else _submenu_item(submenu, inside, slug, keys, list_filter)
         folded.append(Line(submenu.group, submenu.place, None, item))
     return folded
 
 
-def _properties_item(slug: str, keys: Sequence[Key], list_filter: str) -> MenuItem:
+def _properties_item(state: State, slug: str, keys: Sequence[Key], list_filter: str) -> MenuItem:
     """Return the line that opens one form instead of a dialog for each setting."""
     return MenuItem(
         name=PROPERTIES.name,
         dom_id=f"act-{PROPERTIES.name}",
-        label=f"{SUBMENUS[PROPERTIES.name]}…",
+        label=f"{properties_label(state, keys)}…",
         icon=PROPERTIES.icon,
         href=properties_address(slug, keys, list_filter),
         post=False,

@@ -36,7 +36,7 @@ def parts(state: State, keys: Sequence[Key]) -> list[PropertyPart]:
     found = [PropertyPart(action, tuple(keys)) for action in registry.shared_actions(state, keys) if is_setting(action)]
     if keys[0].kind == "cluster":
         return [*found, *(PropertyPart(action, tuple(keys), group) for group, action in property_actions(state))]
-    owners = _main_resources(state, keys) if keys[0].kind in ("role", "vm") else ()
+    owners = main_resources(state, keys) if keys[0].kind in ("role", "vm") else ()
     if owners and len(owners) == len(keys):
         found.append(PropertyPart(registry.ACTIONS["set-possible-owners"], owners))
     return found
@@ -49,7 +49,7 @@ def is_setting(action: Action) -> bool:
     return action.submenu is PROPERTIES and action.name not in PAGES and not has_list and not has_target
 
 
-def _main_resources(state: State, roles: Sequence[Key]) -> tuple[Key, ...]:
+def main_resources(state: State, roles: Sequence[Key]) -> tuple[Key, ...]:
     """Return the resource of each role that needs all others, such as the virtual machine itself.
 
     A role that has several such resources is omitted.

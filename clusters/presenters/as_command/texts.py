@@ -15,6 +15,7 @@ class Call:
 
     `path` follows the address of the cluster in the API. `verb` and `cmdlet` begin the commands of ccon and PowerShell.
     `confirm` is None unless the request destroys something, and empty until the user has confirmed it.
+    `patch` is the body of a PATCH, instead of `fields`. The PowerShell module has no command for such a request.
     """
 
     path: str
@@ -23,6 +24,7 @@ class Call:
     fields: Mapping[str, Value]
     objects: tuple[str, ...] = ()
     confirm: str | None = None
+    patch: Mapping[str, object] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,13 +40,15 @@ def command_texts(console: str, slug: str, calls: Sequence[Call]) -> tuple[Comma
     """Return the calls for each client. `console` is the address of the start page."""
     return (
         CommandText("ccon", _("Command line (bash, zsh)"), "\n".join(_ccon(slug, call) for call in calls)),
-        CommandText("powershell", "PowerShell", "\n".join(_powershell(slug, call) for call in calls)),
+        CommandText("powershell", "PowerShell", "\n".join(_powershell(console, slug, call) for call in calls)),
         CommandText("curl", _("API (curl)"), "\n".join(_curl(console, slug, call) for call in calls)),
     )
 
 
 def _ccon(slug: str, call: Call) -> str:
     fields = {**call.fields, "confirm": call.confirm} if call.confirm else call.fields
+    if call.patch:
+        fields = {"data": json_text(call.patch)}
     options = [word for name, value in fields.items() for word in _options(name, value)]
     objects = [shell_word(name) for name in call.objects]
     is_like_option = any(name.startswith("-") for name in call.objects)
@@ -64,7 +68,18 @@ def _options(name: str, value: Value) -> Iterator[str]:
             yield f"{option}{'=' if text.startswith('-') else ' '}{shell_word(text)}"
 
 
-def _powershell(slug: str, call: Call) -> str:
+def _address(console: str, slug: str, call: Call) -> str:
+    return f"{console}api/v1/clusters/{slug}/{call.path}"
+
+
+def _powershell(console: str, slug: str, call: Call) -> str:
+    if call.patch:
+        lines = (
+            f"Invoke-RestMethod -Method Patch -Uri {powershell_word(_address(console, slug, call))}",
+            '-Headers @{Authorization = "Bearer $env:CCON_TOKEN"} -ContentType "application/json; charset=utf-8"',
+            f"-Body {powershell_word(json_text(call.patch))}",
+        )
+        return " `\n  ".join(lines)
     objects = [_argument(list(call.objects))] if call.objects else []
     parameters = [_parameter(name, value) for name, value in {"cluster": slug, **call.fields}.items()]
     return " ".join((call.cmdlet, *objects, *parameters, *(["-Force"] if call.confirm else [])))
@@ -89,8 +104,8 @@ def _curl(console: str, slug: str, call: Call) -> str:
     objects = {"objects": call.objects} if call.objects else {}
     confirm = {} if call.confirm is None else {"confirm": call.confirm}
     lines = (
-        "curl " + shell_word(f"{console}api/v1/clusters/{slug}/{call.path}"),
+        ("curl -X PATCH " if call.patch else "curl ") + shell_word(_address(console, slug, call)),
         '-H "Authorization: Bearer $CCON_TOKEN" -H "Content-Type: application/json"',
-        "-d " + shell_word(json_text({**objects, **call.fields, **confirm})),
+        "-d " + shell_word(json_text(call.patch or {**objects, **call.fields, **confirm})),
     )
     return " \\\n  ".join(lines)

@@ -99,7 +99,7 @@ def policy_facts(subject: TabSubject) -> tuple[Fact, ...]:
     return (
         Fact(_("Priority"), values.word(values.PRIORITIES, role.priority), setting="priority"),
         Fact(_("Preferred owners"), preferred, placement_href, setting="preferred_owners"),
-        *([Fact(_("Possible owners"), possible, placement_href)] if possible else []),
+        *([Fact(_("Possible owners"), possible, placement_href, setting="possible_owners")] if possible else []),
         _failures(subject),
         Fact(_("Failback"), _failback(role), hint=_time_zone(subject), setting="failback"),
         *([_anti_affinity(role)] if role.anti_affinity else []),

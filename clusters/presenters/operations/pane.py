@@ -15,12 +15,14 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.undo import UNDO_PERIOD
+from clusters.domain.state import State
 from clusters.incidents.acknowledging import unseen
 from clusters.models import Cluster, Operation
 from clusters.models.lookups import Prepared
 from clusters.operations import repeating, undoing
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.words import counts, states
+from clusters.presenters.operations.undo_labels import undo_label
+from clusters.presenters.words import states
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.moves import step_sentence
 from clusters.presenters.words.names import Names, names_of, subject_name
@@ -63,8 +65,7 @@ class Op:
 class Undo:
     """The operation that can be undone, with those that were requested together with it."""
 
-    action: str
-    subject: str
+    label: str
     href: str  # address to post to
     until: datetime
 
@@ -129,7 +130,7 @@ def tray(cluster: Cluster) -> Tray:
         unknown=counts_by_group["unknown"],
         refused=counts_by_group["refused"],
         unseen=_unseen_failures(cluster),
-        undo=next((_undo(op, operation) for op, operation in zip(ops, listed, strict=True) if op.undo), None),
+        undo=next((_undo(op, operation, state) for op, operation in zip(ops, listed, strict=True) if op.undo), None),
     )
 
 
@@ -196,15 +197,15 @@ def _listed(cluster: Cluster) -> list[Operation]:
     return running + sorted(recent, key=lambda row: (row.ended_at or row.requested_at, row.pk), reverse=True)
 
 
-def _undo(op: Op, operation: Operation) -> Undo | None:
+def _undo(op: Op, operation: Operation, state: State) -> Undo | None:
     """Return the newest operation that can be undone, with those that were requested together with it."""
     until = op.undo_until or op.at
     together = undoing.undoable_batch(operation)
+    label = undo_label(operation, together or [operation], state)
     if len(together) < 2:
-        return Undo(op.action, op.subject, op.undo, until)
+        return Undo(label, op.undo, until)
     first = min(ended.ended_at for ended in together if ended.ended_at)
-    objects = counts.of_kind(operation.subject_kind, len(together))
-    return Undo(op.action, objects, f"{op.undo}?together", first + UNDO_PERIOD)
+    return Undo(label, f"{op.undo}?together", first + UNDO_PERIOD)
 
 
 def present_op(

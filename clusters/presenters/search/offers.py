@@ -19,6 +19,7 @@ from clusters.presenters.actions.links import (
     WITH_PROPERTIES,
     action_title,
     address,
+    are_machines,
     properties_address,
 )
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
@@ -145,7 +146,7 @@ def _properties_offer() -> Offer:
         icon=PROPERTIES.icon,
         kinds=WITH_PROPERTIES & set(KINDS),
         phrases=phrases_of(PROPERTIES.name, [label]),
-        applies=lambda state, key: key.kind in WITH_PROPERTIES,
+        applies=lambda state, key: key.kind in WITH_PROPERTIES and not are_machines(state, [key]),
         refusals=lambda state, keys, rights: {},
         address=lambda slug, key: properties_address(slug, [key]),
         place=(PROPERTIES.group, PROPERTIES.place),

@@ -35,18 +35,3 @@ HINTS: Table[str, Promise] = Table(
         "confirm-off": lazy("Only if you have turned off the node yourself"),
     }
 )
-SECTIONS: Table[str, Promise] = Table(
-    {
-        "set-priority": lazy("Priority and failover"),
-        "set-failover": lazy("Priority and failover"),
-        "set-failures": lazy("Priority and failover"),
-        "rename-role": lazy("Name"),
-        "set-preferred-owners": lazy("Nodes"),
-        "set-possible-owners": lazy("Nodes"),
-        "set-anti-affinity": lazy("Keep apart from other roles"),
-        "set-apart-always": lazy("Keep apart from other roles"),
-        "set-vote": lazy("Vote"),
-        "rename-cluster": lazy("Name"),
-    }
-)
-"""The titles in the form "Properties", for actions whose label is not the title."""

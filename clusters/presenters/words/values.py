@@ -157,6 +157,13 @@ def exact_memory(megabytes: int) -> str:
     return _("%(figure)s GB") % {"figure": number_format(megabytes / 1024, 0 if megabytes % 1024 == 0 else 1)}
 
 
+def gigabytes(megabytes: int) -> str:
+    """Return an amount for a field in GB, never rounded: "8", "1.5", or "2000 MB" if two decimals are not exact."""
+    if megabytes % 256:
+        return f"{megabytes} MB"
+    return number_format(megabytes / 1024, 0 if megabytes % 1024 == 0 else 1 if megabytes % 512 == 0 else 2)
+
+
 def memory_in_use(used_mb: int | None, all_mb: int | None) -> str:
     """Return the memory in use of a node, and all of it."""
     if not all_mb:

@@ -2,23 +2,19 @@
 
 from collections.abc import Sequence
 
-from django.http import Http404, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from clusters.domain.actions import registry
-from clusters.domain.keys import Key
 from clusters.presenters.actions.conflicts import resolve_conflicts
 from clusters.presenters.actions.dialog import name_to_type
-from clusters.presenters.actions.links import WITH_PROPERTIES
-from clusters.presenters.actions.property_parts import parts
-from clusters.presenters.as_command.calls import action_call, one_by_one, property_calls
+from clusters.presenters.as_command.calls import action_call, one_by_one
 from clusters.presenters.as_command.texts import Call, command_texts
 from clusters.presenters.words.answers import expected_answer
 from clusters.presenters.words.sentences import sentence
-from clusters.views.acting.action_menus import selected_ids
 from clusters.views.acting.actions import action_for_selection, answers_of, requested_action
 from clusters.views.frame import UserRequest, cluster_view
 from clusters.views.visit import Visit
@@ -34,10 +30,10 @@ def of_action(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     try:
         registry.command(requested, keys[0], answers)
     except ValueError as wrong:
-        return _show(request, visit, [], expected_answer(requested, wrong))
+        return show_calls(request, visit, [], expected_answer(requested, wrong))
     call = action_call(visit.state, requested, keys, answers, request.POST.get("reason", ""))
     if not requested.wants_name:
-        return _show(request, visit, [call])
+        return show_calls(request, visit, [call])
     is_confirmed = request.POST.get("typed", "").strip() == name_to_type(requested, visit.cluster, visit.state, keys)
     names = [name_to_type(requested, visit.cluster, visit.state, [key]) for key in keys]
     note = (
@@ -45,27 +41,10 @@ def of_action(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
         if is_confirmed
         else _("Until you confirm in this dialog, ccon and PowerShell ask first, and the API refuses the request.")
     )
-    return _show(request, visit, one_by_one(call, names, is_confirmed), note)
+    return show_calls(request, visit, one_by_one(call, names, is_confirmed), note)
 
 
-@require_POST
-@cluster_view
-def of_properties(request: UserRequest, visit: Visit) -> HttpResponse:
-    """Show the requests for the settings that are changed in the form "Properties"."""
-    kind = request.GET.get("kind", "")
-    keys = [Key(kind, identity) for identity in selected_ids(request, visit.cluster, kind)]
-    if kind not in WITH_PROPERTIES or not keys:
-        raise Http404
-    calls = list[Call]()
-    for part in parts(visit.state, keys):
-        try:
-            calls += property_calls(visit.state, part, resolve_conflicts(part.action, request.POST))
-        except ValueError as wrong:
-            return _show(request, visit, [], expected_answer(part.action, wrong))
-    return _show(request, visit, calls, "" if calls else _("Change a setting to see its command."))
-
-
-def _show(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str = "") -> HttpResponse:
+def show_calls(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str = "") -> HttpResponse:
     """Show the calls for each client, and a note. Users who may not request them get the reason."""
     if not visit.has_actions:
         calls = []

@@ -19,6 +19,7 @@ from tests.approvals.requests.conftest import PAGE, confirmed, decide, outcome_o
 from tests.fixtures.api import user_with
 from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
+from tests.support.form_fields import Fields
 from vms.domain.items import OfflineAction
 from vms.models import VirtualMachine
 
@@ -172,3 +173,11 @@ def test_the_page_of_a_network_warns_of_roles_that_lose_their_address(alice, clu
     summary = f"{reverse('network-changes', args=['ams'])}?network=net-1"
     assert "an IP address on this network goes offline" in alice.post(summary, {"use": "cluster"}).text
     assert "goes offline" not in alice.post(summary, {"name": "Clients"}).text
+
+
+@pytest.mark.slow
+def test_all_changes_in_the_settings_of_a_machine_wait_for_one_approval(alice, rule):
+    address = "/clusters/ams/properties/?kind=role&key=dc-02"
+    entered = Fields(alice.get(address).text).values | {"action": "0", "notes": "Mine", "priority": "1000"}
+    assert alice.post(address, entered, headers={"HX-Request": "true"}).status_code == 202
+    assert not Operation.objects.exists()

@@ -32,7 +32,11 @@ DIALOGS = (
     ("break-storage-path", "node", {"key": "HV03"}),
     ("set-cluster", "cluster", {"key": "self", "property": "SameSubnetThreshold", "value": "30"}),
     ("", "role", {"key": "VM-0003", "failover_threshold": "4", "seen-failover_threshold": ""}),  # Properties
-)
+    ("", "role", {
+        "key": "VM-0003", "own-fields": "on", "notes": REASON, "seen-notes": "", "new_disk": "L", "seen-new_disk": "",
+        "new_size": "1,5", "seen-new_size": "", "new_adapter": "", "seen-new_adapter": "-",
+    }),
+)  # fmt: skip
 MACHINE = {
     "name": "-WEB 'x'", "memory": "2", "dynamic": "on", "minimum": "1", "maximum": "3", "cpus": "3", "source": "empty",
     "size": "10", "node": "HV02", "priority": "0", "offline_action": "2", "switch": "",

@@ -69,9 +69,10 @@ def signs_in(admin: Administrator, lab: Lab) -> None:
 
 def adds_a_disk(admin: Administrator) -> None:
     admin.opens("settings/web")
-    admin.page.fill("#id_new_disk", "data")
-    admin.page.fill("#id_new_size", "1")
-    admin.page.get_by_role("button", name="Apply changes").click()
+    admin.page.get_by_text("Add disk", exact=True).click()
+    admin.page.fill("#setting-new_disk", "data")
+    admin.page.fill("#setting-new_size", "1")
+    admin.page.get_by_role("button", name="Apply 1 change").click()
     admin.page.wait_for_url("**/roles/web")
 
 

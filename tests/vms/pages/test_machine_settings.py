@@ -1,50 +1,28 @@
-"""The page with the settings of a virtual machine."""
+"""The dialog with the settings of a virtual machine."""
 
 from collections.abc import Mapping
 from dataclasses import replace
 from html import unescape
-from html.parser import HTMLParser
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 
 from clusters.domain import codec
+from clusters.domain.commands import SetRole
+from clusters.domain.editing.weakening import changed_items
 from clusters.domain.values.traits import Trait
-from clusters.models import Cluster, Operation
+from clusters.models import Claim, Cluster, Operation
 from clusters.presenters.current_state import state_of
+from tests.clusters.pages.limits import people
+from tests.clusters.pages.limits.oracle import Given
 from tests.support import sample_cluster
+from tests.support.form_fields import Fields
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import VirtualMachine
 
-PAGE = reverse("machine-settings", args=["ams", "dc-02"])
-CHANGES = reverse("machine-changes", args=["ams", "dc-02"])
-
-
-class Fields(HTMLParser):
-    """The values that a browser would send for an unchanged form."""
-
-    def __init__(self, page: str) -> None:
-        super().__init__()
-        self.values: dict[str, list[str]] = {}
-        self._open = ""
-        self.feed(page)
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        found = {name: value or "" for name, value in attrs}
-        if tag == "input" and "name" in found and (found.get("type") != "checkbox" or "checked" in found):
-            self.values.setdefault(found["name"], []).append(
-                found.get("value", "on" if found.get("type") == "checkbox" else "")
-            )
-        elif tag in ("select", "textarea"):
-            self._open = found["name"]
-        elif tag == "option" and "selected" in found:
-            self.values[self._open] = [found["value"]]
-
-    def handle_data(self, data: str) -> None:
-        if self._open in ("notes",) and self._open not in self.values:
-            self.values[self._open] = [data.removeprefix("\n")]
+PAGE, CHANGES = (reverse(name, args=["ams"]) + "?kind=role&key=dc-02" for name in ("properties", "properties-changes"))
 
 
 @pytest.fixture
@@ -68,6 +46,12 @@ def shown(client: Client) -> dict[str, list[str]]:
     return Fields(client.get(PAGE).content.decode()).values
 
 
+def apply(client, entered):
+    """Read the list of changes with its warnings, and apply them."""
+    listed = client.post(CHANGES, entered).context["properties"].pending
+    return client.post(PAGE, entered | {"effects-read": listed.digest})
+
+
 def requested() -> SetMachine:
     command = codec.decode(Operation.objects.get().command)
     assert isinstance(command, SetMachine)
@@ -76,7 +60,7 @@ def requested() -> SetMachine:
 
 @pytest.mark.usefixtures("machine")
 def test_an_unchanged_form_changes_nothing(alice: Client) -> None:
-    assert alice.post(PAGE, shown(alice)).status_code == 302
+    assert alice.post(PAGE, shown(alice)).status_code == 204
     assert not Operation.objects.exists()
 
 
@@ -88,7 +72,7 @@ def test_all_changes_are_one_command(alice: Client) -> None:
         "size-d2": ["2 GB"], "detach-d3": ["on"], "new_disk": ["Logs"], "new_size": ["5"], "switch-n1": [""],
         "new_adapter": [""], "notes": ["One\r\nTwo"],
     }  # fmt: skip
-    assert alice.post(PAGE, shown(alice) | changes).status_code == 302
+    assert apply(alice, shown(alice) | changes).status_code == 204
     assert requested() == SetMachine(
         "dc-02",
         (
@@ -115,13 +99,12 @@ def test_the_summary_says_when_each_change_is_applied(alice: Client) -> None:
     assert "16 GB → 24 GB" in at_once
     assert "1 GB → 3 GB" in at_once
     assert "4 → 8" in later
-    assert "3 changes" in later
 
 
 @pytest.mark.usefixtures("machine")
 def test_the_summary_says_what_the_cluster_would_refuse(alice: Client) -> None:
     page = unescape(alice.post(CHANGES, shown(alice) | {"detach-d1": ["on"]}).content.decode())
-    assert "System" in page.partition('id="change-count"')[2].partition("</span>")[0]
+    assert "System" in page.partition('class="note crit"')[2].partition("</p>")[0]
 
 
 @pytest.mark.slow
@@ -130,6 +113,7 @@ def test_the_summary_says_what_the_cluster_would_refuse(alice: Client) -> None:
     ("changes", "message"),
     [
         ({"size-d1": ["79"]}, "A disk can grow but not shrink."),
+        ({"name": [""]}, "This field is required."),
         ({"memory": ["lots"]}, "Enter an amount such as 8 GB."),
         ({"new_disk": ["Logs"]}, "Enter the size of the new disk."),
         ({"new_size": ["20 GB"]}, "Enter the name of the new disk."),
@@ -152,9 +136,12 @@ def test_changes_of_two_people_are_not_mixed(alice: Client, cluster: Cluster, ma
     Operation.objects.all().delete()
 
     page = alice.post(PAGE, opened | {"cpus": ["8"]})
-    assert "Somebody else has changed this to 16." in unescape(page.content.decode())
+    assert "Keep the stored value: 16" in unescape(page.content.decode())
     again = Fields(page.content.decode()).values
-    assert alice.post(PAGE, again).status_code == 302
+    assert alice.post(PAGE, again | {"chosen-cpus": "stored"}).status_code == 204
+    assert not Operation.objects.exists()
+    again |= {"chosen-cpus": ["own"]}
+    assert alice.post(PAGE, again).status_code == 204
     assert requested().values == (("cpus", "8"),)
 
 
@@ -168,7 +155,7 @@ def test_a_stored_change_can_be_cancelled(alice: Client, cluster: Cluster, machi
 
 
 @pytest.mark.slow_variants
-@pytest.mark.parametrize("name", ["seen-memory", "seen-boot", "seen-priority", "seen-offline_action"])
+@pytest.mark.parametrize("name", ["seen-memory", "seen-boot", "seen-priority", "seen-action"])
 def test_a_damaged_hidden_field_is_ignored(alice: Client, machine: VirtualMachine, name: str) -> None:
     values = Fields(alice.get(PAGE).content.decode()).values
     assert alice.post(CHANGES, {**values, name: "²"}).status_code == 200
@@ -190,10 +177,10 @@ def test_vlans_and_automatic_actions_are_part_of_the_command(alice: Client) -> N
     }  # fmt: skip
     entered = shown(alice) | changes
     page = unescape(alice.post(CHANGES, entered).content.decode())
-    assert "VLAN 20" in page
+    assert "empty → 20" in page
     assert "Save → Shut down" in page
     assert "Off → On, for Microsoft Windows" in page.partition("Applied at the next start")[2]
-    assert alice.post(PAGE, entered).status_code == 302
+    assert apply(alice, entered).status_code == 204
     assert requested() == SetMachine(
         "dc-02",
         (("start_action", "always"), ("stop_action", "shut-down"), ("secure_boot", "windows")),
@@ -209,7 +196,94 @@ def test_the_page_says_what_pacemaker_clusters_do_not_have(alice: Client, cluste
     sample_cluster.store(cluster, instead=(replace(info, traits=(Trait.MACHINE_FILES,)),))
     page = unescape(alice.get(PAGE).content.decode())
     assert "Pacemaker cannot rename a resource." in page
-    assert "Automatic start and stop" not in page
+    assert "When its host starts" not in page
     assert "vlan-n1" not in page
-    assert alice.post(PAGE, shown(alice)).status_code == 302
+    assert alice.post(PAGE, shown(alice)).status_code == 204
     assert not Operation.objects.exists()
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(("megabytes", "text"), [(2000, "2000 MB"), (1536, "1.5"), (1280, "1.25"), (1152, "1152 MB")])
+def test_untouched_values_stay_exactly_as_they_are(alice, cluster, machine, megabytes, text):
+    sample_cluster.store(cluster, instead=(replace(machine, memory_mb=megabytes, notes=" a\r\nb ", memory_min_mb=512),))
+    entered = shown(alice)
+    assert entered["memory"] == [text]
+    alice.post(PAGE, entered | {"tags": "mine"})
+    assert requested() == SetMachine("dc-02", (("tags", "mine"),))
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(("keys", "field"), [(["dc-02"], "memory"), (["dc-01", "dc-02"], "memory_mb")])
+def test_memory_is_entered_in_gigabytes_also_with_a_comma(alice, keys, field):
+    address = reverse("properties", args=["ams"]) + "?kind=role"
+    entered = Fields(alice.get(address + "".join(f"&key={key}" for key in keys)).text).values
+    assert alice.post(address, entered | {field: "1.024"}).status_code == 422  # a thousand, or a little over one
+    assert alice.post(address, entered | {field: "16,5"}).status_code == 204
+    assert [codec.decode(one.command).values for one in Operation.objects.all()] == [(("memory_mb", "16896"),)] * len(
+        keys
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("machine")
+def test_a_refused_change_stays_in_the_dialog_and_can_be_corrected(alice):
+    answer = apply(alice, shown(alice) | {"priority": "1000", "name": "DC-01", "notes": "Mine"})
+    assert "1 requested, 1 refused" in answer.text
+    assert [change.label for change in answer.context["properties"].pending.changes] == ["Name", "Notes"]
+    Claim.objects.all().delete()
+    assert apply(alice, Fields(answer.text).values | {"name": "DC-09"}).status_code == 204
+    assert codec.decode(Operation.objects.latest("pk").command).values == (("name", "DC-09"), ("notes", "Mine"))
+
+
+@pytest.mark.slow
+def test_a_weaker_cluster_is_named_before_the_owners_are_applied(alice):
+    entered = shown(alice) | {"possible_owners": ["ams-hv06"]}
+    assert "no longer a possible owner" in alice.post(CHANGES, entered).text
+    assert alice.post(PAGE, entered).status_code == 422
+    assert not Operation.objects.exists()
+    assert apply(alice, entered).status_code == 204
+
+
+@pytest.mark.slow
+def test_a_change_of_a_disk_that_is_gone_is_reported(alice, cluster, machine):
+    entered = shown(alice) | {"size-d2": "5", "notes": "Mine"}
+    sample_cluster.store(cluster, instead=(replace(machine, disks=machine.disks[:1]),))
+    answer = alice.post(PAGE, entered)
+    assert "no longer exists" in answer.text
+    alice.post(PAGE, Fields(answer.text).values)
+    assert requested() == SetMachine("dc-02", (("notes", "Mine"),))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("action", "field", "locked"),
+    [
+        ("set-machine", "cpus", "notes"),
+        ("set-priority", "priority", "cpus"),
+        ("configure-machine", "priority", "failback"),
+    ],
+)
+def test_a_limited_permission_opens_only_its_fields(client, cluster, action, field, locked):
+    people.store(cluster, {"dc-02": ("old",)})
+    client.force_login(people.user_with(Given("tag", "old", "chosen", actions=(action,))))
+    entered = shown(client)
+    assert (field in entered, locked in entered) == (True, False)
+    value = "8" if field == "cpus" else "1000"
+    assert (
+        client.post(
+            PAGE, entered | {locked: "on" if locked != "cpus" else "2", f"seen-{locked}": shown_value(client, locked)}
+        ).status_code
+        == 403
+    )
+    assert client.post(PAGE, entered | {field: value}).status_code == 204
+    assert codec.decode(Operation.objects.get().command).values == ((field, value),)
+
+
+def shown_value(client, field):
+    return next(one.initial for one in client.get(PAGE).context["properties"].settings if one.field.name == field)
+
+
+def test_the_warnings_are_for_the_changes_of_the_role_and_the_machine_together(cluster):
+    commands = [SetRole("dc-02", (("anti_affinity", "dc"),)), SetMachine("dc-02", (("memory_mb", "65536"),))]
+    (role,) = changed_items(commands, state_of(cluster))
+    assert (role.anti_affinity, role.memory_mb) == (("dc",), 65536)

@@ -1,6 +1,7 @@
 """The settings of a machine on a real Windows cluster: the form asks only what Hyper-V can use."""
 
 from dataclasses import replace
+from html import unescape
 
 import pytest
 from django.urls import reverse
@@ -9,15 +10,16 @@ from clusters.domain.items import key_of
 from clusters.models import Operation
 from clusters.operations import services
 from tests.support import sample_windows
+from tests.support.form_fields import Fields
 from tests.support.responses import text
 from tests.support.sample_windows import IDS, READ_MACHINE, UNREAD_MACHINE
-from tests.vms.pages.test_machine_settings import Fields, requested
+from tests.vms.pages.test_machine_settings import requested
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter
 from vms.domain.items import Power, VirtualMachine
 
 ROLE = IDS[READ_MACHINE]
-PAGE, CHANGES = (reverse(name, args=["ams", ROLE]) for name in ("machine-settings", "machine-changes"))
+PAGE, CHANGES = (f"{reverse(name, args=['ams'])}?kind=role&key={ROLE}" for name in ("properties", "properties-changes"))
 OFF = {"power": Power.OFF, "has_tpm": False, "firmware": Firmware.UEFI}
 
 
@@ -50,13 +52,16 @@ def test_a_running_machine_is_promised_nothing_for_its_next_start(alice, cluster
 @pytest.mark.slow
 def test_the_options_of_hyper_v_become_one_command(alice, cluster):
     entered = form(alice, cluster, **OFF)
-    del entered["processor_compatibility"]
+    entered["processor_compatibility"] = "off"
     entered |= {
         "has_tpm": "on", "start_delay_s": "30", "mac-a": " 02-15-5d-00-00-01", f"integration-{b'VSS'.hex()}": "on",
         "start_monitoring": "Spooler; W32Time, ", "stop_monitoring": "DNS",
     }  # fmt: skip
     assert "Confirm this to turn on the TPM." in text(alice.post(PAGE, entered))
-    alice.post(PAGE, entered | {"tpm_confirmed": "on"})
+    entered["tpm_confirmed"] = "on"
+    warned = alice.post(PAGE, entered)
+    assert "To accept this, apply the changes again." in warned.text
+    alice.post(PAGE, Fields(warned.text).values)
     assert requested() == SetMachine(
         ROLE, (("processor_compatibility", "off"), ("has_tpm", "on"), ("start_delay_s", "30")),
         macs=(("a", "02-15-5d-00-00-01"),), integration_services=(("VSS", "on"),),
@@ -73,10 +78,19 @@ def test_what_is_read_after_the_page_was_opened_is_not_overwritten(alice, cluste
     assert requested() == SetMachine(ROLE, (("notes", "new"),))
 
 
-def test_the_page_without_a_form_reloads_when_the_settings_are_read(alice, cluster):
+def test_the_dialog_gets_its_fields_when_the_settings_are_read(alice, cluster):
     store(cluster)
-    unread = reverse("machine-settings", args=["ams", IDS[UNREAD_MACHINE]])
-    poll = text(alice.get(unread)).partition(f'hx-get="{unread}?waiting"')[2].partition(">")[0]
-    assert '"X-Requested-With": "live"' in poll  # or the open page would keep the session from ending
-    assert "HX-Refresh" not in alice.get(f"{unread}?waiting").headers
-    assert alice.get(f"{PAGE}?waiting").headers["HX-Refresh"] == "true"
+    unread = PAGE.replace(ROLE, IDS[UNREAD_MACHINE])
+    poll = unescape(alice.get(unread).text).partition(f'hx-get="{unread}&waiting"')[2].partition(">")[0]
+    assert '"X-Requested-With": "live"' in poll  # or the open dialog would keep the session from ending
+    assert alice.get(f"{unread}&waiting").status_code == 204
+    assert "notes" in Fields(alice.get(f"{PAGE}&waiting").text).values
+
+
+@pytest.mark.slow
+def test_changes_are_not_dropped_when_the_settings_are_no_longer_known(alice, cluster):
+    entered = form(alice, cluster) | {"notes": "new", "priority": "1000"}
+    store(cluster, dvd=None)
+    answer = alice.post(PAGE, entered)
+    assert (answer.status_code, "have not been read yet" in answer.text) == (409, True)
+    assert not Operation.objects.exists()

@@ -75,8 +75,5 @@ def _wanted(cluster: Cluster, name: str, body: ChangedSettings, state: State) ->
         raise ApiProblem(409, say("machine-settings-not-read", name=vm.name), retry_seconds=RETRY_SECONDS)
     form = filled_form(state, vm, role, body)
     require_valid(form, name_in_api)
-    changes = present_changes(form)
-    lines = [
-        ChangeLine(change.label, change.text, change.waits) for change in (*changes.at_once, *changes.at_next_start)
-    ]
+    lines = [ChangeLine(change.label, change.text, change.waits) for change in present_changes(form)]
     return command(form) if lines else Key(Role.kind, role.id), lines

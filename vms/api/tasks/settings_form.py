@@ -1,9 +1,7 @@
-"""Fills in the form of the page with the settings of a machine, as a browser would."""
+"""Fills in the form with the settings of a machine."""
 
 from collections.abc import Iterator
 from typing import Any
-
-from django.http import QueryDict
 
 from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
@@ -17,8 +15,8 @@ from vms.domain.items import VirtualMachine
 from vms.domain.windows_settings import mac_digits
 from vms.forms.hyperv_options import MAC, SERVICE
 from vms.forms.new_machine import choices_of
-from vms.forms.settings import DETACH, DISK_SIZE, SEEN, SWITCH, UNPLUG, VLAN, MachineSettingsForm
-from vms.presenters.machine_settings import SETTINGS, MachineSetting
+from vms.forms.settings import DETACH, DISK_SIZE, SWITCH, UNPLUG, VLAN, MachineSettingsForm
+from vms.presenters.machine_settings import SETTINGS
 
 Entries = Iterator[tuple[str, Any]]
 """Fields of the form with their values."""
@@ -36,32 +34,16 @@ BEGINNINGS = {
 }
 
 
-class _PartialForm(MachineSettingsForm):
-    """Changes only the named fields. Otherwise, notes that end with a space would change with each request."""
-
-    named: frozenset[str] = frozenset()
-
-    def changed(self) -> tuple[MachineSetting, ...]:
-        return tuple(setting for setting in super().changed() if setting.field in self.named)
-
-
 def filled_form(state: State, vm: VirtualMachine, role: Role, body: ChangedSettings) -> MachineSettingsForm:
     """Return the form with the present values, and those of the request. Raises ApiProblem."""
     shown = MachineSettingsForm(state, vm, role)
     entered = dict((*_settings(shown, body), *_memory(shown, body), *_disks(shown, body), *_adapters(shown, body)))
-    # The page does not offer these, and its form would ignore them.
+    # The dialog does not offer these, and its form would ignore them.
     hidden = {*(("tags", "services") if shown.hyperv else ()), *(("name",) if shown.has_definition_file else ())}
     for field, value in entered.items():
         if field not in shown.fields or (field in hidden and value != shown.stored[field]):
             raise ApiProblem(422, say("setting-not-offered", field=name_in_api(field)), field=name_in_api(field))
-    present = {field: shown[field].initial for field in shown.fields}
-    seen = {SEEN + field: text for field, text in shown.seen_devices.items()}
-    data = QueryDict(mutable=True)
-    for field, value in (present | seen | entered | {"tpm_confirmed": body.tpm_confirmed}).items():
-        data.setlist(field, value if isinstance(value, list) else ["" if value is None else str(value)])
-    form = _PartialForm(state, vm, role, data)
-    form.named = frozenset(entered)
-    return form
+    return shown.with_entries(entered | {"tpm_confirmed": body.tpm_confirmed})
 
 
 def name_in_api(field: str) -> str:

@@ -49,7 +49,7 @@ def set_offline_action(key: Key, answers: Mapping[str, str]) -> Command:
 
 
 ACTIONS = (
-    # Its page changes all settings, disks and adapters with one command.
+    # The dialog "Settings" changes all settings, disks and adapters with one command.
     Action(
         name="configure-machine",
         kinds=VM,

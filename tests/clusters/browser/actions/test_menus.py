@@ -66,7 +66,7 @@ def test_the_tree_has_the_menus_of_its_objects(sign_in: Callable[..., Page]) -> 
     expect(node).to_be_focused()
 
 
-def test_the_form_counts_changes_and_shows_the_stored_values(sign_in: Callable[..., Page]) -> None:
+def test_the_form_counts_changes_and_loses_none_without_a_question(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(ROLE)
     page.keyboard.press("Alt+Enter")
@@ -80,7 +80,11 @@ def test_the_form_counts_changes_and_shows_the_stored_values(sign_in: Callable[.
     form.locator("[name=anti_affinity]").fill("monitoring")
     expect(form.locator(".dialog-footer")).to_contain_text("2 changes")
     expect(form.locator("[data-name=priority] .was")).to_have_text(f"Was: {before}")
-    form.locator("[name=anti_affinity]").fill("")
+    for _ in range(3):  # asks, returns to the form, and asks again
+        page.keyboard.press("Escape")
+    form.get_by_role("button", name="Keep editing").click()
+    form.get_by_role("button", name="Undo: Keep apart from").click()
+    expect(form.locator("[name=anti_affinity]")).to_have_value("")
     expect(form.locator(".dialog-footer")).to_contain_text("1 change")
     form.locator("[data-apply]").click()
     expect(page.locator("#dialog")).to_be_hidden()

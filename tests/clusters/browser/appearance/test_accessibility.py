@@ -74,7 +74,7 @@ def test_menus_and_dialogs_are_accessible(sign_in: Callable[..., Page], scheme: 
     page.locator("[role=row]", has_text="SQL-PROD-02").first.click(button="right")
     page.locator("#menu [role=menuitem]").first.wait_for()
     assert not _violations(page)
-    page.locator("#menu").get_by_text("Properties").click()
+    page.locator("#menu").get_by_text("Settings").click()
     page.locator("#dialog[open]").wait_for()
     assert not _violations(page)
 

@@ -46,6 +46,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "menu": ("role", "dc-02"),
     **dict.fromkeys(("do", "command"), ("live-migrate",)),
     "properties-command": (),
+    "properties-changes": (),
     **dict.fromkeys(("compare", "compare-sheet"), ()),
     **dict.fromkeys(("look-back", "look-back-now"), ()),
     "plan": ("pause-drain",),
@@ -102,7 +103,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "program-new": (),
 }
 QUERIES = {
-    **dict.fromkeys(("do", "command", "properties-command"), "?kind=role&key=dc-02"),
+    **dict.fromkeys(("do", "command", "properties-command", "properties-changes"), "?kind=role&key=dc-02"),
     **dict.fromkeys(("protect", "unprotect"), "?kind=role&key=dc-02"),
     "plan": "?kind=node&key=ams-hv01",
     "targets": "?kind=role&key=dc-02",

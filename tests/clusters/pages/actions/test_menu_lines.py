@@ -23,7 +23,7 @@ from tests.support.menus import whole_menu
 
 MACHINE = "/clusters/ams/menu/role/dc-02"
 LINES = [
-    "Connect…", "Power", "Move", "Checkpoints", "Properties…", "Why did it move?",
+    "Connect…", "Power", "Move", "Checkpoints", "Settings…", "Why did it move?",
     "Events and reports", "Remove",
 ]  # fmt: skip
 

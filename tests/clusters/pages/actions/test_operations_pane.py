@@ -77,7 +77,7 @@ def test_operations_of_one_request_are_undone_together(alice: Client, cluster: C
     Operation.objects.update(status=Status.SUCCEEDED, ended_at=timezone.now())
     Claim.objects.all().delete()
     shown = pane(alice)
-    assert "Undo: Change properties, 3 roles" in shown
+    assert "Undo: settings of 3 virtual machines" in shown
     offer = re.search(r'undo-last.*?hx-post="([^"]+)"', shown)
     assert offer
     assert alice.post(offer[1]).status_code == 204

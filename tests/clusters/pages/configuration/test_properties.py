@@ -2,7 +2,6 @@
 
 import re
 from dataclasses import replace
-from html import unescape
 
 import pytest
 from django.test import Client
@@ -19,6 +18,7 @@ from clusters.models import Claim, Cluster, Operation
 from clusters.presenters.actions.property_parts import is_setting
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
+from tests.support.form_fields import Fields
 from vms.domain.commands import SetMachine, SetOfflineAction
 
 ADDRESS = "/clusters/ams/properties/"
@@ -26,17 +26,7 @@ ADDRESS = "/clusters/ams/properties/"
 
 def form_of(client: Client, *keys: str, kind: str = "role") -> dict[str, list[str]]:
     """Return what the browser would send if the user changed nothing."""
-    page = client.get(ADDRESS, {"kind": kind, "key": keys}).content.decode()
-    fields = dict[str, list[str]]()
-    for tag in re.findall(r"<input[^>]*>", page):
-        values = {name: unescape(text) for name, text in re.findall(r'([a-z-]+)="([^"]*)"', tag)}
-        is_sent = values.get("type") not in ("checkbox", "radio") or re.search(r"\schecked\b", tag)
-        if "name" in values and is_sent:
-            fields.setdefault(values["name"], []).append(values.get("value", ""))
-    for name, options in re.findall(r'<select[^>]*name="([^"]+)"[^>]*>(.*?)</select>', page, re.DOTALL):
-        chosen = re.search(r'value="([^"]*)" selected', options)
-        fields[name] = [unescape(chosen[1])] if chosen else []
-    return fields
+    return Fields(client.get(ADDRESS, {"kind": kind, "key": keys}).text).values
 
 
 def commands() -> list[object]:
@@ -75,7 +65,7 @@ def test_settings_of_the_role_and_of_the_machine_are_changed_together(alice: Cli
 def test_different_values_of_several_objects_stay_unless_they_are_changed(alice: Client) -> None:
     keys = ("dc-01", "dc-02")
     page = alice.get(ADDRESS, {"kind": "role", "key": keys}).content.decode()
-    assert "different" in page
+    assert "mixed" in page
     fields = form_of(alice, *keys) | {"cpus": ["6"]}
     assert alice.post(f"{ADDRESS}?kind=role", fields).status_code == 204
     assert commands() == [SetMachine(key, (("cpus", "6"),)) for key in keys]
@@ -114,19 +104,23 @@ def test_an_invalid_value_is_named_and_everything_entered_stays(alice: Client) -
     answer = alice.post(f"{ADDRESS}?kind=role", fields)
     assert answer.status_code == 422
     page = answer.content.decode()
-    assert "Virtual processors: enter a whole number" in page
+    assert "Virtual processors: Enter a whole number" in page
     assert re.search(r'value="many"[^>]*aria-invalid="true"[^>]*autofocus', page)
     assert 'value="1000" selected' in page
     assert commands() == []
 
 
-def test_the_result_names_what_was_refused(alice: Client) -> None:
+def test_the_form_stays_open_for_the_objects_that_were_refused(alice: Client) -> None:
     alice.post("/clusters/ams/do/save?kind=role&key=dc-01", {"token": "busy"})
-    fields = form_of(alice, "dc-01", "dc-02") | {"priority": ["1000"]}
+    fields = form_of(alice, "dc-01", "dc-02") | {"priority": ["0"]}
     answer = alice.post(f"{ADDRESS}?kind=role", fields)
-    assert answer["HX-Retarget"] == "#outcome"
     assert "1 requested, 1 refused" in answer.content.decode()
-    assert "Try again" in answer.content.decode()
+    again = Fields(answer.text).values
+    assert (again["key"], again["priority"]) == (["dc-01"], ["0"])
+    Claim.objects.all().delete()
+    assert alice.post(f"{ADDRESS}?kind=role", again).status_code == 204
+    assert commands()[-1] == SetRole("dc-01", (("priority", "0"),))
+    assert Operation.objects.latest("pk").status == "queued"
 
 
 def test_readers_see_the_settings_and_why_they_cannot_change_them(bob: Client) -> None:
@@ -137,7 +131,7 @@ def test_readers_see_the_settings_and_why_they_cannot_change_them(bob: Client) -
 
 
 def test_settings_with_a_page_of_their_own_are_links(alice: Client) -> None:
-    assert "/clusters/ams/settings/dc-02" in alice.get(ADDRESS, {"kind": "role", "key": "dc-02"}).content.decode()
+    assert "/clusters/ams/quorum/" in alice.get(ADDRESS, {"kind": "cluster", "key": "self"}).content.decode()
 
 
 @pytest.mark.slow
@@ -147,6 +141,7 @@ def test_changes_of_one_request_are_undone_together(alice: Client) -> None:
     Operation.objects.update(status="succeeded", ended_at=timezone.now())
     Claim.objects.all().delete()
     first = Operation.objects.order_by("pk")[0]
+    assert "Undo: settings of DC-02" in alice.get("/clusters/ams/roles/").text
     assert alice.post(f"/clusters/ams/undo/{first.key}?together").status_code == 204
     assert {type(command) for command in commands()[2:]} == {SetRole, SetOfflineAction}
 

@@ -17,6 +17,7 @@ from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.search.present_values import present_value
 from tests.clusters.pages.details.test_windows_pages import shown
 from tests.support import sample_cluster, sample_windows
+from tests.support.form_fields import Fields
 from tests.support.responses import text
 from tests.support.sample_windows import IDS, READ_MACHINE, UNREAD_MACHINE
 
@@ -39,7 +40,7 @@ def store(cluster, *items, read_only=True):
 def test_properties_of_a_machine_say_that_possible_owners_are_not_read(alice):
     form = shown(alice, f"properties/?kind=role&key={READ_MACHINE}")
     assert "Possible owners Not read from Windows" in form
-    assert "Possible owners AMS-HV01" in shown(alice, "properties/?kind=role&key=sofs-01")
+    assert "AMS-HV01 is a possible owner" in shown(alice, "properties/?kind=role&key=sofs-01")
 
 
 @pytest.mark.parametrize("machine", [READ_MACHINE, UNREAD_MACHINE])
@@ -90,7 +91,8 @@ def test_placement_disables_changes_with_the_reason(alice, cluster, read_only):
 
 def test_settings_of_a_machine_cannot_be_applied_and_say_why(alice):
     page = text(alice.get(f"/clusters/ams/settings/{IDS[READ_MACHINE]}"))
-    assert re.search(r"<button[^>]* disabled[^>]*>\s*Apply changes", page)
+    assert 'name="seen-notes"' in page
+    assert not [name for name in Fields(page).values if name.startswith("seen-")]
     assert "The console has read-only access to this cluster." in page
 
 

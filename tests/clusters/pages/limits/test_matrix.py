@@ -211,7 +211,7 @@ class Examination:
 
 OPEN_PAGES = {
     ("post", name)
-    for name in "do forecast command properties properties-command machine-settings machine-changes "
+    for name in "do forecast command properties properties-command properties-changes machine-settings machine-changes "
     "machine-screen-ticket placement acknowledge-all inquiry-again".split()
 } | {("get", name) for name in "machine-screen-rdp inquiry inquiry-age inquiry-next-loss inquiry-why".split()}
 OPEN_CALLS = re.compile(

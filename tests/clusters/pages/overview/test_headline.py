@@ -74,7 +74,10 @@ def test_properties_warn_before_the_only_other_owner_is_taken_away(alice, cluste
 def test_a_role_shows_its_restricted_owners_and_a_stopped_drain_offers_to_change_them(alice, cluster):
     show(cluster, PINNED, node("N1", paused=True, drain=DrainState.FAILED))
     assert "Possible owners: N1" in text(alice.get("/clusters/ams/roles/web"))
-    assert "do/set-possible-owners?kind=resource" in alice.get("/clusters/ams/nodes/N1").content.decode()
+    assert (
+        "properties/?kind=role&amp;key=web&amp;setting=possible_owners"
+        in alice.get("/clusters/ams/nodes/N1").content.decode()
+    )
 
 
 def test_the_board_shows_a_node_without_a_path(bob, cluster):

@@ -1,0 +1,1 @@
+"""The form "Properties", which for virtual machines is the dialog "Settings"."""
