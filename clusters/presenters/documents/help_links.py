@@ -5,7 +5,8 @@ from collections.abc import Mapping
 from clusters.presenters.documents.library import address_of
 
 EXPLAINED: Mapping[str, str] = {
-    "actions": "start roles role",
+    "tour": "start",
+    "actions": "roles role",
     "actions#find": "find",
     "actions#start-an-action": "operations",
     "actions#move-roles-on-the-board": "nodes",
