@@ -5,13 +5,12 @@ from typing import Any
 
 from django.http import HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from clusters.access import signin
 from clusters.views.acting.confirmation import password_error
 from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.views.navigation import navigation_of
 from clusters.views.superusers import superusers_only
 
 manages_access = superusers_only(
@@ -24,7 +23,9 @@ def render_access_page(
     request: UserRequest, template: str, title: str, content: Mapping[str, Any], status: int = 200
 ) -> HttpResponse:
     """Render a template that extends accounts/access/base.html."""
-    parents = () if title == _("Access") else (Crumb(_("Access"), reverse("access")),)
+    navigation = navigation_of(request, None)
+    tabs = navigation.tabs if navigation else ()
+    parents = (Crumb(tab.label, tab.href) for tab in tabs if tab.is_current and tab.href != request.path)
     crumbs = (*parents, Crumb(title))
     context = {"crumbs": crumbs, "themes": themes(), "title": title, **content}
     return render(request, template, context, status=status)

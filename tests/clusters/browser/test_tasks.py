@@ -217,7 +217,7 @@ def print_the_audit(admin):
     admin.selects("select[name=last]", "week")
     admin.page.wait_for_url("**last=week**")
     admin.presses("Audit")
-    admin.page.wait_for_url("**/audit/?last=week")
+    admin.page.wait_for_url(re.compile(r"/audit/\?last=week"))
     admin.presses("Print")
     assert admin.page.evaluate("window.printed === true")  # the page has an element with this id
 
