@@ -2,7 +2,6 @@
 
 from django.http import HttpResponse
 from django.shortcuts import render
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
@@ -31,6 +30,5 @@ def handover(request: UserRequest) -> HttpResponse:
 @cluster_page
 def audit(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the operations of a period with old and new values."""
-    operations = Crumb(_("Operations"), reverse("operations", args=[visit.cluster.slug]))
     context = {"audit": present_audit(visit.cluster, parse_spec("operation", request.GET))}
-    return render_page(request, visit, "clusters/reports/audit.html", (operations, Crumb(_("Audit"))), context)
+    return render_page(request, visit, "clusters/reports/audit.html", (Crumb(_("Audit")),), context)

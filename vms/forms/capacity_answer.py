@@ -76,7 +76,7 @@ def present_capacity(slug: str, form: CapacityForm) -> CapacityAnswer:
         return CapacityAnswer("unknown", "unk", _("Unknown"), verdict_text(plan.verdict, names).missing)
     runs = plan.verdict.is_yes
     return CapacityAnswer(
-        shape="ok" if runs else "crit",
+        shape="good" if runs else "crit",
         tone="ok" if runs else "crit",
         answer=_("Yes, everything keeps running.") if runs else _("No."),
         details=tuple(_details(form, plan, wanted, names)),

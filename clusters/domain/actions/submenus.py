@@ -13,7 +13,6 @@ MOVES = Submenu("moves", Group.MOVE, 20, "arrows-right-left")
 CHECKPOINTS = Submenu("checkpoints", Group.MOVE, 80, "history")
 MAINTENANCE = Submenu("maintenance", Group.MORE, 10, "stethoscope")
 PROPERTIES = Submenu("properties", Group.MORE, 50, "settings")
-MORE_SETTINGS = Submenu("more-settings", Group.MORE, 55, "adjustments")
 REPORTS = Submenu("reports", Group.MORE, 70, "calendar-event")
 PACEMAKER = Submenu("pacemaker", Group.MORE, 80, "heartbeat")
 REMOVE = Submenu("remove", Group.DANGER, 90, "trash")
@@ -23,7 +22,7 @@ IN_TABS = Submenu("tabs", Group.MORE, 90, "")
 SUBMENUS = {
     submenu.name: submenu
     for submenu in (
-        ADD, POWER, SHARED_VOLUME, MOVES, CHECKPOINTS, MAINTENANCE, PROPERTIES, MORE_SETTINGS, REPORTS, PACEMAKER,
+        ADD, POWER, SHARED_VOLUME, MOVES, CHECKPOINTS, MAINTENANCE, PROPERTIES, REPORTS, PACEMAKER,
         REMOVE,
     )
 }  # fmt: skip

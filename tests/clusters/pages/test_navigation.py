@@ -57,6 +57,7 @@ WORDS = {
     f"{AMS}events/": ["event 1135", "gebeurtenis 1135"],
     "/admin/": ["bulk edit", "bulkbewerking"],
     "/sessions/": ["sign out", "afmelden"],
+    "Settings…": ["vm settings", "vm instellingen"],
     "Pause, drain roles": ["knooppunt leegmaken"],
 }
 LEAVE_THEIR_PLACE = (f"{AMS}look-back/", "/admin/")

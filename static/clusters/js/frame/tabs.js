@@ -1,7 +1,7 @@
 /* Tabs with a period keep that of the open page, which the user may have changed since the page was loaded. */
 (() => {
   const passPeriod = (event) => {
-    const tab = event.target.closest?.('#page-tabs:has([data-period][aria-current]) [data-period]');
+    const tab = event.target.closest?.('#page-tabs:has([data-has-period][aria-current]) [data-has-period]');
     if (!tab) return;
     const here = new URLSearchParams(location.search),
       there = new URL(tab.href);
