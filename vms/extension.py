@@ -9,6 +9,7 @@ from clusters.ledger import totals
 from clusters.ledger.mapping import kind_plus
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
+from clusters.presenters.actions.current_values import UNREAD
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.pages import overview
 from clusters.presenters.properties.edits import OWN_FIELDS
@@ -28,6 +29,7 @@ from vms.domain.rules import RULES, STORED_CLASSES
 from vms.domain.synonyms import SYNONYMS
 from vms.forms.dialog.own_fields import own_fields
 from vms.forms.dialog.times import time_of_answer
+from vms.forms.dialog.unread import has_unread_adapters
 from vms.presenters import action_pages, balancing, checkpoints, command_lines, details, screen
 
 PROGRESS = ("migration_progress", "migration_round", "migration_left_mb")
@@ -70,6 +72,7 @@ EXTENSION = Extension(
         *checkpoints.TABS,
         *details.TABS,
         *action_pages.LINKS,
+        UNREAD.plus({("set-monitoring", "protected_network"): has_unread_adapters}),
         OWN_FIELDS.plus(own_fields),
         TIMES.plus({"set-machine": time_of_answer}),
         OBJECT_PAGES.plus(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),

@@ -61,7 +61,8 @@ def _stored(field: Field, question: Question, part: PropertyPart, edit: Edit) ->
         return Setting(replace(field, widget="unread", options=(), hint=""), field.hint)
     stored = field.stored[0] if field.stored else ""
     is_mixed = not stored and _differs(question, part, state)
-    text = _("mixed") if is_mixed else _text(question, stored, state)
+    is_unknown = not stored and question.answer is AnswerKind.NUMBER and not question.clears
+    text = _("mixed") if is_mixed else _("unknown") if is_unknown else _text(question, stored, state)
     if question.answer is AnswerKind.FLAG and is_mixed:
         options = TargetOption("", text, selected=True), TargetOption("on", _("Yes")), TargetOption("off", _("No"))
         field = replace(field, widget="choice", options=options)
@@ -72,6 +73,7 @@ def _stored(field: Field, question: Question, part: PropertyPart, edit: Edit) ->
         field,
         text,
         initial=field.value if field.widget == "text" else stored,
+        placeholder=text if is_mixed or is_unknown else "",
         is_mixed=is_mixed,
         can_be_emptied=is_mixed and question.clears,
         is_emptied=EMPTIED + question.name in edit.posted and question.name in changed_answers(part, edit.posted),

@@ -17,6 +17,7 @@ class Setting:
     stored: str  # the text of the stored value, which is shown below a changed one
     initial: str = ""  # what the field contains while it is unchanged
     entered: str | None = None  # the text of the new value, if there is one
+    placeholder: str = ""
     unit: str = ""
     caption: str = ""  # beside a check box
     is_mixed: bool = False  # the objects have different values

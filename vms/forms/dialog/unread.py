@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.commands import Command
 from clusters.domain.items import Role
+from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_services
@@ -26,6 +27,12 @@ from vms.words.settings import FIELDS
 
 ASKED = frozenset({"cpus", "priority", *MONITORING})
 """Actions have questions with these names, which can be answered meanwhile."""
+
+
+def has_unread_adapters(state: State, key: Key) -> bool:
+    """Return whether the protected network is unknown: Hyper-V stores it with the adapters."""
+    vm = state.find(VirtualMachine, key.id)
+    return vm is not None and is_real_windows(state) and not vm.is_hardware_known
 
 
 class UnreadFields:

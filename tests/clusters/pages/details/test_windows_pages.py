@@ -87,6 +87,8 @@ def test_a_machine_that_was_not_read_claims_nothing(alice, cluster):
     assert "The checkpoints have not been read" in shown(alice, f"roles/{UNREAD_MACHINE}?tab=checkpoints")
     settings = shown(alice, f"settings/{UNREAD_MACHINE}")
     assert all(f"{setting} unknown" in settings for setting in ("Secure Boot", "Boot order", "DVD drive", "Maximum"))
+    assert "Memory and processors unknown" in settings
+    assert re.search("Protected network[^.]* Not read from Windows", settings)
     assert alice.post(reverse("machine-settings", args=["ams", IDS[UNREAD_MACHINE]])).status_code == 409
     assert next(row for row in sheet([cluster]) if row[1] == UNREAD_MACHINE.upper())[2:4] == ["", ""]
 
