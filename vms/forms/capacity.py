@@ -43,7 +43,7 @@ class CapacityForm(forms.Form):
     @property
     def only_lost_node(self) -> Node | None:
         """The node whose failure is the whole question, which the cluster's own planner can answer."""
-        lost = self.cleaned_data["lost"] if self.is_valid() else ()
+        lost = self.cleaned_data["lost"] if self.is_valid() else []
         return self.state.find(Node, lost[0]) if len(lost) == 1 and not self.wanted else None
 
     def plan(self) -> CapacityOutlook:
