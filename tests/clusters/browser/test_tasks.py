@@ -261,6 +261,9 @@ def restart_what_a_failed_node_ran(admin):
 
 TARGETS = {
     see_health: 0,
+    # Before any migration: a machine that is moving refuses the change, and the dialog stays open for it.
+    change_the_offline_action_of_many: 6,
+    change_the_priority_of_many: 6,
     patch_six_nodes: 6,
     drain_one_node: 3,
     end_a_drain_that_does_not_finish: 2,
@@ -268,8 +271,6 @@ TARGETS = {
     migrate_one_machine: 3,
     move_many_machines: 5,
     see_why_a_migration_waits: 1,
-    change_the_offline_action_of_many: 6,
-    change_the_priority_of_many: 6,
     plan_more_machines: 3,
     check_a_large_machine: 2,
     connect_a_wall: 4,
