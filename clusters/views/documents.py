@@ -2,7 +2,6 @@
 
 from django.http import Http404, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
@@ -22,7 +21,7 @@ def document(request: UserRequest, name: str) -> HttpResponse:
             return redirect(library.address_of(library.FORMER_NAMES[name]), permanent=True)
         raise Http404
     context = {
-        "crumbs": (Crumb(_("Clusters"), reverse("start")), Crumb(_("Documentation"))),
+        "crumbs": (Crumb(_("Help")),),
         "themes": themes(),
         "document": library.read(name),
         "contents": library.contents(name),

@@ -60,7 +60,7 @@ def tree_of(request: HttpRequest, clusters: Sequence[Cluster]) -> Tree:
     """Return the tree of the page, for the clusters and copies that the user may read."""
     match = request.resolver_match
     node = match.kwargs["key"] if match and match.url_name == "node" else ""
-    return present_tree(clusters, _cluster_of(request, clusters), request.COOKIES.get(OPENED_COOKIE, ""), node)
+    return present_tree(clusters, _cluster_of(request, clusters), request.COOKIES.get(OPENED_COOKIE), node)
 
 
 @signed_in

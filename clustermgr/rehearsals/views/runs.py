@@ -41,7 +41,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         "original": _original(visit),
         **_progress(visit),
     }
-    return render_page(request, visit, "rehearsals/page.html", [Crumb(_("Rehearsals"))], context)
+    return render_page(request, visit, "rehearsals/page.html", [Crumb(_("What the cluster survives"))], context)
 
 
 @require_POST

@@ -64,14 +64,17 @@ class Tree:
     more_copies: int = 0
 
 
-def present_tree(readable: Sequence[Cluster], current: Cluster | None, last: str, node: str = "") -> Tree:
+def present_tree(readable: Sequence[Cluster], current: Cluster | None, last: str | None, node: str = "") -> Tree:
     """Return the tree of a page about `current`, and perhaps about one of its nodes.
 
-    Outside clusters, the one whose line has the id `last` is open. The tree of a copy has only that copy.
+    Outside clusters, the one whose line has the id `last` is open; for a new user (None) the first of a few.
+    The tree of a copy has only that copy.
     """
     if current and current.is_copy:
         return Tree((), copies=(open_item(current, node),))
     clusters = all_clusters(readable)
+    if last is None and 0 < len(clusters) <= MAX_CLUSTERS:
+        last = f"tree-{clusters[0].slug}"
     opened = current or next((cluster for cluster in clusters if f"tree-{cluster.slug}" == last), None)
     listed = clusters if len(clusters) <= MAX_CLUSTERS else _of_many(clusters, opened)
     items = [open_item(cluster, node) if cluster == opened else cluster_line(cluster) for cluster in listed]

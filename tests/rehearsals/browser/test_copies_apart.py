@@ -45,7 +45,7 @@ def test_a_rehearsal_changes_neither_the_wall_nor_the_original(console, sign_in)
 
     page.get_by_role("link", name="Delete copy").click()
     page.get_by_role("button", name="Delete copy").click()
-    expect(page.get_by_role("heading", name="Clusters", exact=True)).to_be_visible()
+    expect(page.get_by_role("heading", name="All clusters", exact=True)).to_be_visible()
     expect(wall.locator("#wall-age")).to_contain_text("live")
     expect(original.locator("[data-bell-count]")).to_be_hidden()
     assert (wall.evaluate("window.differences"), original.evaluate("window.differences")) == ([], [])

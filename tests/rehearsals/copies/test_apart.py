@@ -28,7 +28,9 @@ from vms.forms.settings_sheet import read_lines
 from vms.models import VirtualMachine
 
 MACHINES = "/admin/vms/virtualmachine/"
-LINK_TO_ORIGINAL = re.compile(r'<a [^>]*href="/clusters/ams/(rehearsals/)?(\?at=[^"]*)?">\w+ \w* ?the original')
+LINK_TO_ORIGINAL = re.compile(
+    r'<a [^>]*href="/clusters/ams/(rehearsals/)?(\?at=[^"]*)?">(<svg[^>]*><use[^>]*></svg>)?\w+ \w* ?the original'
+)
 
 
 @pytest.fixture

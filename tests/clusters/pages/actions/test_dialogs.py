@@ -146,7 +146,7 @@ def test_a_property_without_effect_is_marked(alice: Client, cluster: Cluster) ->
     info = ClusterInfo("self", "hv-ams", "2025", properties=properties, traits=(Trait.SIMULATED,))
     sample_cluster.store(cluster, instead=(info,))
     assert "BlockCacheSize: 1024 (not simulated, no effect)<" in _dialog(alice, "set-cluster", "cluster", "self")
-    page = alice.get("/clusters/ams/").content.decode()
+    page = alice.get("/clusters/ams/configuration/").content.decode()
     assert page.count("not simulated") == 1
 
 

@@ -46,6 +46,7 @@ def test_only_the_current_cluster_is_open(alice: Client, other: Cluster) -> None
 
 @pytest.mark.slow
 def test_outside_clusters_the_last_one_stays_open(alice: Client, other: Cluster) -> None:
+    assert pages_below(line(alice, "/", "ams"))
     alice.cookies["opened"] = "tree-utr"
     assert "/clusters/utr/nodes/" in pages_below(line(alice, "/tokens/", "utr"))
     assert not pages_below(line(alice, "/clusters/ams/roles/", "utr"))
