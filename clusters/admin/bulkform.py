@@ -27,21 +27,41 @@ def is_about_one_cluster(action: Action) -> bool:
 
 
 class Questions(forms.Form):
-    """The questions of the action, answered once for all objects."""
+    """The questions of the action, answered once for all objects.
+
+    Of several questions, each begins empty and then changes nothing. Removing a value needs its own check box.
+    """
 
     def __init__(self, action: Action, state: State, keys: Sequence[Key], sent: Sent) -> None:
         super().__init__(sent, prefix=PREFIX)
         self._action = action
         for question in action.questions:
-            self.fields[question.name] = _field(dialog_field(question, action, state, keys, names_of(state)), question)
+            field = _field(dialog_field(question, action, state, keys, names_of(state)), question)
+            self.fields[question.name] = field
+            if len(action.questions) > 1 and not field.required:
+                field.initial = None
+                field.help_text = _("Leave this empty to keep the present values.")
+                if question.clears:
+                    label = _("%(setting)s: remove from all") % {"setting": field.label}
+                    self.fields[_removal(question)] = forms.BooleanField(label=label, required=False, label_suffix="")
+
+    def clean(self) -> None:
+        if len(self._action.questions) > 1 and not self.errors and not self.answers():
+            self.add_error(None, _("Enter at least one value."))
+        for question in self._action.questions:
+            if self.cleaned_data.get(question.name) and self.cleaned_data.get(_removal(question)):
+                self.add_error(question.name, _("Enter a value or remove it, not both."))
 
     def answers(self) -> dict[str, str]:
         """Return the answers by the names of their questions."""
         return {
             question.name: text
             for question in self._action.questions
-            if (text := _text(question.answer, self.cleaned_data[question.name])) or not question.optional
+            if (text := _text(question.answer, self.cleaned_data[question.name])) or self._takes_empty(question)
         }
+
+    def _takes_empty(self, question: Question) -> bool:
+        return bool(self.cleaned_data.get(_removal(question), not question.optional))
 
 
 class Consent(forms.Form):
@@ -62,6 +82,11 @@ class Consent(forms.Form):
         if typed != str(self._changing):
             raise forms.ValidationError(_("Type the number of objects that will change."))
         return typed
+
+
+def _removal(question: Question) -> str:
+    """Return the name of the check box that removes the value."""
+    return f"remove_{question.name}"
 
 
 def _field(field: Field, question: Question) -> forms.Field:

@@ -108,7 +108,7 @@ def _of_one(
                 "" if answers is None else value_text(question, answers.get(question.name), names),
             )
             for question in action.questions
-            if answers is None or question.name in answers or not question.optional
+            if answers is None or question.name in answers
         )
 
     return [

@@ -138,3 +138,20 @@ def test_the_latest_bulk_edits_are_shown_to_those_who_may_read_their_cluster(roo
     stranger.user_permissions.add(Permission.objects.get(codename="view_operation"))
     client.force_login(stranger)
     assert not client.get("/admin/").context["edits"]
+
+
+@pytest.mark.parametrize(
+    ("entered", "changes"),
+    [
+        ({"ask-notes": "Moves in May"}, {"notes": "Moves in May"}),
+        ({"ask-notes": "Moves in May", "ask-remove_tags": "on"}, {"notes": "Moves in May", "tags": ""}),
+        ({"ask-tags": "test", "ask-remove_tags": "on"}, None),
+        ({}, None),
+    ],
+)
+def test_an_empty_field_of_a_bulk_edit_removes_nothing(root, entered, changes):
+    row = VirtualMachine.objects.get(name="VDI-01").pk
+    edit = {"action": "configure-machine", "_selected_action": row, "rows": row, "token": "a" * 32, "agreed": "1"}
+    root.post("/admin/vms/virtualmachine/", {**edit, "ask-notes": "", "ask-tags": "", **entered})
+    operation = models.Operation.objects.filter(batch="a" * 32).first()
+    assert (operation and dict(operation.command["values"])) == changes
