@@ -34,6 +34,7 @@ MAY_SLEEP = (
     "tests/lab",
     "tests/kill",
     "tests/processes",
+    "tests/pictures",
     "tests/clusters/live",
     "tests/soak",
     "tests/backends/pacemaker/libvirt/libvirt_simulation.py",

@@ -186,9 +186,8 @@ def offline(subject: TabSubject) -> Offline:
         )
         for choice in choices(vm)
     )
-    return Offline(
-        shown, _offer(subject, "set-offline-action")[0], values.word(OFFLINE_ACTIONS, int(vm.offline_action))
-    )
+    settings = properties_address(subject.slug, [Key("role", subject.id)])
+    return Offline(shown, f"{settings}&setting=action", values.word(OFFLINE_ACTIONS, int(vm.offline_action)))
 
 
 # Services clustered inside guests

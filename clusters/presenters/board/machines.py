@@ -16,7 +16,7 @@ from clusters.domain.values.replication import UNHEALTHY
 from clusters.presenters.board.board_facts import BoardFacts
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_severity
 from clusters.presenters.words import states, values
-from clusters.presenters.words.moves import step_word, target_text
+from clusters.presenters.words.moves import step_with_target, step_word, target_text
 from clusters.presenters.words.replication import replication_text
 from clusters.presenters.words.sentences import drift_text, sentence
 from clusters.presenters.words.states import StateMark
@@ -97,8 +97,7 @@ def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> Machin
 def _text(board: BoardFacts, role: Role, mark: StateMark, reason: str, is_arriving: bool) -> str:
     """Return what happens to the role, or why it needs attention."""
     if step := step_word(role):
-        target = board.names.get(role.target, role.target)
-        return f"{step} → {target}" if target and not is_arriving else step
+        return step if is_arriving else step_with_target(role, board.names)
     if role.status in MOVE_STATUSES and role.target:
         progress = "" if role.progress is None else values.percentage(role.progress)
         move = _("Arriving") if is_arriving else target_text(role, board.names)

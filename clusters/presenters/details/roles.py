@@ -19,6 +19,7 @@ from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
 from clusters.presenters.details.details import TabSpec, TabSubject, restricted_owners, tabs_plus
 from clusters.presenters.details.history import history
+from clusters.presenters.details.last_move import current_move
 from clusters.presenters.details.tables import TABLE
 from clusters.presenters.details.why import last_move
 from clusters.presenters.forecasts.present_verdicts import state_with_age
@@ -73,7 +74,7 @@ def role_notes(subject: TabSubject) -> tuple[Note, ...]:
 def why_facts(subject: TabSubject) -> tuple[Fact, ...]:
     """Return where the role is, and why."""
     role: Role = subject.item
-    move = last_move(subject.cluster, "role", subject.id, subject.names)
+    move = current_move(subject) or last_move(subject.cluster, "role", subject.id, subject.names)
     owner_href = reverse("node", args=[subject.slug, role.owner]) if role.owner else ""
     facts = [Fact(_("Owner Node"), subject.names.get(role.owner, role.owner), owner_href)]
     if role.target:

@@ -29,12 +29,20 @@ def step_word(role: Role) -> str:
     return str(STEP_WORDS.get(role.information, ""))
 
 
+def step_with_target(role: Role, names: Names) -> str:
+    """Return "Saving → NODE", or "" if the role reports no step."""
+    step = step_word(role)
+    return f"{step} → {names.get(role.target, role.target)}" if step and role.target else step
+
+
 def step_sentence(role: Role) -> str:
     """Return the step of a move with its number, or ""."""
     return sentence(role.information) if role.information in move_steps.STEPS else ""
 
 
 def information_with_target(role: Role, names: Names) -> str:
-    """Return what the cluster says about the role, after the target of its move."""
+    """Return what the cluster says about the role, with the target of its move."""
+    if step := step_with_target(role, names):
+        return step
     information = sentence(role.information, names)
     return f"{target_text(role, names)}. {information}".rstrip() if role.target else information

@@ -226,7 +226,7 @@ def test_a_quick_migration_shows_its_step_and_its_target(cluster, bob):
     cluster.refresh_from_db()
     assert tile(cluster, "ams-hv03", "exch-02").text == "Saving → AMS-HV06"
     assert tile(cluster, "ams-hv06", "exch-02").text == "Saving"
-    assert "To AMS-HV06. Step 1 of 2: saving." in page_of(bob, "/clusters/ams/roles/?q=exch-02").text()
+    assert "Saving → AMS-HV06" in page_of(bob, "/clusters/ams/roles/?q=exch-02").text()
 
 
 @pytest.mark.parametrize("view", ["board", "list"])
