@@ -142,7 +142,8 @@ def _evaluate(evaluator: Evaluator, now: datetime) -> None:
 def _request(cluster: Cluster, request: Request, at: datetime) -> None:
     # A rule for all clusters may ask for approval, but nobody can approve in an hour that is over.
     operation = services.request(cluster, request.command, requester(), request.reason, is_cleared=True)
-    Operation.objects.filter(pk=operation.pk).update(requested_at=at)
+    # A new user has nothing to undo.
+    Operation.objects.filter(pk=operation.pk).update(requested_at=at, undo=None)
 
 
 def _has_open_operations(cluster: Cluster) -> bool:

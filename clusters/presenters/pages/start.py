@@ -13,6 +13,7 @@ from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
+from clusters.presenters.lists.node_order import name_rank
 from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, summarize
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.pages.recent_events import RecentEvents, recent_events
@@ -105,7 +106,8 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
 def _node_boxes(summary: ClusterSummary) -> tuple[NodeBox, ...]:
     seen = summary.seen_nodes
     language = get_language()
-    return tuple(_node_box(summary.slug, node, node.id in seen, language) for node in summary.nodes)
+    nodes = sorted(summary.nodes, key=lambda node: name_rank(node.name))
+    return tuple(_node_box(summary.slug, node, node.id in seen, language) for node in nodes)
 
 
 @lru_cache(maxsize=MAX_CACHED_NODES)
@@ -129,7 +131,7 @@ def _description(summary: ClusterSummary) -> str:
 def _roles(summary: ClusterSummary) -> str:
     total = counts.count_text("roles", summary.roles)
     statuses = sorted(summary.statuses.items(), key=lambda pair: (-pair[1], pair[0]))[:MAX_STATUSES]
-    parts = [f"{count} {_status_word(status)}" for status, count in statuses]
+    parts = [f"{count}\N{NO-BREAK SPACE}{_status_word(status)}" for status, count in statuses]
     if others := summary.roles - sum(count for _status, count in statuses):
         parts.append(ngettext("%(count)s other", "%(count)s others", others) % {"count": others})
     return f"{total}: {', '.join(parts)}" if parts else total

@@ -255,7 +255,7 @@ def restart_what_a_failed_node_ran(admin):
     """See what a failed node has interrupted"""
     admin.has_requested("amsterdam", "break-power", "node", "AMS-HV05", seconds="0")
     admin.begins_at("/")
-    admin.clicks_on(admin.page.get_by_role("link", name=re.compile("AMS-HV05")))
+    admin.clicks_on(admin.page.get_by_role("link", name=re.compile("^Down AMS-HV05")))
     admin.sees("AMS-HV05")
 
 

@@ -43,6 +43,7 @@ def test_a_new_demo_has_an_hour_of_history_until_now(monkeypatch: pytest.MonkeyP
     assert [operation.action for operation in operations[:5]] == STORY
     assert {operation.status for operation in operations} == {Status.SUCCEEDED}
     for operation in operations:
+        assert operation.undo is None
         assert began < operation.requested_at < operation.ended_at < now - latest
     assert all(first.ended_at < second.requested_at for first, second in pairwise(operations[:6]))
     drained = Transition.objects.filter(what="owner", kind="role", cause="drain")

@@ -10,10 +10,6 @@ from tests.fixtures.browser import NARROW, WIDE
 pytestmark = pytest.mark.browser
 
 TOPS = "elements => elements.map(element => element.getBoundingClientRect().top)"
-RIGHTS_OF_ROWS = """links => Object.values(Object.fromEntries(links.map(link => {
-  const box = link.getBoundingClientRect();
-  return [Math.round(box.top), Math.round(box.right)];
-})))"""
 LEFTS = "elements => elements.map(element => element.getBoundingClientRect().left)"
 
 
@@ -24,13 +20,11 @@ def test_the_search_field_and_its_button_are_in_one_line(sign_in: Callable[..., 
     assert len({*page.locator(".find-form > *").evaluate_all(TOPS)}) == 1
 
 
-@pytest.mark.parametrize(("size", "rows"), [(WIDE, 1), (NARROW, 2)], ids=["wide", "narrow"])
-def test_the_links_of_the_start_page_are_in_rows_of_equal_width(
-    sign_in: Callable[..., Page], size: tuple[int, int], rows: int
-) -> None:
-    ends = sign_in(size).locator(".start-links .btn").evaluate_all(RIGHTS_OF_ROWS)
-    assert len(ends) == rows
-    assert len({*ends}) == 1
+def test_on_a_phone_the_actions_of_the_start_page_are_behind_one_button(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(NARROW)
+    expect(page.locator("#start-actions")).to_be_hidden()
+    page.get_by_role("button", name="Actions").click()
+    expect(page.get_by_role("link", name="Handover")).to_be_in_viewport()
 
 
 def test_states_and_clusters_of_search_results_are_aligned(sign_in: Callable[..., Page]) -> None:
