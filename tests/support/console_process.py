@@ -66,7 +66,7 @@ class Console:
             add_static_files(self.folder)
         else:
             self.manage("collectstatic", "--no-input", "--verbosity", "0")
-        self.manage("firststart")
+        self.manage("firststart", "--skip-checks")  # as in `run`
         return self
 
     @property

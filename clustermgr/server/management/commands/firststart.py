@@ -42,7 +42,9 @@ class Command(BaseCommand):
         if not get_user_model().objects.exists():
             # Store the password first: if this fails, no administrator with an unknown password exists.
             write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
-            User.objects.create_superuser(NAME, password=_password_in(password_file))
+            password = _password_in(password_file)
+            user = User.objects.create_superuser(NAME, password=password)
+            notes.write(_NOTE, f"{_fingerprint(user, password)} same")
             if not Cluster.objects.exists():
                 call_command("loaddemo", rehearse=options["rehearse"])
         self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
@@ -73,9 +75,13 @@ def _password_in(path: Path) -> str:
         return ""
 
 
+def _fingerprint(user: User, password: str) -> str:
+    return salted_hmac(_NOTE, f"{user.password} {password}", algorithm="sha256").hexdigest()
+
+
 def _has_password(user: User, password: str) -> bool:
     """Whether this is the user's password. The check takes long on purpose, so its result is kept."""
-    compared = salted_hmac(_NOTE, f"{user.password} {password}", algorithm="sha256").hexdigest()
+    compared = _fingerprint(user, password)
     noted, _, result = notes.read(_NOTE).partition(" ")
     if noted != compared or result not in ("same", "different"):
         result = "same" if user.check_password(password) else "different"
