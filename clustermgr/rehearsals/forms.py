@@ -41,6 +41,7 @@ class ChoicesForm(forms.Form):
 
     state = forms.CharField(required=False)
     moment = forms.CharField(required=False, max_length=64)
+    incident = forms.IntegerField(required=False)
     names = forms.ChoiceField(choices=[("keep", "keep"), (REPLACE, REPLACE)], required=False)
 
     def __init__(self, original: Cluster, data: Mapping[str, Any]) -> None:

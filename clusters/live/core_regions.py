@@ -140,7 +140,7 @@ CORE_REGIONS = by_name(
     Region("selection", "clusters/details/_nodetails.html", EVERY_KIND, _selection),
     Region("item", "clusters/details/_item.html", EVERY_KIND, _details, otherwise="clusters/frame/_removed.html"),
     Region("speed", "clusters/faults/_speed.html", frozenset({"cluster", "fault"}), _panel),
-    Region("faults-on", "clusters/faults/_faulton.html", frozenset({"fault"}), _panel),
+    Region("faults-on", "clusters/faults/_faulton.html", frozenset({"fault", "node"}), _panel),
     Region("topology", "clusters/faults/_topology.svg", EVERY_KIND, _panel),
     Region("power-cut", "clusters/faults/_powercut.html", frozenset({"node"}), _power_cut),
     Region("log", "clusters/faults/_log.html", frozenset({"event", SOURCE}), _panel),

@@ -32,6 +32,12 @@ def is_worse(outcome: Outcome, earlier: ByKey, accepted: ByKey) -> bool:
     return bool(earlier) and has_grown and not is_accepted(outcome, accepted)
 
 
+def is_better(outcome: Outcome, earlier: ByKey) -> bool:
+    """Return whether the cluster is known to lose less than earlier."""
+    before = earlier.get(outcome.case.key)
+    return before is not None and outcome.verdict is not Verdict.UNKNOWN and harm(outcome) < harm(before)
+
+
 def last_known(outcomes: Iterable[Outcome], earlier: ByKey) -> dict[str, Outcome]:
     """Return what the next run is compared with. The earlier outcome stays where the new one is unknown or missing, as
     for a node that is down for a night."""

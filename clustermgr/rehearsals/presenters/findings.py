@@ -1,6 +1,6 @@
 """The findings of a report: what happens, why, what to change, and what happened when that was tried."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
@@ -38,9 +38,10 @@ class ShownFinding:
     tried: str
     button: RemedyButton | None
     is_new: bool
+    is_done: bool  # the disks that its change names were moved after the run
 
 
-def present_findings(compared: Compared, slug: str) -> Iterator[ShownFinding]:
+def present_findings(compared: Compared, slug: str, done: Collection[tuple[str, str]] = ()) -> Iterator[ShownFinding]:
     """Yield the findings that are not accepted. Buttons lead to the cluster `slug`; with "", there are none."""
     rows = by_key(compared.report.outcomes)
     for finding in compared.report.findings:
@@ -52,7 +53,15 @@ def present_findings(compared: Compared, slug: str) -> Iterator[ShownFinding]:
             _mark(finding, outcomes), _title(finding, outcomes[0]), _why(finding, compared),
             _change(cure, compared.report) if cure else "", _tried(cure) if cure else "",
             _button(finding, cure, slug) if cure and slug else None, any(map(compared.is_worse, outcomes)),
+            _is_done(finding, done),
         )  # fmt: skip
+
+
+def _is_done(finding: Finding, done: Collection[tuple[str, str]]) -> bool:
+    cure = finding.cure
+    if cure is None or cure.role is None:
+        return False
+    return (ACTION_OF[cure.change], cure.role.id) in done
 
 
 def _mark(finding: Finding, outcomes: list[Outcome]) -> StateMark:

@@ -9,7 +9,8 @@ from clustermgr.rehearsals.models import AcceptedLoss, DrillRun, NightlyDrill
 from clustermgr.rehearsals.presenters.rows import Compared
 from clustermgr.rehearsals.services import nights
 from clustermgr.rehearsals.services import runs as rehearsal_runs
-from clusters.models import Cluster
+from clusters.domain.operations import Status
+from clusters.models import Cluster, Operation
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 
@@ -21,6 +22,12 @@ def compare(row: DrillRun, names: Names) -> Compared | None:
     acceptances = {loss.key: _acceptance(loss) for loss in AcceptedLoss.objects.filter(cluster=row.cluster)}
     accepted = {key: outcome for key, outcome in rehearsal_runs.accepted_of(row.cluster).items() if key in acceptances}
     return Compared(report, rehearsal_runs.earlier_of(row), accepted, acceptances, names)
+
+
+def done_since(row: DrillRun) -> set[tuple[str, str]]:
+    """Return the action and the object of each operation that has succeeded since the run was requested."""
+    later = Operation.objects.filter(cluster=row.cluster, status=Status.SUCCEEDED, ended_at__gt=row.requested_at)
+    return set(later.values_list("action", "subject"))
 
 
 def warnings(cluster: Cluster, nightly: NightlyDrill | None, now: datetime) -> Iterator[str]:

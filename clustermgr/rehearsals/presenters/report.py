@@ -1,6 +1,6 @@
 """The whole report: the answer in a few sentences, four figures, the findings and the table."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
@@ -8,11 +8,11 @@ from django.utils.translation import ngettext
 
 from clustermgr.maintenance.presenters.validation.report import Figure
 from clustermgr.rehearsals.domain.cases import RehearsalKind
-from clustermgr.rehearsals.domain.comparison import harm
+from clustermgr.rehearsals.domain.comparison import harm, is_better
 from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict
 from clustermgr.rehearsals.presenters.findings import ShownFinding, present_findings
 from clustermgr.rehearsals.presenters.rows import Compared, Section, sections
-from clustermgr.rehearsals.words.outcomes import outcome_sentence
+from clustermgr.rehearsals.words.outcomes import outcome_sentence, row_name
 from clusters.presenters.words.durations import duration
 
 MAX_PRINTED = 4  # findings
@@ -20,11 +20,12 @@ MAX_PRINTED = 4  # findings
 
 @dataclass(frozen=True, slots=True)
 class ShownReport:
-    """`news` is what has become worse. `assumptions` are those on which this result depends."""
+    """`news` is what has become worse, and `gains` better. The result depends on the `assumptions`."""
 
     extent: str
     answer: str
     news: str
+    gains: str
     running: int
     figures: tuple[Figure, ...]
     findings: tuple[ShownFinding, ...]
@@ -37,21 +38,23 @@ class ShownReport:
         return max(len(self.findings) - MAX_PRINTED, 0)
 
 
-def present_rehearsals(compared: Compared, slug: str) -> ShownReport:
-    """Return the report. Its buttons lead to the cluster `slug`."""
+def present_rehearsals(compared: Compared, slug: str, done: Collection[tuple[str, str]]) -> ShownReport:
+    """Return the report. Its buttons lead to the cluster `slug`. For `done`, see `done_since`."""
     report = compared.report
     worse = [outcome for outcome in report.outcomes if compared.is_worse(outcome)]
+    better = ", ".join(row_name(outcome) for outcome in report.outcomes if is_better(outcome, compared.earlier))
     count = len(report.outcomes)
     extent = ngettext(
         "%(count)s rehearsal on a copy, in %(time)s",
         "%(count)s rehearsals on a copy, in %(time)s",
         count,
     )
-    findings = sorted(present_findings(compared, slug), key=_urgency)
+    findings = sorted(present_findings(compared, slug, done), key=_urgency)
     return ShownReport(
         extent=extent % {"count": count, "time": duration(max(report.seconds, 1))},
         answer=answer_of(compared),
         news=_("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",
+        gains=_("Better than in the earlier run: %(cases)s.") % {"cases": better} if better else "",
         running=report.running,
         figures=tuple(_figures(report.outcomes, len(worse))),
         findings=tuple(findings),
@@ -88,15 +91,19 @@ def _urgency(finding: ShownFinding) -> tuple[bool, bool]:
 
 
 def _importance(outcome: Outcome) -> tuple[bool, int, int]:
-    return outcome.verdict is Verdict.STOPS, -list(RehearsalKind).index(outcome.case.drill), outcome.lost
+    return (
+        outcome.verdict is Verdict.STOPS,
+        -list(RehearsalKind).index(outcome.case.drill),
+        outcome.lost_groups or outcome.lost,
+    )
 
 
 def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
-    verdicts = [outcome.verdict for outcome in outcomes]
+    verdicts = [Verdict.SURVIVES if outcome.is_expected else outcome.verdict for outcome in outcomes]
     good = verdicts.count(Verdict.SURVIVES)
     stops = verdicts.count(Verdict.STOPS)
     loses = verdicts.count(Verdict.LOSES) + verdicts.count(Verdict.BLOCKED)
-    yield Figure(good, _("without losses"), "")
+    yield Figure(good, _("without avoidable losses"), "")
     yield Figure(loses, _("with losses or blocked"), "warn" if loses else "")
     yield Figure(stops, ngettext("stops the cluster", "stop the cluster", stops), "crit" if stops else "")
     yield Figure(worse, _("worse than before"), "warn" if worse else "")

@@ -15,17 +15,22 @@ from django.views.decorators.http import require_http_methods
 from clustermgr.rehearsals.forms import EARLIER, REPLACE, ChoicesForm, CopyForm
 from clustermgr.rehearsals.models import NightlyDrill
 from clustermgr.rehearsals.presenters.copy import copied_parts
+from clustermgr.rehearsals.presenters.incident_copy import break_address
 from clustermgr.rehearsals.services import copies
 from clustermgr.rehearsals.services import nights as rehearsal_nights
 from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.services.setup_format import setup_format
 from clusters.access import permissions
+from clusters.domain.incidents.incident import Incident
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.times.moments import PARAMETER, parse_moment, write_moment
+from clusters.incidents.records import incident_of
 from clusters.ledger.past import states as past
+from clusters.models import Incident as IncidentRow
 from clusters.operations.services import Refused
+from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.lists.summary import contact_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -60,6 +65,8 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         rehearsal_nights.schedule(cluster, NIGHTLY_HOUR, visit.user, timezone.now())
     if "rehearse" in request.POST:
         rehearsal_runs.request(added, visit.user, timezone.now())
+    if incident := _incident(visit, form):
+        return redirect(break_address(added.copy, copies.state_to_copy(cluster, at)[0], incident.subject))
     return redirect("rehearsals" if "rehearse" in request.POST else "cluster", added.slug)
 
 
@@ -82,6 +89,12 @@ def reset(request: UserRequest, visit: Visit) -> HttpResponse:
     )
 
 
+def _incident(visit: Visit, form: ChoicesForm) -> Incident | None:
+    """Return the incident that the copy is made for."""
+    row = IncidentRow.objects.filter(cluster=visit.cluster, pk=form.cleaned_data.get("incident") or 0).first()
+    return incident_of(row) if row else None
+
+
 def _may_add_nights(visit: Visit) -> bool:
     return not visit.cluster.is_copy and not NightlyDrill.objects.filter(cluster=visit.cluster).exists()
 
@@ -94,6 +107,7 @@ def _first_values(request: UserRequest, visit: Visit) -> dict[str, str]:
         "state": EARLIER if asked else "",
         "rehearse": "" if asked else "on",
         "moment": _local(visit, at if asked else past.present_moment(visit.cluster.pk)),
+        "incident": request.GET.get("incident", ""),
         "opened_at": write_moment(at) if at else "",
     }
 
@@ -117,7 +131,9 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
         _add_error(form, refused)
         state = visit.state
     name = str(form.data.get("name", "")).strip()
+    incident = _incident(visit, form)
     content = {
+        "incident_title": incident_title(incident) if incident else "",
         "form": form,
         "values": form.data,
         "is_earlier": form.data.get("state") == EARLIER,

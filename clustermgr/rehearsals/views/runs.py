@@ -33,9 +33,11 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
     row = rehearsal_runs.with_reports(visit.cluster).first()
     compared = rehearsal_page.compare(row, visit.names) if row else None
     nightly = NightlyDrill.objects.filter(cluster=cluster).first()
+    done = rehearsal_page.done_since(row) if row else set()
     context = {
         "run": row,
-        "report": present_rehearsals(compared, cluster.slug) if compared else None,
+        "is_changed": bool(done),
+        "report": present_rehearsals(compared, cluster.slug, done) if compared else None,
         "warnings": list(rehearsal_page.warnings(cluster, nightly, timezone.now())),
         "nightly": nightly,
         "original": _original(visit),

@@ -48,6 +48,13 @@ def outcome_sentence(outcome: Outcome) -> str:
         text = _("%(condition)s, the whole cluster stops.")
     elif outcome.verdict is Verdict.BLOCKED:
         text = _("%(condition)s, the run does not reach its end.")
+    elif outcome.lost_groups:
+        count = outcome.lost_groups
+        text = ngettext(
+            "%(condition)s, %(count)s group loses all its machines.",
+            "%(condition)s, %(count)s groups lose all their machines.",
+            count,
+        )
     elif outcome.lost:
         text = ngettext(
             "%(condition)s, %(count)s role stays offline.", "%(condition)s, %(count)s roles stay offline.", count

@@ -9,9 +9,10 @@ from django.urls import reverse
 
 from clusters.domain.incidents.incident import IncidentOutcome
 from clusters.domain.items import Node
-from clusters.incidents.records import affected_roles
+from clusters.incidents.records import affected_roles, incident_of
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, snapshot_of
+from clusters.presenters.incidents.steps import NextStep, repaired_steps
 from clusters.presenters.incidents.texts import restarted_text, unsettled_text
 from clusters.presenters.past_records import incident_then, may_have_begun
 
@@ -20,16 +21,20 @@ RECENT = timedelta(days=1)
 
 @dataclass(frozen=True, slots=True)
 class NodeFailure:
-    """An open incident of a node. `text` says what happened to its roles; "" if there were none."""
+    """An incident of a node that is open, or whose roles can be moved back.
+
+    `text` says what happened to its roles; "" if there were none.
+    """
 
     began_at: datetime
     text: str
     href: str
+    moves_back: tuple[NextStep, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Failures:
-    """Open incidents by node, and when roles were restarted after a failure, by role and node. Times are in cluster
+    """Incidents by node, and when roles were restarted after a failure, by role and node. Times are in cluster
     time."""
 
     nodes: Mapping[str, NodeFailure] = field(default_factory=dict)
@@ -47,9 +52,14 @@ def recent_failures(cluster: Cluster) -> Failures:
         roles = affected_roles(row)
         if row.acknowledged_at is None:
             restarts |= {(role.id, role.node): role.since for role in roles if role.state is IncidentOutcome.RESTARTED}
-        if row.kind == Node.kind and row.ended_at is None:
+        if row.kind != Node.kind:
+            continue
+        moves_back = () if moment_of(cluster) else tuple(repaired_steps(cluster, incident_of(row)))
+        if row.ended_at is None or moves_back:
             text = " ".join(filter(None, (restarted_text(roles), unsettled_text(roles, snapshot.state))))
-            nodes[row.key] = NodeFailure(row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]))
+            nodes[row.key] = NodeFailure(
+                row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]), moves_back
+            )
     return Failures(nodes, restarts)
 
 

@@ -12,6 +12,7 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.presenters.board.board_facts import BoardFacts
+from clusters.presenters.board.failures import NodeFailure
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.draining import why_it_stayed
 from clusters.presenters.lists.facts import Note
@@ -28,16 +29,27 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
     ) % {"count": departed}
     if has_stopped_drain(node):
         href = reverse("node", args=[board.cluster.slug, node.id])
-        return (Note("", moved if departed else "", action_href=href, action_label=_("Solve…")),)
+        return (Note("", moved if departed else "", action_href=href, action_label=_("Solve…"), opens_page=True),)
     if node.paused and departed and node.drain != DrainState.DRAINING:
         return (Note("", moved),)
     if states.node_severity(node) == 0:
         is_cut_off = node.id in board.without_paths
-        return (Note("", sentence(say("access-redirected-there", node=node.id), board.names)),) if is_cut_off else ()
+        if is_cut_off:
+            return (Note("", sentence(say("access-redirected-there", node=node.id), board.names)),)
+        return _after_repair(failure) if failure else ()
     reason = sentence(node.information, board.names)
     if failure:
-        return (Note(failure.text, reason, action_href=failure.href, action_label=_("Show the incident")),)
+        return (
+            Note(failure.text, reason, action_href=failure.href, action_label=_("Show the incident"), opens_page=True),
+        )
     return (Note("", reason),) if reason else ()
+
+
+def _after_repair(failure: NodeFailure) -> tuple[Note, ...]:
+    moves = (
+        Note(f"{step.title}.", step.text, action_href=step.href, action_label=step.label) for step in failure.moves_back
+    )
+    return *moves, Note("", "", action_href=failure.href, action_label=_("Show the incident"), opens_page=True)
 
 
 def has_stopped_drain(node: Node) -> bool:

@@ -93,7 +93,7 @@ def next_steps(cluster: Cluster, incident: Incident, names: Names) -> tuple[Next
     """Return at most five steps; none after the end of the incident, except moving roles back."""
     steps = [*_role_steps(cluster, incident, names), *_cause_steps(cluster, incident)]
     return (
-        tuple(steps[:MAX_STEPS]) or tuple(_repaired_steps(cluster, incident)) or tuple(_return_steps(cluster, incident))
+        tuple(steps[:MAX_STEPS]) or tuple(repaired_steps(cluster, incident)) or tuple(_return_steps(cluster, incident))
     )
 
 
@@ -171,7 +171,7 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     yield NextStep(str(title), str(text), label, subject_href(cluster, incident.subject))
 
 
-def _repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
+def repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     """Yield the dialogs that move the roles of a failed node back, once it accepts roles: one for each kind of move."""
     state = state_of(cluster)
     node = state.find(Node, incident.subject.id) if incident.subject.kind == Node.kind else None

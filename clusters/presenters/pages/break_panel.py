@@ -20,6 +20,7 @@ from clusters.presenters.actions.links import address, forecast_address
 from clusters.presenters.actions.menu import menu_item
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.pages.starting_nodes import starting_nodes
 from clusters.presenters.words import counts, events, states
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.names import names_of
@@ -136,6 +137,7 @@ class BreakPanel:
     switch_random_events: str
     repair_all: str
     faults: tuple[CurrentFault, ...]
+    starting: tuple[str, ...]  # names of nodes
     diagram: Diagram
     log: tuple[LogLine, ...]
     at: datetime | None
@@ -214,6 +216,7 @@ def present_panel(cluster: Cluster) -> BreakPanel:
         switch_random_events=_address(cluster.slug, "set-life"),
         repair_all=_address(cluster.slug, "heal-all"),
         faults=tuple(_current_fault(cluster, state, fault) for fault in faults),
+        starting=tuple(starting_nodes(cluster, state)),
         diagram=draw_diagram(state),
         log=_log(cluster, state),
         at=Ledger.objects.filter(cluster=cluster).values_list("at", flat=True).first(),

@@ -26,7 +26,8 @@ class Origin:
     @property
     def title(self) -> str:
         at = self.taken_at
-        values = {"name": self.name, "file": self.file_name, "day": date_format(at, "j F Y"), "time": f"{at:%H:%M}"}
+        time = f"{at:%H:%M} ({at.tzinfo})"
+        values = {"name": self.name, "file": self.file_name, "day": date_format(at, "j F Y"), "time": time}
         if self.name:
             return _("Copy of %(name)s, taken on %(day)s at %(time)s") % values
         if self.file_name:

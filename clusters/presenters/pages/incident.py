@@ -137,7 +137,9 @@ def present_incident(cluster: Cluster, row: Row) -> IncidentDetails:
         outcome=restarted_text(incident.roles),
         subject=incident.name,
         subject_href=subject_href(cluster, incident.subject),
-        rehearse_href=with_moment(reverse("copy", args=[cluster.slug]), incident.began_at - BEFORE_FAILURE),
+        rehearse_href=with_moment(
+            f"{reverse('copy', args=[cluster.slug])}?incident={row.pk}", incident.began_at - BEFORE_FAILURE
+        ),
         tiles=tuple(role_outcome(role, state) for role in roles) if len(roles) <= MAX_TILES else (),
         counts=tuple(
             StateMark(mark.shape, mark.tone, f"{count} {mark.word.lower()}")

@@ -4,6 +4,7 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
+from django_htmx.http import HttpResponseClientRefresh
 
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key, parse_key
@@ -26,6 +27,8 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     state = visit.state
     rights = visit.rights
     nodes = state.nodes()
+    if request.htmx.trigger == "cluster-starts":  # a new copy is opened before its first observation
+        return HttpResponseClientRefresh() if nodes else HttpResponse(status=204)
     chosen = request.GET.get("sel") or (nodes[0].id if nodes else "")
     guests = guests_on(state, chosen)
     # Keep the selected object, so that the next click does not affect another one.
@@ -34,6 +37,7 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
         "panel": present_panel(visit.cluster),
         **panels_context([present(visit.cluster) for present in BREAK_PANELS]),
         "kind": "break",
+        "is_rehearsal": "rehearse" in request.GET,
         "chosen": chosen,
         "about_node": possible_faults(visit.cluster, "node", chosen, rights),
         "about_cluster": possible_faults(visit.cluster, "cluster", "self", rights),

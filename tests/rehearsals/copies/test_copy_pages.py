@@ -1,5 +1,6 @@
 """Copying a cluster: the page, the copy's life, its marks, and who may see it."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -15,6 +16,7 @@ from clustermgr.server.metrics.rendering import render
 from clusters.access import permissions
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Role
+from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.times.moments import write_moment
 from clusters.ledger import stored_states
@@ -22,6 +24,7 @@ from clusters.ledger.past import states as past
 from clusters.models import AuditEntry, Change, Cluster, Copy, Grant, GroupGrant
 from clusters.presenters.board.names import WallNames
 from tests.rehearsals.copies.originals import SETUP, add_original, browser_of, observe, start, user_of
+from tests.support import sample_incident
 from tests.support.api_client import ApiClient
 
 PAGE = "/clusters/ams/copy/"
@@ -232,3 +235,25 @@ def test_the_api_returns_the_setup_and_creates_a_copy(original, root):
     assert created.json()["copy_of"]["original"] == "ams"
     assert admin.post("clusters/ams/copies", {"name": "Amsterdam copy"}).json()["code"] == "cluster-name-in-use"
     assert admin.get("clusters/ams").json()["copy_of"] is None
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize(
+    ("failed", "names", "block", "title"),
+    [
+        (Key("node", "N3"), "keep", "about_node", "N3"),
+        (Key("node", "N3"), "replace", "about_node", "NODE-03"),
+        (Key("role", "webshop"), "replace", "about_guest", "VM-0002"),
+    ],
+)
+def test_the_copy_for_an_incident_opens_with_the_failed_object(original, root, failed, names, block, title):
+    row = sample_incident.store(original, replace(sample_incident.incident(), subject=failed))
+    browser = browser_of(root)
+    assert f'name="incident" value="{row.pk}"' in browser.get(PAGE, {"incident": row.pk}).text
+    address = browser.post(PAGE, {"name": "Trial", "names": names, "incident": row.pk}).headers["Location"]
+    assert "has not started yet" in browser.get(address).text
+    start(Cluster.objects.get(name="Trial"))
+    assert browser.get(address, headers={"HX-Trigger": "cluster-starts"}).headers["HX-Refresh"] == "true"
+    page = browser.get(address)
+    assert page.context[block].title == title
+    assert "(Europe/Amsterdam)</b>" in page.text

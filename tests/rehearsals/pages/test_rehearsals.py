@@ -12,8 +12,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clustermgr.alerts.models import AlertAddress, AlertMessage
+from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
 from clustermgr.rehearsals.domain.nights import is_due
+from clustermgr.rehearsals.domain.results import Change, Cure, Finding, Obstacle, Outcome, Report, Subject, Verdict
 from clustermgr.rehearsals.models import AcceptedLoss, DrillRun, NightlyDrill
+from clustermgr.rehearsals.presenters.report import present_rehearsals
+from clustermgr.rehearsals.presenters.rows import Compared
 from clustermgr.rehearsals.services import nights
 from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.services.copies import create_copy
@@ -283,3 +287,22 @@ def test_worse_night_is_an_incident_until_it_is_better_or_accepted(cluster, alic
     observe(cluster, states.cluster())
     run(alice)
     assert open_incidents() == []
+
+
+def test_the_report_says_what_has_become_better(cluster, alice):
+    observe(cluster, states.pinned(states.cluster()))
+    assert "Better than" not in run(alice)
+    observe(cluster, states.cluster())
+    assert "Better than in the earlier run" in run(alice)
+
+
+def test_a_volume_counts_by_its_groups_and_a_move_is_offered_until_it_is_done():
+    single = Outcome(Case(RehearsalKind.VOLUME, "a", "A"), Verdict.LOSES, lost=25)
+    group = Outcome(Case(RehearsalKind.VOLUME, "b", "B"), Verdict.LOSES, lost=24, lost_groups=1)
+    cure = Cure(Change.MOVE_STORAGE, group, single, role=Subject("web", "web"))
+    report = Report((single, group), (Finding(Obstacle.ONE_VOLUME, (group.case,), 2, cure=cure),), 49, 2)
+    for moved in ("web", "other"):
+        shown = present_rehearsals(Compared(report, {}, {}, {}, {}), "ams", {("move-storage", moved)})
+        assert shown.findings[0].is_done is (moved == "web")
+    assert "If volume B fails, 1 group loses all its machines." in shown.answer
+    assert [figure.count for figure in shown.figures] == [1, 1, 0, 0]

@@ -66,10 +66,12 @@
     page.openMenu(x, y, machine, byKeyboard);
   };
   main.addEventListener('contextmenu', (event) => {
-    const machine = machineAt(event);
-    if (!machine) return;
+    const machine = machineAt(event),
+      card = event.target.closest('.node-card:not([data-vacant])');
+    if (!machine && !card?.dataset.nodeMenu) return;
     event.preventDefault();
-    openMenu(machine, event.clientX, event.clientY, false);
+    if (machine) openMenu(machine, event.clientX, event.clientY, false);
+    else page.openMenu(event.clientX, event.clientY, card.querySelector('h2 a'), false, card.dataset.nodeMenu);
   });
 
   const handleKey = (event, machine) => {

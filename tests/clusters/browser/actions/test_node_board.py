@@ -129,3 +129,8 @@ def test_the_board_fits_on_a_phone(sign_in: Callable[..., Page]) -> None:
     page.goto(BOARD)
     expect(page.locator(".node-card").first).to_be_visible()
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+
+
+def test_a_right_click_on_a_card_opens_the_menu_of_its_node(board: Page) -> None:
+    board.locator(".node-card .gauges").first.click(button="right")
+    expect(board.get_by_role("menuitem", name="Pause").first).to_be_visible()

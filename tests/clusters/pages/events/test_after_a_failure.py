@@ -5,9 +5,11 @@ from html import unescape
 
 import pytest
 from django.template.loader import render_to_string
+from django.utils import timezone
 
 from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
+from clusters.domain.items import ActiveFault
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.domain.times.moments import with_moment
@@ -47,7 +49,8 @@ def test_the_roles_can_be_moved_back_while_the_node_accepts_them(alice, cluster,
 
 def test_the_incident_is_rehearsed_on_a_copy_from_before_it(alice, incident):
     page = unescape(alice.get(f"/clusters/ams/incidents/{incident.pk}/").text)
-    assert f'href="{with_moment("/clusters/ams/copy/", NOON - BEFORE_FAILURE)}"' in page
+    address = f"/clusters/ams/copy/?incident={incident.pk}"
+    assert f'href="{with_moment(address, NOON - BEFORE_FAILURE)}"' in page
 
 
 def test_a_role_has_not_restarted_before_the_failure_was_noticed(incident):
@@ -58,3 +61,20 @@ def test_the_switch_between_board_and_list_keeps_the_moment():
     path = "/clusters/ams/nodes/"
     switch = render_to_string("clusters/board/switch.html", {"path": path})
     assert unescape(keep_moment(switch, NOON, path)).count(f'data-then="{with_moment(path, NOON)}"') == 2
+
+
+def test_the_card_of_the_repaired_node_offers_the_move_and_the_incident(alice, cluster, incident):
+    Incident.objects.update(began_at=timezone.now())
+    Transition.objects.filter(at=RESTARTED_AT).update(at=timezone.now())
+    [step] = present_incident(cluster, incident).steps
+    card = unescape(alice.get("/clusters/ams/nodes/?view=board").text).split('data-node="N2"')[1].split("</section>")[0]
+    assert step.href in card
+    assert f"/incidents/{incident.pk}/" in card
+
+
+def test_the_break_panel_says_that_a_repaired_node_starts(alice, cluster):
+    down = node("N2", state=NodeState.DOWN)
+    fault = ActiveFault("power:N2", "power:N2", "power", "N2", (), NOON)
+    for items, is_starting in (((down, fault), False), ((down,), True), ((), False), ((down,), False)):
+        show(cluster, *items)
+        assert ("N2 has power again" in alice.get("/clusters/ams/break/").text) is is_starting
