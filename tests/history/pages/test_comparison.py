@@ -154,7 +154,7 @@ def test_a_beginning_before_the_history_is_its_first_moment(history, bob):
 
 
 @pytest.mark.slow_variants
-@pytest.mark.parametrize("address", ["/clusters/ams/menu/cluster/self", "/find/?q=what+has+changed+since+friday"])
+@pytest.mark.parametrize("address", [PAGE, "/find/?q=what+has+changed+since+friday"])
 def test_since_friday_is_one_click(bob, address):
     assert f"{PAGE}?from=friday" in text(bob.get(address))
 

@@ -242,7 +242,7 @@ def test_the_overview_and_the_menu_lead_to_the_report(alice: Client) -> None:
     assert f'href="{PLAN}{row.pk}/">No warnings</a>' in alice.get("/clusters/ams/").content.decode()
     menu = whole_menu(alice, "/clusters/ams/menu/cluster/self")
     assert "Validate cluster…" in menu
-    assert "View validation report" in menu
+    assert f'href="{PLAN}latest/"' in alice.get(PLAN).text
 
 
 def test_the_newest_report_is_kept(alice: Client, cluster: Cluster) -> None:

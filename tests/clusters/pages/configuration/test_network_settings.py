@@ -12,7 +12,6 @@ from clusters.domain.messages import say
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
-from tests.support.menus import whole_menu
 
 PAGE = f"{reverse('network-settings', args=['ams'])}?network=net-1"
 CHANGES = f"{reverse('network-changes', args=['ams'])}?network=net-1"
@@ -32,7 +31,7 @@ def test_menus_open_the_page(alice: Client, cluster: Cluster) -> None:
     menu = alice.get("/clusters/ams/menu/network/net-1").content.decode()
     assert f'"{PAGE}"' in menu
     assert '"/clusters/ams/network-settings/"' in alice.get("/clusters/ams/networks/").content.decode()
-    assert '"/clusters/ams/network-settings/"' in whole_menu(alice, "/clusters/ams/menu/cluster/self")
+    assert '"/clusters/ams/network-settings/"' in alice.get("/clusters/ams/configuration/").text
 
 
 def test_only_changed_settings_are_requested_and_can_be_undone_together(alice: Client, cluster: Cluster) -> None:

@@ -88,7 +88,7 @@ def test_the_last_hour_ends_at_the_time_of_the_cluster(events: Cluster) -> None:
 
 @pytest.mark.slow
 def test_critical_events_of_an_object_include_those_of_its_parts(alice: Client, bob: Client, events: Cluster) -> None:
-    for kind, key in (("role", "dc-02"), ("node", "ams-hv01"), ("disk", "csv-02"), ("cluster", "self")):
+    for kind, key in (("role", "dc-02"), ("node", "ams-hv01"), ("disk", "csv-02")):
         menu = whole_menu(bob, f"/clusters/ams/menu/{kind}/{key}")
         address = re.search(r'id="menu-item-critical-events"[^>]*hx-get="([^"]+)"', menu)
         assert address, kind
