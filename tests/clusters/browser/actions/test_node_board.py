@@ -99,9 +99,10 @@ def test_arrow_keys_go_to_the_next_tile_and_the_actions_follow(board: Page) -> N
 def test_no_tile_moves_when_another_one_changes(board: Page, change: str) -> None:
     changed = board.locator(".node-card").first.locator(".machine").nth(3)
     identity = changed.get_attribute("id")
-    before = board.evaluate(PLACES)
-    board.evaluate(UPDATE_CARD, [identity, change])
-    after = board.evaluate(PLACES)
+    # In one call, so that no update from the server comes between.
+    before, _, after = board.evaluate(
+        f"what => [({PLACES})(), ({UPDATE_CARD})(what), ({PLACES})()]", [identity, change]
+    )
     assert (identity in after) is (change == "fails")
     assert {place: before[place] for place in after} == after
 
