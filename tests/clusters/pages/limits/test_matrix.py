@@ -197,15 +197,20 @@ class Examination:
         for method, path, _ in api_table.addresses():
             if "{cluster}" in path and "/actions/" not in path and not OPEN_CALLS.search(f"{method} {path}"):
                 body = None if method == "GET" else {"no such field": 1}
-                self.same(path, [asking.api.send for asking in (self, model)], method, api_table.filled(path), body)
+                senders = [asking.api.send for asking in (self, model)]
+                # Addresses for superusers refuse before they look for the cluster, which reveals nothing either.
+                missing = self.api.send(method, api_table.filled(path.replace("{cluster}", "missing")), body)
+                self.same(
+                    path, senders, method, api_table.filled(path), body, hidden={missing.status_code} & {403, 404}
+                )
 
-    def same(self, name, senders, *arguments):
+    def same(self, name, senders, *arguments, hidden=(404, 405)):
         statuses = []
         for send in senders:
             with rolled_back():
                 statuses.append(send(*arguments).status_code)
         self.verdicts.append(statuses[0] not in (403, 404))
-        if statuses[0] not in ((statuses[1],) if self.person.reads else (404, 405)):
+        if statuses[0] not in ((statuses[1],) if self.person.reads else hidden):
             self.wrong.append((name, arguments, statuses))
 
 
