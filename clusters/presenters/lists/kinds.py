@@ -19,7 +19,7 @@ from clusters.models import Operation
 from clusters.presenters.lists.definition import STATE, Cell, Chip, Column, ListKind
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.actions import operation_label
-from clusters.presenters.words.moves import information_with_target
+from clusters.presenters.words.moves import with_move
 from clusters.presenters.words.names import Names, subject_name
 from clusters.presenters.words.replication import replication_text
 from clusters.presenters.words.requesters import requester
@@ -71,6 +71,11 @@ def _processors(node: items.Node, names: Names) -> str:
 
 def _processor_use(node: items.Node, names: Names) -> Cell:
     return Cell(css="gauge", processors=node.id) if node.state in IN_SERVICE else Cell("–", "gauge")
+
+
+def _role_information(role: items.Role, names: Names) -> str:
+    text = sentence(role.information, names) or drift_text(role, names) or replication_text(role)
+    return with_move(text, role, names)
 
 
 def _operation(operation: Operation, names: Names) -> Cell:
@@ -127,7 +132,7 @@ _ROLE_COLUMNS = (
     Column(
         "information",
         lazy("Information"),
-        lambda role, names: information_with_target(role, names) or drift_text(role, names) or replication_text(role),
+        _role_information,
         (),
         "info",
         ("information", "target", "drift", "replication_mode", "replication_health"),

@@ -40,9 +40,8 @@ def step_sentence(role: Role) -> str:
     return sentence(role.information) if role.information in move_steps.STEPS else ""
 
 
-def information_with_target(role: Role, names: Names) -> str:
-    """Return what the cluster says about the role, with the target of its move."""
+def with_move(information: str, role: Role, names: Names) -> str:
+    """Return the information about a role after the target of its move, or the step if it reports one."""
     if step := step_with_target(role, names):
         return step
-    information = sentence(role.information, names)
     return f"{target_text(role, names)}. {information}".rstrip() if role.target else information
