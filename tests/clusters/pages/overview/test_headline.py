@@ -1,9 +1,11 @@
 """All pages show the same headline: what is down, and what the cluster can still lose."""
 
+import re
 from dataclasses import replace
 
 import pytest
 from django.utils import timezone
+from django.utils.html import strip_tags
 
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
@@ -42,7 +44,7 @@ def waiting(name):
 def test_a_pinned_machine_is_named_with_its_limit(bob, cluster, page):
     show(cluster, PINNED)
     shown = text(bob.get(page))
-    assert "Cannot lose a node. Limit: owners" in shown
+    assert re.search(r"Cannot lose a node\. ?Limit: owners", strip_tags(shown))
     assert "If N1 fails: web would stay offline." in shown
 
 
