@@ -5,7 +5,7 @@ starts the next steps. It is called again after each step. Dependent resources g
 """
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.engine.records import KILL, RoleChange
+from clustermgr.backends.simulator.engine.records import KILL, RoleChange, Service
 from clustermgr.backends.simulator.roles import status
 from clusters.domain.editing.dependencies import depends_on, is_satisfied
 from clusters.domain.items import ActiveFault, Resource
@@ -116,6 +116,8 @@ def resource_offline(engine: Engine, resource_id: str, manner: str) -> None:
     """Timer: a resource has gone offline as requested."""
     resource = engine.facts.resource(resource_id)
     role = engine.facts.role(resource.role)
+    if role.owner not in engine.world.powered and engine.services.get(role.owner) is Service.MEMBER:
+        return  # the node finishes nothing, and the role fails over when the cluster misses the heartbeats
     with engine.caused_by(_reason(engine, role.id)):
         engine.world.stop(role.owner, resource.id)
         resource = engine.change(resource, state=ResourceState.OFFLINE, information=NOTHING)
