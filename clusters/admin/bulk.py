@@ -14,6 +14,7 @@ from django.core.exceptions import PermissionDenied
 from django.db.models import BigIntegerField, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
+from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
 from clusters.access.permissions import Denied
@@ -29,6 +30,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.requests.form_tokens import form_token
 from clusters.domain.text.amounts import is_between
+from clusters.domain.values.tables import Table
 from clusters.ledger import snapshots
 from clusters.models import Observed, Operation
 from clusters.operations import batches
@@ -40,6 +42,8 @@ from clusters.presenters.words.sentences import sentence
 MAX_OBJECTS = 1000
 """The limit for one action. The ids are sent in one field, so Django's limit for fields does not apply."""
 
+BULK_LABELS: Table[str, Promise] = Table()
+"""By action: its label here, if it changes less than its dialog in the console does."""
 
 AdminActions = dict[str, Any]
 """The result of Django's `ModelAdmin.get_actions`."""
@@ -52,7 +56,11 @@ def action_named(name: str) -> Action:
 
 def admin_actions(actions: Iterable[Action]) -> AdminActions:
     """Return the actions in the format of Django's administration."""
-    return {action.name: (partial(_perform, action), action.name, str(action_label(action.name))) for action in actions}
+    return {action.name: (partial(_perform, action), action.name, _label(action)) for action in actions}
+
+
+def _label(action: Action) -> str:
+    return str(BULK_LABELS.get(action.name) or action_label(action.name))
 
 
 def _perform(
@@ -112,7 +120,7 @@ def _page(
     """Render the questions or, after they are answered, the preview with the confirmation."""
     context = {
         **page.admin_site.each_context(request),
-        "title": action_label(action.name),
+        "title": _label(action),
         "confirmation": _confirmation(page, len(shown.changing)),
         "opts": page.model._meta,
         "action": action.name,
@@ -193,7 +201,7 @@ def _request(
         "agreed": "1",
         f"{PREFIX}-reason": reason,
     }
-    title = str(action_label(action.name))
+    title = _label(action)
     return show_result(
         page, request, title, len(tokens) - len(left) - waiting, objects, again if left else {}, questions
     )

@@ -10,6 +10,7 @@ from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Questi
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.fields import Field, dialog_field
+from clusters.presenters.words.fields import field_word
 from clusters.presenters.words.names import names_of
 
 TYPED_ABOVE = 5
@@ -42,7 +43,7 @@ class Questions(forms.Form):
                 field.initial = None
                 field.help_text = _("Leave this empty to keep the present values.")
                 if question.clears:
-                    label = _("%(setting)s: remove from all") % {"setting": field.label}
+                    label = _("Remove the present %(setting)s") % {"setting": field_word(question.name).lower()}
                     self.fields[_removal(question)] = forms.BooleanField(label=label, required=False, label_suffix="")
 
     def clean(self) -> None:

@@ -7,7 +7,7 @@ from django.http import HttpRequest
 from django.urls import URLPattern, path
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.admin.bulk import AdminActions, action_named, admin_actions
+from clusters.admin.bulk import BULK_LABELS, AdminActions, action_named, admin_actions
 from clusters.admin.bulk_cards import BulkList
 from clusters.admin.names import model_names
 from clusters.admin.observed import ObservedAdmin, show
@@ -78,5 +78,6 @@ TEXTS = (
     ),
     model_names(HostOffer, lazy("host equipment"), lazy("equipment of hosts")),
     model_names(ScreenTicket, lazy("ticket for a screen"), lazy("tickets for screens")),
+    BULK_LABELS.plus({"configure-machine": lazy("Notes and tags")}),
     FIELDS.plus({"is_used": lazy("used"), "valid_until": lazy("valid until")}),
 )
