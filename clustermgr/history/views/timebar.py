@@ -12,9 +12,11 @@ from django.views.decorators.http import require_safe
 from clustermgr.history.presenters.timebar import record_moments
 from clustermgr.history.presenters.timebar.several import present_clusters
 from clusters.access import permissions, selectors
+from clusters.domain.items import Node
 from clusters.domain.times.moments import PARAMETER, YEARS, with_moment
 from clusters.ledger.past import states as past
 from clusters.models.cluster import all_clusters
+from clusters.presenters.board.looks import VIEW
 from clusters.views.frame import Crumb, UserRequest, cluster_view, render_denial, themes
 from clusters.views.login_required import signed_in
 from clusters.views.visit import Visit
@@ -36,7 +38,9 @@ def moment(request: UserRequest, visit: Visit) -> HttpResponse:
     found = find(cluster, time) or record_moments.RecordMoment(time)
     kind = found.subject.kind if found.subject else ""
     address = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
-    if found.subject and kind in LISTS and found.subject in visit.state:
+    if kind == Node.kind:
+        address = f"{address}?view={VIEW}"  # the board also shows what happened to the roles of the node
+    elif found.subject and kind in LISTS and found.subject in visit.state:
         address = f"{address}?{urlencode({'sel': found.subject.id})}"
     return redirect(with_moment(address, min(found.at, past.present_moment(cluster.pk) or found.at)))
 

@@ -104,7 +104,7 @@ def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
     stops = verdicts.count(Verdict.STOPS)
     loses = verdicts.count(Verdict.LOSES) + verdicts.count(Verdict.BLOCKED)
     yield Figure(good, _("without avoidable losses"), "")
-    yield Figure(loses, _("with losses or blocked"), "warn" if loses else "")
+    yield Figure(loses, _("with avoidable losses, or blocked"), "warn" if loses else "")
     yield Figure(stops, ngettext("stops the cluster", "stop the cluster", stops), "crit" if stops else "")
     yield Figure(worse, _("worse than before"), "warn" if worse else "")
 

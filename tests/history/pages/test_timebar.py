@@ -150,7 +150,7 @@ def test_a_time_without_data_is_not_shown_as_quiet(client, lab):
 def test_an_event_leads_to_the_moment_at_which_its_change_was_stored(client, lab):
     links = re.findall(r'class="to-moment" href="([^"]*)"', client.get("/clusters/lab/events/").text)
     link = next(link for link in links if "12:16:30.25" in link)
-    assert client.get(link).url == f"/clusters/lab/nodes/?sel=n1&at={at(1000)}"
+    assert client.get(link).url == f"/clusters/lab/nodes/?view=board&at={at(1000)}"
 
 
 @pytest.mark.slow
@@ -172,7 +172,7 @@ def test_an_operation_is_in_the_bar_and_leads_to_the_time_of_the_cluster(client,
 def test_the_page_and_the_message_of_an_incident_lead_to_its_moment(client, lab):
     incident = Incident.objects.get(key="n2")
     link = href(client.get(f"/clusters/lab/incidents/{incident.pk}/").text, "incident-moment")
-    assert client.get(link).url == f"/clusters/lab/nodes/?sel=n2&at={at(5000)}"
+    assert client.get(link).url == f"/clusters/lab/nodes/?view=board&at={at(5000)}"
     assert link in mails.as_text(report(incident, AlertStage.OVER))
 
 
