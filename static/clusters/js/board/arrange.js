@@ -9,7 +9,7 @@
       if (!['class', 'data-room'].includes(name)) empty.removeAttribute(name);
     empty.dataset.vacant = '';
     empty.setAttribute('aria-hidden', 'true');
-    empty.style.minHeight = `${old.offsetHeight}px`;
+    empty.style.minHeight = `${old.getBoundingClientRect().height}px`;
     return empty;
   };
   /* Put the fresh elements into the places of the old ones with the same id. New ones fill empty places, then follow. */

@@ -24,7 +24,8 @@ PLACES = (
     "roles/SQL-PROD-02?tab=history&cause=failover", "connection/", "connection/remove/",
     "roles/SQL-PROD-02/screen/", "roles/LAB-01/screen/", "events/?ids=none&node=AMS-HV01&log=system", "audit/",
     "validation/", "capacity/", "new-role/", "dependencies/FS-CLUSTER01", "dependencies/SQL-PROD-02",
-    "roles/FS-CLUSTER01?tab=shares", "nodes/?view=board", "nodes/?view=board&sel=SQL-PROD-02",
+    "roles/FS-CLUSTER01?tab=shares", "nodes/?view=board", "nodes/?view=board&sel=SQL-PROD-02", "configuration/",
+    "recordings/", "settings/SQL-PROD-02", "incidents/1/",
 )  # fmt: skip
 PAGES = (
     "/", "/handover/", *(f"/clusters/amsterdam/{place}" for place in PLACES), "/clusters/utrecht/disks/?sel=Disk+DC01",
