@@ -16,6 +16,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Task
 from clusters.domain.state import State
 
+LOGON_SOURCE = "logon"  # exists while nodes refuse the console's account
 MAIN_SOURCE = "engine"
 
 

@@ -1,15 +1,17 @@
 """Stores the private keys and passwords of clusters, encrypted. They are decrypted only to connect to a cluster.
 
-A password that a node has refused is marked, and no process gets it again until somebody saves a password. Otherwise,
-the console's attempts would lock the account out.
+A password that a node has refused is withheld until a node accepts it, or somebody saves it again. Only backends get it
+meanwhile, because they count their tries, so that the account is not locked out.
 """
 
+from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
-from datetime import datetime
+from dataclasses import asdict, dataclass, field
+from datetime import UTC, datetime
 
 from channels.db import database_sync_to_async
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.views.decorators.debug import sensitive_variables
 
@@ -20,6 +22,7 @@ from clusters.credentials import keyring
 from clusters.credentials.keyring import Encrypted, UnreadableSecret
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.text.domain_accounts import domain_account
+from clusters.domain.times.refused_logons import RefusedLogons
 from clusters.models import Cluster, Credential
 
 KEY = "key"  # for the nodes
@@ -56,10 +59,12 @@ def save(cluster: Cluster, name: str, secret: Secret) -> Credential:
             "fingerprint": secret.fingerprint,
             "created_at": timezone.now(),
             "refused_at": None,
+            "refusals": None,
         },
     )
     if isinstance(secret, Password):
-        _mark(cluster, name, secret.text, None)  # the account was only locked: other clusters may use it again, too
+        # The account was only locked: other clusters may use it again, too.
+        change_refusals(cluster, name, secret.text, lambda _: RefusedLogons())
     return stored
 
 
@@ -79,20 +84,57 @@ def missing(name: str) -> Message:
 @sensitive_variables()
 def mark_refused(cluster: Cluster, name: str, password: str) -> None:
     """Record that a node has refused this password, in every cluster that has stored it for the same account."""
-    _mark(cluster, name, password, timezone.now())
+    change_refusals(cluster, name, password, lambda found: found.refused("", timezone.now().timestamp()))
+
+
+def decrypt_refused(cluster: Cluster, name: str) -> str:
+    """Return the password also after a refusal. The caller must obey `refusals`. Raises Refused."""
+    try:
+        return _decrypt(Credential.objects.get(cluster=cluster, name=name))
+    except UnreadableSecret as unreadable:
+        raise Refused(unreadable.message) from unreadable
 
 
 @sensitive_variables()
-def _mark(cluster: Cluster, name: str, password: str, refused_at: datetime | None) -> None:
-    account = _account(cluster)
+def refusals(cluster: Cluster, name: str, password: str) -> RefusedLogons:
+    """Return the refusals of this password, in all clusters with the same account."""
+    refused = Credential.objects.filter(name=name).exclude(refused_at=None, refusals__isnull=True)
+    return next(map(_refusals_in, _with_password(refused, cluster, password)), RefusedLogons())
+
+
+@sensitive_variables()
+def change_refusals(
+    cluster: Cluster, name: str, password: str, change: Callable[[RefusedLogons], RefusedLogons]
+) -> RefusedLogons | None:
+    """Change the refusals in one step, and return the former ones; None if no cluster has this password."""
     with transaction.atomic():
-        candidates = Credential.objects.filter(name=name, refused_at__isnull=refused_at is not None)
-        for stored in candidates.select_for_update(of=["self"]).select_related("cluster").order_by("pk"):
-            is_same_account = stored.cluster_id == cluster.pk or (account and _account(stored.cluster) == account)
-            with suppress(UnreadableSecret):  # then no process can send it
-                if is_same_account and _decrypt(stored) == password:
-                    stored.refused_at = refused_at
-                    stored.save(update_fields=["refused_at"])
+        locked = Credential.objects.filter(name=name).select_for_update(of=["self"])
+        rows = [stored.pk for stored in _with_password(locked, cluster, password)]
+        before = refusals(cluster, name, password)
+        after = change(before)
+        Credential.objects.filter(pk__in=rows).update(
+            refused_at=datetime.fromtimestamp(after.last_at, UTC) if after.in_a_row else None,
+            refusals=asdict(after) if after.in_a_row or after.nodes else None,
+        )
+    return before if rows else None
+
+
+@sensitive_variables()
+def _with_password(candidates: QuerySet[Credential], cluster: Cluster, password: str) -> Iterator[Credential]:
+    account = _account(cluster)
+    for stored in candidates.select_related("cluster").order_by("pk"):
+        is_same_account = stored.cluster_id == cluster.pk or (account and _account(stored.cluster) == account)
+        with suppress(UnreadableSecret):  # then no process can send it
+            if is_same_account and _decrypt(stored) == password:
+                yield stored
+
+
+def _refusals_in(stored: Credential) -> RefusedLogons:
+    if found := stored.refusals:
+        nodes = {node: (count, at) for node, (count, at) in found["nodes"].items()}
+        return RefusedLogons(found["in_a_row"], found["last_at"], nodes, found["is_trial"])
+    # Released versions stored only the time.
+    return RefusedLogons(last_at=stored.refused_at.timestamp()).blamed() if stored.refused_at else RefusedLogons()
 
 
 def _account(cluster: Cluster) -> str:

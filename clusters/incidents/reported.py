@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from django.conf import settings
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
+from clusters.contract.backend import LOGON_SOURCE
 from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
@@ -41,6 +42,7 @@ class Reports:
     def __init__(self, cluster_id: int) -> None:
         self._cluster_id = cluster_id
         self._main: Source | None = None  # the source of the whole cluster
+        self._logon: Source | None = None
         self._failed: tuple[FailedOperation, ...] = ()
         self._reported: dict[str, tuple[ObjectProblem, ...]] = {}  # by the keys of REPORTERS
 
@@ -48,7 +50,9 @@ class Reports:
         """Read what may have changed. `changed` are kinds of objects, and `now` is wall time."""
         if SOURCE in changed or draining_nodes(snapshot.state):
             sources = Source.objects.select_related("cluster")
-            self._main = sources.filter(cluster_id=self._cluster_id, name=MAIN).first()
+            found = {row.name: row for row in sources.filter(cluster=self._cluster_id, name__in=(MAIN, LOGON_SOURCE))}
+            self._main = found.get(MAIN)
+            self._logon = found.get(LOGON_SOURCE)
         if "operation" in changed:
             self._failed = tuple(_failed_operations(self._cluster_id, snapshot, now))
         for kind, report in REPORTERS.items():
@@ -75,6 +79,10 @@ class Reports:
             yield ObjectProblem(
                 rule.code.value, cluster, main.cluster.name, rule.level, codec.decode(main.error), since
             )
+        if (logon := self._logon) and logon.failing_since:
+            rule = RULES[RuleCode.LOGON_REFUSED]
+            reason = codec.decode(logon.error)
+            yield ObjectProblem(rule.code.value, Key("cluster", "self"), logon.cluster.name, rule.level, reason)
         if draining_nodes(snapshot.state):
             minutes = thresholds.get(RuleCode.DRAIN_STUCK, RULES[RuleCode.DRAIN_STUCK].only_after_min)
             progress = _drain_progress(self._cluster_id, snapshot)

@@ -21,7 +21,8 @@ class Credential(models.Model):
     public = models.TextField(blank=True)  # the public part, in the format of authorized_keys
     fingerprint = models.CharField(max_length=100, blank=True)
     created_at = models.DateTimeField()
-    refused_at = models.DateTimeField(null=True, blank=True)  # a refused password is not used again
+    refused_at = models.DateTimeField(null=True, blank=True)  # no node has accepted the password since then
+    refusals = models.JSONField(null=True, blank=True, editable=False)  # the fields of `RefusedLogons`
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "name"], name="one_credential_of_a_name")]

@@ -1,5 +1,6 @@
 """One node of the lab: its server, its logs, and its faults."""
 
+import time
 from collections import defaultdict, deque
 from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
@@ -37,6 +38,8 @@ class LabNode(Server):
     validation_files: dict[str, bytes] | None = None  # instead of the usual report of Test-WsfcCluster
     log_bytes = 0  # the least size of its cluster log
     parts_before_end: int | None = None  # a file that comes in parts ends too early, without an error
+    refuses_after_boot_s = 0.0  # real time without logons, after it has got power and again after it has joined
+    quota_fault = 0  # the code with which WinRM refuses new sessions
     clock_offset_s = 0.0
     module_version = module.VERSION
 
@@ -78,6 +81,8 @@ class LabNode(Server):
         self.is_reachable &= is_powered
         if is_powered and not self.is_powered:  # only now do clients learn that their connections are gone
             self.drop_connections()
+        if (is_powered and not self.is_powered) or (service is Service.MEMBER and not self.is_member):
+            self.refuses_until = time.monotonic() + self.refuses_after_boot_s
         if is_powered != self.is_powered:
             self.lose_sessions()
             self.updates.lose_power(engine)
@@ -106,6 +111,8 @@ class LabNode(Server):
     def open_session(self, key: str, endpoint: str, user: str) -> Session:
         if "winrm" in self.denied:
             raise Fault(*ACCESS_DENIED)
+        if self.quota_fault:
+            raise Fault(self.quota_fault, "The quota of the plugin is exceeded.")
         return super().open_session(key, endpoint, user)
 
     def installed_endpoints(self) -> tuple[str, ...]:

@@ -13,6 +13,7 @@ from clustermgr.backends.windows.mirror import Mirror
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.outage import can_start, during_outage
+from clustermgr.backends.windows.refusing_nodes import RefusingNodes
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.rights import KnownRights
 from clusters.contract.backend import MAIN_SOURCE, Answer, Observation, Question, Refused, Source, Stream, Unreachable
@@ -71,6 +72,7 @@ class Windows:
         self._ended: set[str] = set()  # the tasks whose end was reported
         self._limited = State(), State()  # the last state, and the same with its limits
         self._rights = KnownRights(account, self._renew_limits)
+        self._refusing = RefusingNodes(account)
         self._at = datetime.now(UTC)
 
     @property
@@ -95,7 +97,7 @@ class Windows:
                 executor
             )  # before the state, which must show the effects of those that have ended
         self._has_state, self._at = True, max(self._at, datetime.now(UTC))
-        sources = observer.sources(INTERVAL_SECONDS)
+        sources = self._refusing.follow(observer.state, observer.sources(INTERVAL_SECONDS))
         snapshot, report = await observer.interpreter.report(cursor, self._at)
         transitions = executor.attribute(report.transitions, self._observed) if executor else report.transitions
         self._observed = snapshot.state
@@ -163,6 +165,7 @@ class Windows:
         executor = self._executor
         self._executor = None
         await self._rights.close()
+        await self._refusing.close()
         if executor:
             await executor.close()
         if observing:

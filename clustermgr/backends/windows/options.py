@@ -8,6 +8,7 @@
 A node without "fingerprint" needs a certificate from an authority that this computer trusts, or from "authority".
 With "cluster_id", a node is not used if it is a member of another cluster.
 The console changes the cluster only with "acts": true.
+With "assume_full_access": true, it does not guess whether the account may only read.
 """
 
 import re
@@ -55,6 +56,7 @@ class Settings:
     nodes: tuple[Address, ...]
     cluster_id: str = ""  # in small letters
     allows_actions: bool = False
+    assumes_full_access: bool = False
 
     def address(self, node: str) -> Address | None:
         """Return the address of the node with this name, in any letter case."""
@@ -80,6 +82,7 @@ def parse_options(options: Mapping[str, Any]) -> Settings:
         nodes=tuple(_address(str(name), own, port) for name, own in nodes.items()),
         cluster_id=str(options.get("cluster_id") or "").strip("{}").lower(),
         allows_actions=options.get("acts") is True,
+        assumes_full_access=options.get("assume_full_access") is True,
     )
 
 

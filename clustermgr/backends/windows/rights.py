@@ -106,6 +106,8 @@ class KnownRights:
                 against_hops = await _against_hops(session, found) if has_endpoint else self.against_hops
         except RemotingError:
             return  # the reads of the cluster report why a node cannot be used
+        if found is Rights.READ_ACCESS and self._account.settings.assumes_full_access:
+            found = Rights.UNKNOWN  # Windows decides about each action
         self._due = time.monotonic() + REFRESH_SECONDS
         if (found, against_hops) != (self.rights, self.against_hops):
             self.rights = found

@@ -83,6 +83,9 @@ def switch(request: UserRequest, slug: str) -> HttpResponse:
     cluster = get_object_or_404(Cluster, slug=slug)
     if "acts" in request.POST:
         registration.change(cluster, {**cluster.options, "acts": request.POST["acts"] == "yes"}, {}, request.user)
+    elif "assume_full_access" in request.POST:
+        assumed = {"assume_full_access": request.POST["assume_full_access"] == "yes"}
+        registration.change(cluster, {**cluster.options, **assumed}, {}, request.user)
     else:
         registration.set_enabled(cluster, request.POST.get("enabled") == "yes", request.user)
     return redirect("connection", slug)

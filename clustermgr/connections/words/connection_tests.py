@@ -30,8 +30,8 @@ CREDENTIALS = {
 
 PASSWORDS = {
     "password-blocked": lazy(
-        "The stored password was refused. The console no longer tries to log on, so that the account is not locked "
-        "out. Enter the password again on the Connection page."
+        "The stored password was refused. Tests do not use it until a node accepts it again, so that the account is "
+        "not locked out. To try now, enter the password again on the Connection page."
     ),
     "password-key-lost": lazy(
         "The stored password cannot be read, because this console does not have the encryption key %(key)s. Restore "

@@ -39,6 +39,7 @@ from clusters.contract.log_sources import LogSource
 from clusters.contract.readonly import ReadOnly
 from clusters.contract.self_tests import SelfTest
 from clusters.credentials import of_clusters as credentials
+from clusters.credentials.stored_refusals import StoredRefusals
 from clusters.domain import commands
 from clusters.domain.messages import Message
 from clusters.domain.state import State
@@ -85,8 +86,10 @@ def create_windows(cluster: Cluster, secrets: Secrets) -> Backend:
 
 
 def _windows_account(cluster: Cluster, secrets: Secrets) -> Account:
-    mark_refused = partial(credentials.amark_refused, cluster) if cluster.pk else None
-    return Account(parse_options(cluster.options), secrets, mark_refused, WINDOWS_LOGONS if cluster.pk else None)
+    settings = parse_options(cluster.options)
+    if not cluster.pk:
+        return Account(settings, secrets)
+    return Account(settings, secrets, shared=WINDOWS_LOGONS, store=StoredRefusals(cluster, settings.credential))
 
 
 class PacemakerAccess:

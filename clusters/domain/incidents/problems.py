@@ -33,7 +33,13 @@ Thresholds = Mapping[str, int]
 """By rule. Rules that are missing have their default."""
 
 REPORTED = frozenset(
-    {RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REHEARSAL_WORSE}
+    {
+        RuleCode.NO_RESPONSE,
+        RuleCode.LOGON_REFUSED,
+        RuleCode.OPERATION_FAILED,
+        RuleCode.PATCHING_WAITS,
+        RuleCode.REHEARSAL_WORSE,
+    }
 )
 """Rules whose problems are not in the state. They are over as soon as they are no longer reported."""
 WAITS_FOR_PROVIDERS = "waits-for-providers"

@@ -27,6 +27,7 @@ class RuleCode(StrEnum):
     VOLUME_FULL = "volume-full"
     NETWORK_FAILED = "network-failed"
     NO_RESPONSE = "no-response"
+    LOGON_REFUSED = "logon-refused"
     DRIFT = "drift"
     OPERATION_FAILED = "operation-failed"
     PATCHING_WAITS = "patching-waits"
@@ -73,6 +74,8 @@ RULES: dict[str, Rule] = {
         # Critical if it is the only network between the nodes.
         Rule(RuleCode.NETWORK_FAILED, _C, only_after_min=2),
         Rule(RuleCode.NO_RESPONSE, _C, only_after_min=2),
+        # A node refuses logons for a while after each restart.
+        Rule(RuleCode.LOGON_REFUSED, _W, only_after_min=5),
         Rule(RuleCode.DRIFT, _W, only_after_min=60, alerts=False),
         Rule(RuleCode.OPERATION_FAILED, _W),
         # Whoever installs the updates needs some minutes until the run can continue.
@@ -86,6 +89,7 @@ RULES: dict[str, Rule] = {
 STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
+    RuleCode.LOGON_REFUSED,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

@@ -75,6 +75,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Nodes without a network between them cannot stay in the cluster."),
     ),
     RuleCode.NO_RESPONSE: (lazy("Check the connection"), lazy("The cluster may be running normally.")),
+    RuleCode.LOGON_REFUSED: (
+        lazy("Check the connection"),
+        lazy("Event 4625 in the Security log of the node gives the reason."),
+    ),
     RuleCode.DRIFT: (lazy("Compare the settings"), lazy("Refresh the configuration to apply them in the cluster.")),
     RuleCode.OPERATION_FAILED: (lazy("See why it failed"), lazy("The operation can be repeated there.")),
     RuleCode.PATCHING_WAITS: (

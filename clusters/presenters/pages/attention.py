@@ -29,6 +29,7 @@ ONLY_INCIDENTS = (
     RuleCode.VOLUME_FULL,
     RuleCode.DRAIN_STUCK,
     RuleCode.OPERATION_FAILED,
+    RuleCode.LOGON_REFUSED,
     RuleCode.PATCHING_WAITS,
     RuleCode.REHEARSAL_WORSE,
 )

@@ -10,7 +10,7 @@ from django.db import OperationalError, connection
 from django.test.utils import CaptureQueriesContext
 
 from clustermgr.alerts.models import AlertRule
-from clusters.contract.backend import MAIN_SOURCE, Observation, Source
+from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, Observation, Source
 from clusters.domain.commands import MoveRole, PauseNode, StartRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role, key_of
 from clusters.domain.messages import say
@@ -187,6 +187,14 @@ def test_a_cluster_that_does_not_respond_keeps_its_incidents(console: Console) -
     assert console.evaluate(86) == ["node-down N3", "no-response Lab"]
     console.see(N3, at=100)
     assert console.evaluate(100) == []
+
+
+def test_a_refused_logon_is_an_incident_until_the_node_accepts_one(console: Console) -> None:
+    refused = Source(LOGON_SOURCE, None, say("windows-logon-refused", name="N2", user="console"))
+    for at, more, incidents in ((60, (refused,), ["logon-refused Lab"]), (70, (), [])):
+        sources = (Source(MAIN_SOURCE, after(at)), *more)
+        console.books.commit(Observation(after(at), console.state, sources=sources), now=after(at))
+        assert console.evaluate(at) == incidents
 
 
 def test_a_drain_without_progress_is_an_incident_after_15_minutes(console: Console) -> None:

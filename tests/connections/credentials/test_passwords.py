@@ -5,10 +5,13 @@ from io import StringIO
 import pytest
 from asgiref.sync import async_to_sync
 from django.core.management import call_command
+from django.utils import timezone
 
 from clusters.contract.backend import Refused
 from clusters.credentials import of_clusters as credentials
 from clusters.credentials.of_clusters import PASSWORD, Password
+from clusters.credentials.stored_refusals import StoredRefusals
+from clusters.domain.times.refused_logons import RefusedLogons
 from clusters.models import Credential
 from clusters.operations import services
 
@@ -38,6 +41,21 @@ def test_a_refused_password_is_not_handed_out_until_it_is_saved_again(stored):
     assert caught.value.message.code == credentials.first_error(stored).code == "password-blocked"
     credentials.save(stored, PASSWORD, Password(SECRET))
     assert find(PASSWORD) == SECRET
+
+
+@pytest.mark.django_db(transaction=True)
+def test_backends_share_the_refusals_and_an_accepted_logon_frees_the_password(stored):
+    first, second = StoredRefusals(stored, PASSWORD), StoredRefusals(stored, PASSWORD)
+    assert first.change(SECRET, lambda found: found.refused("n1", 1e9)) == RefusedLogons()
+    assert (second.refusals(SECRET), second.refused_password()) == (RefusedLogons(1, 1e9, {"n1": (1, 1e9)}), SECRET)
+    second.change(SECRET, lambda found: found.accepted("n2"))
+    assert (list(first.refusals(SECRET).nodes), credentials.decrypt(stored, PASSWORD)) == (["n1"], SECRET)
+    assert first.change("the former one", RefusedLogons.blamed) is None
+
+
+def test_a_refusal_that_a_released_version_has_stored_still_counts(stored):
+    Credential.objects.update(refused_at=timezone.now())
+    assert credentials.refusals(stored, PASSWORD, SECRET).blames_password
 
 
 def test_the_refusal_of_a_former_password_does_not_block_the_new_one(stored):

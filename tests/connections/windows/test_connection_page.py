@@ -75,6 +75,14 @@ def test_a_stored_password_is_refused_once_and_works_when_it_is_entered_again(wi
 
 
 @pytest.mark.slow
+def test_full_access_can_be_assumed_without_the_endpoint(superuser, stored):
+    Cluster.objects.update(options=stored.options | {"acts": True, "endpoint": ""})
+    for choice, button in (("yes", "Detect access again"), ("no", "Assume full access")):
+        assert button in text(superuser.post(f"{PAGE}switch/", {"assume_full_access": choice}, follow=True))
+    assert credentials.decrypt(stored, "password")
+
+
+@pytest.mark.slow
 def test_a_mistyped_new_password_leaves_the_stored_one_in_use(wizard, stored):
     wizard.change("access")
     wizard.access(password="wrong")

@@ -5,6 +5,7 @@ import base64
 import os
 import tempfile
 import threading
+import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from functools import cache
@@ -45,6 +46,8 @@ class Logon:
                 self.context = spnego.server(protocol="ntlm" if token.startswith(b"NTLMSSP") else scheme.lower())
             answer = self.context.step(token) or b""
             self.user = self.context.client_principal if self.context.complete else ""
+        if self.user and (self.server.refuses_logons or time.monotonic() < self.server.refuses_until):
+            answer, self.user = b"", ""
         return answer
 
 

@@ -46,6 +46,8 @@ class Server:
     delay_s = 0.0  # before each answer
     trickle_s = 0.0  # before each 100 bytes of an answer
     max_shells, max_commands = 30, 100
+    refuses_logons = False  # also with the right password
+    refuses_until = 0.0  # likewise, until this value of time.monotonic()
     allows_unencrypted = False
     powershell = "5.1.20348.2849"
     endpoints: tuple[str, ...] = (ORDINARY, ENDPOINT)  # those that are installed

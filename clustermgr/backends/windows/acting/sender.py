@@ -12,7 +12,7 @@ from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.remoting.account import Account
-from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped, WrongPassword
+from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped
 from clustermgr.backends.windows.remoting.file_parts import FilePart, receive_files
 from clustermgr.backends.windows.remoting.parameters import sendable
 from clustermgr.backends.windows.remoting.pool import SessionPool
@@ -61,8 +61,6 @@ class Sender:
                 return await self._send_to(address, call, note)
             except (CallRefused, Unanswered):
                 raise
-            except WrongPassword as error:
-                raise Failed(error.message) from error
             except RemotingError as error:
                 errors.append(error)
         raise Lost(errors[0].message if errors else say("windows-no-node-responds"))
@@ -78,8 +76,6 @@ class Sender:
                 return await receive_files(address, self._account, call.steps[0], received, call.limit_s)
             except CallRefused:
                 raise
-            except WrongPassword as error:
-                raise Failed(error.message) from error
             except RemotingError as error:
                 errors.append(error)
         raise Lost(errors[0].message if errors else say("windows-no-node-responds"))

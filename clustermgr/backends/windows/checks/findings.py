@@ -20,7 +20,7 @@ ROLE = "check-role"
 ORDER = (REACH, CERTIFICATE, LOGON, POWERSHELL, CLUSTER, IDENTITY, MACHINES, LOGS, CLOCK, ROLE)
 WORDS = {
     CERTIFICATE: ("certificate", "tls"),
-    LOGON: ("password", "kerberos", "access-denied", "method-not-offered", "too-many-sessions"),
+    LOGON: ("password", "logon-refused", "kerberos", "access-denied", "method-not-offered", "too-many-sessions"),
     POWERSHELL: ("powershell", "endpoint", "module"),
 }
 """Words in the codes of the messages with which opening a session fails. All others are about the connection."""

@@ -20,6 +20,14 @@ MAX_REASON = 400  # characters of a text from the node
 ACCESS_DENIED = frozenset({5, 0x80070005})
 NO_ENDPOINT = frozenset({0x8033803A, 0x8033803B, 0x803380F0})  # unknown address, resource or plugin
 QUOTAS = frozenset(range(0x803381A4, 0x803381AC))
+ENDPOINT_QUOTAS = {
+    0x803381E4: "MaxShellsPerUser",
+    0x803381E5: "MaxConcurrentUsers",
+    0x803381E6: "MaxShells",
+    0x803381E7: "MaxConcurrentOperations",
+    0x803381E8: "MaxConcurrentOperationsPerUser",
+    0x803381E9: "MaxConcurrentCommandsPerShell",
+}
 NO_CLUSTER_SERVICE = 1753  # Win32: no endpoint
 DENIED_ID = re.compile("AccessDenied|Unauthorized|LogInfoUnavailable|0x80041003|0x80070005")
 KERBEROS_CODE = re.compile(r"-17653283(\d\d)")
@@ -112,6 +120,9 @@ def _winrm_cause(cause: BaseException, address: Address, settings: Settings) -> 
             return say("windows-endpoint-missing", node=node, endpoint=settings.endpoint or "Microsoft.PowerShell")
         case WSManFaultError() if cause.code in QUOTAS:
             return say("windows-too-many-sessions", node=node, user=settings.user)
+        case WSManFaultError() if quota := ENDPOINT_QUOTAS.get(cause.code or 0):
+            path = rf"WSMan:\localhost\Plugin\{settings.endpoint or 'Microsoft.PowerShell'}\Quotas"
+            return say("windows-too-many-sessions-of-endpoint", node=node, quota=quota, path=path)
         case WinRMTransportError():
             return say("windows-not-winrm", node=node, port=address.port, status=cause.code)
         case AuthenticationError():  # no password was sent: the node offers no method that the console has

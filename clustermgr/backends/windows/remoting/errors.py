@@ -18,6 +18,10 @@ class ServiceStopped(Lost):
     """The node responds, but its Cluster service does not run."""
 
 
+class LogonRefused(Lost):
+    """One node has refused the account. The password may be right, so other nodes can be asked."""
+
+
 class WrongPassword(RemotingError):
     """Windows refused the account, or no password can be used. Another try could lock the account."""
 

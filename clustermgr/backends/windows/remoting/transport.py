@@ -19,7 +19,7 @@ from clustermgr.backends.windows.remoting.account import kerberos_name
 from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
 from clustermgr.backends.windows.remoting.certificates import CONNECT_SECONDS, unverified_context, verifying_context
 from clustermgr.backends.windows.remoting.errors import Lost
-from clustermgr.backends.windows.remoting.logons import Logons
+from clustermgr.backends.windows.remoting.logons import LogonAnswer, Logons
 from clusters.domain.libraries import difference_of, require
 from clusters.domain.messages import say
 
@@ -119,6 +119,12 @@ class GuardedLogon(HTTPNegotiateAuth):
         self._settings = settings
         self._logons = logons
 
+    def response_hook(self, response: requests.Response, **options: Any) -> requests.Response:
+        response = super().response_hook(response, **options)  # type: ignore[no-untyped-call]
+        if response.status_code != requests.codes.unauthorized:
+            self._logons.note_response(self._address, self._settings, _only_log_on)
+        return response
+
     def handle_401(self, response: requests.Response, **options: Any) -> requests.Response:
         try:
             return self._log_on(response, **options)
@@ -127,20 +133,24 @@ class GuardedLogon(HTTPNegotiateAuth):
             raise
 
     def _log_on(self, response: requests.Response, **options: Any) -> requests.Response:
-        with self._logons.attempt(self._settings):
+        with self._logons.attempt(self._address, self._settings) as logon:
             try:
                 response = super().handle_401(response, **options)  # type: ignore[no-untyped-call]
             except Exception as error:
-                if is_kerberos_refusal(error):
-                    raise self._logons.refuse() from None
-                raise
-            if response.status_code == requests.codes.unauthorized:
-                response.close()
-                if self._is_kerberos:  # the domain has accepted the password, so another attempt locks nothing
-                    raise Lost(say("windows-kerberos-ticket-refused", node=self._address.name, host=self._address.host))
-                raise self._logons.refuse()
-            self._logons.accept()
-            return response
+                if not is_kerberos_refusal(error):
+                    raise
+                logon.answer = LogonAnswer.REFUSED_BY_DOMAIN
+            else:
+                logon.answer = self._answer_in(response)
+        return response
+
+    def _answer_in(self, response: requests.Response) -> LogonAnswer:
+        if response.status_code != requests.codes.unauthorized:
+            return LogonAnswer.ACCEPTED
+        response.close()
+        if self._is_kerberos:  # the domain has accepted the password, so another attempt locks nothing
+            raise Lost(say("windows-kerberos-ticket-refused", node=self._address.name, host=self._address.host))
+        return LogonAnswer.REFUSED_BY_NODE
 
 
 class CheckedTls(HTTPAdapter):
@@ -174,3 +184,11 @@ def _http_session(address: Address, settings: Settings, logons: Logons) -> reque
     if settings.is_https:
         session.mount("https://", CheckedTls(address, settings.authority))
     return session
+
+
+def _only_log_on(address: Address, settings: Settings, logons: Logons) -> None:
+    """Send an empty request, as pypsrp does before it encrypts. The node opens no session for it."""
+    connection = Transport(address, settings, logons).transport
+    if session := connection.session:
+        with session:
+            session.post(connection.endpoint, timeout=(CONNECT_SECONDS, RESPONSE_SECONDS))

@@ -10,8 +10,9 @@ SENTENCES = Sentences({
         "manage.py writeendpoint names with --operators."
     ),
     "windows-account-only-reads": lazy(
-        "The console's account may only read this cluster. For actions, use the endpoint with the operator's role, or "
-        "give the account full access with Grant-ClusterAccess."
+        "The console's account seems to have only read access to this cluster. Use the endpoint with the operator's "
+        "role, or give it full access with Grant-ClusterAccess. If it has that already, select “Assume full access” "
+        "on the Connection page."
     ),
     "windows-no-programs": lazy(
         "The endpoint does not allow clustered applications and scripts, because they make an operator an "

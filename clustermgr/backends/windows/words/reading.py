@@ -25,6 +25,10 @@ CONNECTION = {
         "whether it uses HTTP or HTTPS."
     ),
     "windows-connection-lost": lazy("The connection to %(node)s was lost: %(reason)s"),
+    "windows-too-many-sessions-of-endpoint": lazy(
+        "The quota %(quota)s of the endpoint is reached on %(node)s. Wait five minutes, or raise it in %(path)s and "
+        "restart WinRM."
+    ),
     "windows-too-many-sessions": lazy(
         "%(user)s has reached a limit for sessions on %(node)s. Wait five minutes, or raise MaxShellsPerUser in the "
         "settings of WinRM."
@@ -56,8 +60,16 @@ CERTIFICATES = {
 
 ACCOUNT = {
     "windows-password-refused": lazy(
-        "Windows refused the account %(user)s: the password is wrong or has expired, or the account is locked. The "
-        "console does not try again, so that it cannot lock the account. Check both, and enter the password again."
+        "Windows refused the account %(user)s. Probably the password is wrong or has expired, or the account is "
+        "locked. Nodes also refuse while they start, without trust in the domain, with NTLM turned off, or if the "
+        "token filter restricts a local account. To avoid a lockout, the console waits at least an hour. To try "
+        "sooner, enter the password again."
+    ),
+    "windows-logon-refused": lazy(
+        "%(name)s refused the logon of %(user)s, so data from there may be outdated. This is usual for a few minutes "
+        "after a restart, and the console tries again. If it lasts, check the trust in the domain "
+        "(Test-ComputerSecureChannel), whether NTLM is turned off, the token filter for local accounts "
+        "(LocalAccountTokenFilterPolicy), and the password."
     ),
     "windows-method-not-offered": lazy(
         "WinRM on %(node)s accepts neither NTLM nor Kerberos. Allow Negotiate in the settings of its service."

@@ -36,7 +36,8 @@ TICK_SECONDS = 0.01  # real time
 class ControlledLab:
     """The lab's clock moves only in `end` and `until`. `tasks[key]` are all different reports of an operation."""
 
-    def __init__(self, lab, options, timing):
+    def __init__(self, lab, options, timing, account=None):
+        self._account = account
         self.lab, self.store, self.tasks, self.error = lab, StoredJournals(), {}, NOTHING
         self.state, self.observations, self.may_send = State(), [], True
         self.wire = lambda moment, node, steps: None  # see `direct_sessions`
@@ -136,19 +137,19 @@ class ControlledLab:
         async def last_seen():
             return self.state
 
-        account = StoredPassword(self.lab.password).account(self._options)
+        account = (self._account or StoredPassword(self.lab.password).account)(self._options)
         mirror = partial(HyperVMirror, lists_files=True)
         acting = Acting(WINDOWS_HANDLERS, COMMANDS, self.store, self.may_send)
         return Windows(account, mirror, last_seen, self._timing, acting)
 
 
 @asynccontextmanager
-async def controlled(lab, *, over_network=False, options=None, **timing):
+async def controlled(lab, *, over_network=False, options=None, account=None, **timing):
     """Control a lab that is not started yet. The block begins when everything was read. `options` are changes."""
     with lab if over_network else nullcontext():
         nodes = {} if over_network else {"nodes": {name: {"host": "127.0.0.1"} for name in lab.nodes}}
         all_options = (lab.options() if over_network else {"user": USER, "endpoint": "WsfcConsole"}) | nodes
-        console = ControlledLab(lab, all_options | (options or {}), replace(QUICK, **timing))
+        console = ControlledLab(lab, all_options | (options or {}), replace(QUICK, **timing), account)
         with nullcontext() if over_network else direct_sessions(lab, lambda *call: console.wire(*call)):
             try:
                 await console.until(lambda: console.observations or console.error)

@@ -1,5 +1,7 @@
 """What a Windows cluster cannot do is refused with a reason before anything is sent."""
 
+from unittest.mock import AsyncMock
+
 import pytest
 
 from clustermgr.backends.windows import backend, rights
@@ -82,6 +84,17 @@ async def test_the_account_of_a_reader_is_a_limit_until_it_becomes_an_operator(m
         assert await refusal(console, StopRole(console.id(Role, "VM-0001"))) == code
         console.lab.readers = set()
         await console.until(lambda: not stopping(console))
+
+
+@pytest.mark.simulation
+async def test_the_guess_that_an_account_only_reads_can_be_overridden(monkeypatch):
+    monkeypatch.setattr(rights, "_access", AsyncMock(return_value=rights.Rights.READ_ACCESS))
+    async with controlled(
+        Lab.sized(machines=1), options={**ACTS, "endpoint": "", "assume_full_access": True}
+    ) as console:
+        await console.until(lambda: rights._access.await_count)
+        task = await console.carry_out(StopRole(console.id(Role, "VM-0001")))
+    assert (task.phase, bool(stopping(console))) == ("succeeded", False)
 
 
 @pytest.mark.simulation

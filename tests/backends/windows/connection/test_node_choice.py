@@ -111,7 +111,7 @@ async def test_a_changed_password_is_tried_once_until_the_new_one_is_saved(winla
         lab.nodes["N1"].stop_service()
         await until(lambda: console.error)
         lab.nodes["N1"].start_service()
-        await until(lambda: console.error.code == "password-blocked")
+        await until(lambda: console.error.code == "windows-logon-refused")
         await console.read_everything()
         assert lab.total("refused_logons") == 1
         console.password.save("changed")

@@ -190,33 +190,34 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
 
 @pytest.mark.slow
 @TRANSPORTS
-async def test_a_wrong_password_is_sent_once_until_one_is_saved(servers, transport, monkeypatch):
+async def test_a_wrong_password_goes_to_two_nodes_until_one_is_saved(servers, transport, monkeypatch):
     monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_SECONDS", 600)
     stored = StoredPassword("wrong")
     account = stored.account(options(*servers, transport=transport))
     pool = SessionPool(account, 60)
     for _ in range(2):
         reads = (pool.read(address, READ, 60) for address in account.settings.nodes)
-        assert {type(error) for error in await asyncio.gather(*reads, return_exceptions=True)} == {errors.WrongPassword}
-    assert (sum(server.refused_logons for server in servers), stored.is_refused) == (1, True)
+        failures = {type(error) for error in await asyncio.gather(*reads, return_exceptions=True)}
+    assert failures == {errors.WrongPassword}
+    assert (sum(server.refused_logons for server in servers), stored.is_refused) == (2, True)
     servers[0].users = {USER: "wrong"}  # the account was only locked
     stored.save("wrong")
     assert "end" in await pool.read(account.settings.nodes[0], READ, 60)
     await pool.close()
 
 
-async def test_clusters_with_the_same_account_send_a_wrong_password_once(servers, monkeypatch):
+async def test_clusters_with_the_same_account_send_a_wrong_password_twice(servers, monkeypatch):
     monkeypatch.setattr("clustermgr.backends.windows.remoting.logons.OVERDUE_SECONDS", 600)
     shared, stored = {}, StoredPassword("wrong")
 
     async def connect(server):
-        account = Account(parse_options(options(server)), stored.read, stored.mark_refused, shared)
-        with pytest.raises(errors.WrongPassword):
+        account = stored.account(options(server), shared)
+        with pytest.raises((errors.LogonRefused, errors.WrongPassword)):
             async with short_session(account.settings.nodes[0], account):
                 pass
 
     await asyncio.gather(*map(connect, servers))
-    assert sum(server.refused_logons for server in servers) == 1
+    assert sum(server.refused_logons for server in servers) == 2
 
 
 async def test_a_password_that_cannot_be_read_now_is_a_failure_of_one_session(server):

@@ -9,7 +9,7 @@ SLOW = {"self-test-read-slow": "self-test-read"}
 
 async def measure(lab, meanwhile=lambda: None, password=None, **options):
     """`meanwhile` is called after the first read of the cluster."""
-    account = (password or StoredPassword(lab.password)).account(lab.options(**options))
+    account = (password or StoredPassword(lab.password)).account_of_a_test(lab.options(**options))
     return await Procedure(account, lambda percent: percent == AFTER_CLUSTER and meanwhile(), listen_s=0).run()
 
 

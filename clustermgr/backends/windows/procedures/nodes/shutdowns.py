@@ -44,7 +44,22 @@ async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
     run.report(say("node-restarts"))
     left_at = time.monotonic()
     await run.wait("returned", searching(lambda view: _has_returned(run, view, node, left_at)))
+    await _wait_for_logon(run, node)
     return NOTHING
+
+
+async def _wait_for_logon(run: Run, node: Node) -> None:
+    """Wait while the node refuses logons. Otherwise a patching run could restart the last node that accepts them."""
+    end = time.monotonic() + run.timing.join_s
+    other_failures = 0  # the first may be that of a session from before the restart
+    while other_failures < 2 and time.monotonic() < end:
+        try:
+            await run.query(Call((Read(Part.LOG, log=OPERATIONAL).step,), node=node.id))
+        except Failed as failed:
+            other_failures += failed.message.code != "windows-logon-refused"
+            await run.pause(run.timing.longest_check_s)
+        else:
+            return
 
 
 async def _needs_drain(run: Run, command: ShutDownNode) -> bool:
