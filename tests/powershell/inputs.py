@@ -8,9 +8,10 @@ from xml.etree import ElementTree
 from pypsrp.serializer import Serializer
 
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
+from clustermgr.backends.windows.module_code import EXTRA_CODE, module_text
 from clustermgr.backends.windows.reads import Part, Read, Step
 from clustermgr.backends.windows.remoting.parameters import sendable
-from clustermgr.backends.windows.remoting.runspace import LOADER, MODULE
+from clustermgr.backends.windows.remoting.runspace import EXTRA_LOADER, LOADER
 from clustermgr.backends.windows.remoting.session import SIGN_OF_LIFE
 
 READERS = r"CONTOSO\Console readers"
@@ -49,7 +50,10 @@ def write_inputs(folder: Path) -> None:
         write_endpoint(folder / name, endpoint)
     calls = {
         "reads": [sent(read.step) | {"part": read.part, "last": read.last_table} for read in READS],
-        "loader": sent((LOADER, {"Text": MODULE.read_text(encoding="utf-8")})),
+        "loader": sent((LOADER, {"Text": module_text()})),
+        "extra": {file: sent((EXTRA_LOADER, {"Text": module_text(file)})) for file in EXTRA_CODE.values()},
+        "report": sent(("Test-WsfcCluster", {"Category": ["Network"]})),
+        "screen": sent(("Get-WsfcScreen", {"Id": "no id"})),
         "life": sent(SIGN_OF_LIFE),
         "watch": sent(("Watch-WsfcCluster", {"HeartbeatSeconds": 1})),
         "unknown": sent(("Get-WsfcSnapshot", {"Part": ["Everything"]})),

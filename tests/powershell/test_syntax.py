@@ -9,7 +9,7 @@ import tree_sitter_powershell
 from tree_sitter import Language, Node, Parser
 
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
-from clustermgr.backends.windows.endpoint.roles import SCRIPTS
+from clustermgr.backends.windows.module_code import SCRIPTS
 from tests.support.source_code import ROOT
 
 CLIENT = sorted((ROOT / "clients" / "powershell" / "ClusterConsole").iterdir())
@@ -52,7 +52,7 @@ def test_file_has_a_valid_syntax(path):
 def test_written_endpoint_has_a_valid_syntax(tmp_path):
     write_endpoint(tmp_path, Endpoint(r"CONTOSO\O'Brien's $(team)", r"CONTOSO\Operators", r"CONTOSO\console$"))
     errors = {path.name: lines_with_errors(path.read_text(encoding="utf-8-sig")) for path in tmp_path.rglob("*.ps*")}
-    assert len(errors) == 8
+    assert len(errors) == 10
     assert not any(errors.values()), errors
 
 

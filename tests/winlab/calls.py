@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
+from clustermgr.backends.windows.remoting.runspace import EXTRA_LOADER
 from tests.winlab import endpoint, errors, module
 from tests.winlab.reads import READS
 from tests.winlab.report_files import REPORTS
@@ -19,6 +20,10 @@ WITHOUT_CLUSTER_CMDLETS = frozenset({"Get-WsfcErrorText", "Get-WsfcLog", "Get-Ws
 def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[Any]:
     """Yield the output of a statement in a session. Raises Error."""
     name, parameters = steps[0]
+    if name == EXTRA_LOADER:
+        if node.refuses_extra_code:
+            raise Error("This script has been blocked by your antivirus software.", "ScriptContainedMaliciousContent")
+        return
     if any(character.isspace() for character in name):
         session.has_module = True
         yield _load_module(name, parameters)

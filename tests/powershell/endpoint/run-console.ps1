@@ -25,6 +25,13 @@ Test 'a reader may subscribe: it ends only because there is no Cluster service' 
 Test 'a call that does not bind writes no table' '0 ParameterArgumentValidationError' { $result = Invoke-Call $reading $console.unknown; "$($result.Output.Count) $($result.Errors)" }
 Test 'an endpoint refuses the loader' 'ScriptsNotAllowed' { (Invoke-Call $reading $console.loader -Script).Errors }
 
+foreach ($time in 'first', 'second') {
+    Test "an endpoint loads the code for screens itself, $time call" 'WsfcIdInvalid' { (Invoke-Call $operator $console.screen).Errors }
+}
+foreach ($name in 'Import-WsfcCode', 'Write-WsfcScreen', 'Write-WsfcReport', "$folder/WsfcConsole/Screens.ps1") {
+    Test "$name stays hidden after that" 'error CommandNotFoundException' { Invoke-Pipeline $operator @(, @($name)) }
+}
+
 # ---- Without an endpoint: the loader, and then each read to its end, with the cluster of ../module -------------------
 
 $modules = $env:PSModulePath
@@ -48,6 +55,15 @@ foreach ($call in $console.reads) {
 }
 Test 'names of roles arrive as they are' '2' {
     @((Invoke-Call $plain $console.reads[0]).Output | ForEach-Object { ConvertFrom-Json $_ } | Where-Object { $_.table -eq 'groups' })[0].rows.Count
+}
+Test 'screens and reports are not loaded at first' 'WsfcCodeMissing WsfcCodeMissing' { "$((Invoke-Call $plain $console.screen).Errors) $((Invoke-Call $plain $console.report).Errors)" }
+Test 'a report after its code was sent' 'report' {
+    (Invoke-Call $plain $console.extra['Reports.ps1'] -Script).Errors
+    (ConvertFrom-Json (Invoke-Call $plain $console.report).Output[0]).table
+}
+Test 'a screen after its code was sent' 'WsfcIdInvalid' {
+    (Invoke-Call $plain $console.extra['Screens.ps1'] -Script).Errors
+    (Invoke-Call $plain $console.screen).Errors
 }
 $plain.Close()
 $env:PSModulePath = $modules

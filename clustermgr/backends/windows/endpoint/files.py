@@ -4,11 +4,13 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from clustermgr.backends.windows.endpoint.roles import SCRIPTS, exported_functions, operator_role, quote, reader_role
+from clustermgr.backends.windows.endpoint.roles import exported_functions, operator_role, quote, reader_role
+from clustermgr.backends.windows.module_code import EXTRA_CODE, SCRIPTS
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 
-COPIES = ("install.ps1", "uninstall.ps1", "WsfcConsole/WsfcConsole.psm1", "WsfcConsole/Install-Updates.ps1")
+MODULE_FILES = ("WsfcConsole.psm1", "Install-Updates.ps1", *sorted(set(EXTRA_CODE.values())))
+COPIES = ("install.ps1", "uninstall.ps1", *(f"WsfcConsole/{name}" for name in MODULE_FILES))
 OPERATOR_FILE = "WsfcConsole/RoleCapabilities/WsfcOperator.psrc"
 MANIFEST = """@{
     RootModule = 'WsfcConsole.psm1'

@@ -4,14 +4,14 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from pathlib import Path
 from typing import Any
+
+from clustermgr.backends.windows.module_code import SCRIPTS, module_text
 
 Pipeline = Sequence[tuple[str, Mapping[str, Any]]]
 Uses = dict[str, dict[str, list[Any]]]
 """By command and parameter: the values that pipelines give it."""
 
-SCRIPTS = Path(__file__).parent.parent / "powershell"
 # A session opens without any of these modules except the last, so the console's own comes last.
 MODULES = (
     "FailoverClusters", "Hyper-V", "ClusterAwareUpdating", "CimCmdlets", "Microsoft.PowerShell.Diagnostics",
@@ -39,8 +39,7 @@ def quote(*texts: str) -> str:
 
 def exported_functions() -> list[str]:
     """Return the functions of the module that a client can call."""
-    source = (SCRIPTS / "WsfcConsole.psm1").read_text(encoding="ascii")
-    return re.findall(r"\w+-Wsfc\w+", source.rpartition("Export-ModuleMember")[2])
+    return re.findall(r"\w+-Wsfc\w+", module_text().rpartition("Export-ModuleMember")[2])
 
 
 def reader_role() -> str:

@@ -3,13 +3,12 @@
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from functools import cache
-from pathlib import Path
 from typing import Any
 
 from pypsrp.complex_objects import PSInvocationState
 from pypsrp.powershell import PowerShell, RunspacePool
 
+from clustermgr.backends.windows.module_code import EXTRA_CODE, module_text
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Step
 from clustermgr.backends.windows.remoting.causes import refusal, shortened
@@ -19,10 +18,11 @@ from clustermgr.backends.windows.remoting.parameters import sendable
 from clustermgr.backends.windows.remoting.transport import Transport
 from clusters.domain.messages import say
 
-MODULE = Path(__file__).parent.parent / "powershell" / "WsfcConsole.psm1"
 LOADER = """param([string]$Text) (New-Module WsfcConsole ([scriptblock]::Create($Text)) |
 Import-Module -Force -Global -PassThru).ExportedFunctions.Count"""
-"""The only script that the console sends. It loads the module where no endpoint is installed."""
+"""Loads the module where no endpoint is installed."""
+EXTRA_LOADER = "param([string]$Text) & (Get-Module WsfcConsole) { . ([scriptblock]::Create($args[0])) } $Text"
+"""Adds a file of EXTRA_CODE to that module."""
 LOAD_SECONDS = 60
 MIN_POWERSHELL = (5, 1)
 ABANDONED_SECONDS = 300  # Windows ends a session that the console could not close after this time
@@ -41,6 +41,7 @@ class Runspace:
         self._streaming: PowerShell | None = None
         self._polled_at = 0.0
         self._settings = settings
+        self._extra_code: set[str] = set()  # the files that this session has received
         endpoint = settings.endpoint or "Microsoft.PowerShell"
         self._pool = RunspacePool(self.transport, configuration_name=endpoint, idle_timeout=ABANDONED_SECONDS)
 
@@ -56,9 +57,12 @@ class Runspace:
 
     def run(self, steps: Sequence[Step], limit_s: float, received: Received | None = None) -> list[Any]:
         """Run a pipeline, and return its output. `received` gets it instead; the limit is then for each output."""
+        if not self._settings.endpoint:
+            self._load_extra_code(steps)
         pipeline = PowerShell(self._pool)
         for name, parameters in steps:
-            (pipeline.add_script if name is LOADER else pipeline.add_cmdlet)(name).add_parameters(sendable(parameters))
+            is_script = name is LOADER or name is EXTRA_LOADER
+            (pipeline.add_script if is_script else pipeline.add_cmdlet)(name).add_parameters(sendable(parameters))
         end = time.monotonic() + limit_s
         self._streaming = pipeline if received else None
         pipeline.begin_invoke(remote_stream_options=0)  # otherwise each warning carries the text of its function
@@ -96,9 +100,19 @@ class Runspace:
         pipeline.poll_invoke()
         self._polled_at = time.monotonic()
 
+    def _load_extra_code(self, steps: Sequence[Step]) -> None:
+        """A refusal ends only the call that needs the code."""
+        for file in {EXTRA_CODE[name] for name, _ in steps if name in EXTRA_CODE} - self._extra_code:
+            try:
+                self.run([(EXTRA_LOADER, {"Text": module_text(file)})], LOAD_SECONDS)
+            except CallRefused as error:
+                error.message = say("windows-module-refused", node=self._node, reason=shortened(error.error_id))
+                raise
+            self._extra_code.add(file)
+
     def _load_module(self) -> None:
         try:
-            functions = self.run([(LOADER, {"Text": _module_text()})], LOAD_SECONDS)
+            functions = self.run([(LOADER, {"Text": module_text()})], LOAD_SECONDS)
         except CallRefused as error:
             raise Lost(say("windows-module-refused", node=self._node, reason=shortened(error.error_id))) from error
         if not any(functions):
@@ -118,8 +132,3 @@ def _powershell_version(pool: RunspacePool) -> str:
     data = getattr(pool.application_private_data, "data", None)
     table = data.get("PSVersionTable") if isinstance(data, dict) else None
     return str(table.get("PSVersion") or "") if isinstance(table, dict) else ""
-
-
-@cache
-def _module_text() -> str:
-    return MODULE.read_text(encoding="utf-8-sig")
