@@ -32,6 +32,8 @@ def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[An
     role = endpoint.role_of(is_reader, node.lab.has_programs, node.has_service_account)
     if not session.is_ordinary and (error := role.refusal(steps)):
         raise error
+    if not session.is_ordinary and node.hides_file_system:
+        endpoint.require_no_paths(steps, role.guards if node.has_path_guards else ("Move-VMStorage",))
     for command, _ in steps:
         if command in module.FUNCTIONS and not session.has_module:
             raise errors.unknown_command(command)

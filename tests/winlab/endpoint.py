@@ -1,7 +1,7 @@
 """The constrained endpoint: it reads the role files that `manage.py writeendpoint` writes, and refuses as they do."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cache
 from typing import Any
@@ -16,6 +16,8 @@ TEXT = r"'((?:[^']|'')*)'"
 COMMAND = re.compile(rf"@\{{\n +Name = {TEXT}\n +Parameters = (.*?)\n    \}}|{TEXT}", re.DOTALL)
 PARAMETER = re.compile(rf"@\{{ Name = {TEXT}(?:; ValidateSet = (.*)|; ValidatePattern = '(.*)')? \}}")
 GUARD = re.compile(r"\n    Name = '([\w-]+)'\n.*?param\((.*?)\)\n", re.DOTALL)
+WINDOWS_PATH = re.compile(r"[A-Za-z]:\\|\\\\")
+DECLARED = re.compile(r"(?:\[ValidatePattern\('(.*)'\)\]\[string\])?\$([A-Z]\w+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +28,7 @@ class Role:
     settings: frozenset[str]  # those that the guard of Set-ClusterParameter lets pass
     storage: str  # the pattern of the guard of Move-VMStorage
     storage_paths: tuple[str, ...]  # the parameters that it checks besides -Vhds
+    guards: frozenset[str]  # the cmdlets that a function of the role calls
 
     def refusal(self, steps: list[Step]) -> Error | None:
         """Return the error with which the endpoint ends a pipeline before any cmdlet of Windows runs."""
@@ -68,12 +71,21 @@ def role_of(is_reader: bool, has_programs: bool, has_account: bool = False) -> R
     commands: dict[str, Mapping[str, str] | None] = dict.fromkeys(ALWAYS)
     for limited, parameters, unlimited in COMMAND.findall(lists):
         commands[limited or unlimited] = _patterns(parameters) if limited else None
-    for name, declared in GUARD.findall(functions):
-        commands[name] = dict.fromkeys(re.findall(r"\$([A-Z]\w+)", declared), "")
+    guards = dict(GUARD.findall(functions))
+    for name, declared in guards.items():
+        commands[name] = {key: _python(pattern) for pattern, key in DECLARED.findall(declared)}
     settings = re.findall(TEXT, "".join(re.findall(r"\$allowed = (.*)", functions)).lower())
     paths = re.findall(r"\$(\w+)", "".join(re.findall(r"\$paths = @\((.*?)\)", functions)))
     storage = _python("".join(re.findall(rf"-notmatch {TEXT}", functions)))
-    return Role(commands, frozenset(settings), storage, tuple(paths))
+    return Role(commands, frozenset(settings), storage, tuple(paths), frozenset(guards))
+
+
+def require_no_paths(steps: list[Step], guards: Collection[str]) -> None:
+    """Raises Error for a cmdlet that resolves a path outside a function, where the endpoint hides the file system."""
+    for name, parameters in steps:
+        is_function = name in guards or "-Wsfc" in name or "-Smb" in name
+        if not is_function and any(WINDOWS_PATH.match(str(value)) for value in parameters.values()):
+            raise Error("Cannot find a provider with the name 'FileSystem'.", "ProviderNotFound", command=name)
 
 
 def _patterns(parameters: str) -> dict[str, str]:

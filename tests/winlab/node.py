@@ -36,6 +36,8 @@ class LabNode(Server):
     warns = True
     has_service_account = True  # the endpoint was written with --account
     refuses_extra_code = False  # that for screens and reports, in a session without the endpoint
+    hides_file_system = False  # in the endpoint, from cmdlets that no function calls
+    has_path_guards = True  # older endpoints have one only for Move-VMStorage
     validation_files: dict[str, bytes] | None = None  # instead of the usual report of Test-WsfcCluster
     log_bytes = 0  # the least size of its cluster log
     parts_before_end: int | None = None  # a file that comes in parts ends too early, without an error

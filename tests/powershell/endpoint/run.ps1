@@ -133,7 +133,7 @@ foreach ($read in $calls.reads) {
 foreach ($role in $reader, $operator) {
     foreach ($name in 'Get-Content', 'Set-Content', 'Get-Item', 'Get-Process', 'Start-Process', 'Invoke-Expression', 'Invoke-Command', 'Import-Module', 'New-Object', 'Set-Variable',
         'Get-CimInstance', 'Get-VM', 'Get-ClusterGroup', 'Add-ClusterResourceType', 'Write-WsfcTable', 'ls', '/bin/ls', 'Microsoft.PowerShell.Management\Get-Content',
-        'FailoverClusters\Set-ClusterParameter', 'Hyper-V\Move-VMStorage') {
+        'FailoverClusters\Set-ClusterParameter', 'Hyper-V\Move-VMStorage', 'Hyper-V\New-VHD', 'Hyper-V\New-VM', 'FailoverClusters\Set-ClusterQuorum') {
         Test "no $name" 'error CommandNotFoundException' { Invoke-Pipeline $role @(, @($name)) }
     }
     Test 'ForEach-Object' 'error CommandNotFoundException' { Invoke-Pipeline $role @($group, @('ForEach-Object', @{ MemberName = 'GetType' })) }
@@ -153,6 +153,7 @@ Test-Refusal NamedParameterNotFound @($group, @('Move-ClusterGroup', @{ Cluster 
 Test-Refusal NamedParameterNotFound @($machine, @('Stop-VM', @{ ComputerName = 'other' }))
 Test-Refusal NamedParameterNotFound @(, @('Stop-Computer', @{ ComputerName = 'other' }))
 Test-Refusal NamedParameterNotFound @(, @('Get-CauRun', @{ ClusterName = 'other' }))
+Test-Refusal NamedParameterNotFound @(, @('New-VHD', @{ Path = $disk; ParentPath = 'C:\x.vhdx' }))
 $bad = 'ParameterArgumentValidationError'
 Test-Refusal $bad @($group, @('Move-ClusterGroup', @{ Wait = 60 }))
 Test-Refusal $bad @(, @('Stop-Service', @{ Name = 'WinDefend' }))
@@ -166,6 +167,8 @@ foreach ($action in 'Stop', 'SilentlyContinue', 'Ignore') {
     Test-Refusal "This endpoint does not set the parameter 'Keys'." @($resource, @('Set-ClusterParameter', @{ Multiple = @{ Keys = 'Name' }; ErrorAction = $action }))
     $move = @{ SourceFilePath = $disk; DestinationFilePath = 'C:\x.vhdx'; Values = '' }
     Test-Refusal "'C:\x.vhdx' is not on a disk of the cluster." @($machine, @('Move-VMStorage', @{ Vhds = @($move); ErrorAction = $action }))
+    Test-Refusal $bad @(, @('New-VM', @{ Name = 'x'; VHDPath = 'C:\x.vhdx'; ErrorAction = $action }))
+    Test-Refusal $bad @($machine, @('Add-VMHardDiskDrive', @{ Path = 'C:\x.vhdx'; ErrorAction = $action }))
     Test-Refusal WsfcPathRefused @(, @('New-WsfcFile', @{ Path = 'C:\Windows\x'; ErrorAction = $action }))
 }
 foreach ($type in 'Generic Application', 'Generic Script') {
@@ -175,9 +178,15 @@ foreach ($key in 'CommandLine', 'ScriptFilePath') {
     Test "without --programs: $key" "error This endpoint does not set the parameter '$key'." { Invoke-Pipeline $strict @($resource, @('Set-ClusterParameter', @{ Multiple = @{ $key = 'x' } })) }
 }
 Test 'no function of the module calls a cmdlet that a role limits' '' {
-    $limited = [regex]::Matches([System.IO.File]::ReadAllText("$folder/full/WsfcConsole/RoleCapabilities/WsfcOperator.psrc"), "        Name = '([\w-]+)'") | ForEach-Object { $_.Groups[1].Value }
+    $limited = [regex]::Matches([System.IO.File]::ReadAllText("$folder/full/WsfcConsole/RoleCapabilities/WsfcOperator.psrc"), "    Name = '([\w-]+)'") | ForEach-Object { $_.Groups[1].Value }
     $tree = [System.Management.Automation.Language.Parser]::ParseFile("$folder/full/WsfcConsole/WsfcConsole.psm1", [ref]$null, [ref]$null)
     $tree.FindAll({ $args[0] -is [System.Management.Automation.Language.CommandAst] }, $true) | ForEach-Object { $_.GetCommandName() } | Where-Object { $limited -contains $_ }
+}
+Test 'without its guard, a cmdlet finds no file system' 'error ProviderNotFound' {
+    Copy-Item -Recurse "$folder/full" "$folder/unguarded"
+    [System.IO.File]::WriteAllText("$folder/unguarded/WsfcConsole/RoleCapabilities/WsfcOperator.psrc",
+        "@{ ModulesToImport = 'Hyper-V'; VisibleCmdlets = @{ Name = 'New-VHD'; Parameters = @{ Name = 'Path' }, @{ Name = 'SizeBytes' } } }")
+    Invoke-Pipeline (Open-Role unguarded 'CONTOSO\Console operators') @(, @('New-VHD', @{ Path = $disk; SizeBytes = 1GB }))
 }
 . "$PSScriptRoot/run-console.ps1"
 . "$PSScriptRoot/run-scripts.ps1"

@@ -46,6 +46,8 @@ NOT_BOUND = (
 # Names of types and parameters are never translated, nor are the texts of the endpoint's guards.
 ABOUT_PROGRAMS = re.compile("Generic (Application|Script)|CommandLine|ScriptFilePath")
 ABOUT_PATHS = re.compile(r"C:\\\\ClusterStorage\||is not on a disk of the cluster\.$")
+NO_FILE_SYSTEM = frozenset({"ProviderNotFound", "DriveNotFound"})
+ABOUT_FILE_SYSTEM = re.compile(r"""['"„“«]\s?FileSystem\s?['"“”»]\W*$|Cannot find drive\.""")  # in an error of Hyper-V
 RESULT = re.compile(r"\b0x8007([0-9a-f]{4})\b", re.IGNORECASE)
 
 
@@ -69,6 +71,8 @@ def _reason(error: CallRefused, command: Command, state: State) -> Message:
         return say("windows-property-not-allowed", name=", ".join(error.targets))
     if error_id == "CommandNotFoundException":
         return say("windows-refused-command", node=error.node, cmdlet=", ".join(error.targets))
+    if error_id in NO_FILE_SYSTEM or ABOUT_FILE_SYSTEM.search(error.text):
+        return say("windows-refused-no-file-system", node=error.node)
     if known := BY_ID.get(error_id) or BY_ID.get(error_id.rpartition("_")[0]):
         return known
     if ABOUT_PATHS.search(error.text):

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from clustermgr.backends.windows.endpoint.path_guards import PATH, PATH_CMDLETS, PATTERNS, path_guard
 from clustermgr.backends.windows.module_code import SCRIPTS, module_text
 
 Pipeline = Sequence[tuple[str, Mapping[str, Any]]]
@@ -19,7 +20,7 @@ MODULES = (
 )  # fmt: skip
 FUNCTION = re.compile("-(Wsfc|Smb|ScheduledTask|Cluster(GroupSet|GroupToSet|GroupFromSet|FaultDomain|.*Affinity))")
 """Commands that are functions in Windows. A role lists them apart from cmdlets."""
-GUARDED = ("Move-VMStorage", "Set-ClusterParameter")  # guards.ps1 checks their parameters
+GUARDED = ("Move-VMStorage", "Set-ClusterParameter", *PATH_CMDLETS)  # the first two are in guards.ps1
 PROGRAMS = frozenset({"Generic Application", "Generic Script", "CommandLine", "ScriptFilePath"})
 """The types and parameters of resources with which the Cluster service runs any program as SYSTEM."""
 PROGRAMS_MARK = "Test-WsfcPrograms"
@@ -28,8 +29,6 @@ ACCOUNT_MARK = "Test-WsfcServiceAccount"
 """Likewise for an endpoint with a group managed service account. Only that may reach the other nodes."""
 EXACT = frozenset({"Wait", "TaskName", "ResourceType", "MigrationType", "Start-Service Name", "Stop-Service Name"})
 """Parameters that only take the values in pipelines.json."""
-PATHS = frozenset({"Path", "VHDPath", "DestinationStoragePath"})
-PATH = r"""(C:\\ClusterStorage|[D-Zd-z]:)(\\[^\\/:*?"<>|\x00-\x1f]*[^\\/:*?"<>|\x00-\x1f. ])+\z"""
 
 
 def quote(*texts: str) -> str:
@@ -56,11 +55,11 @@ def operator_role(with_programs: bool, with_account: bool = False) -> str:
     types["ResourceType"] = sorted(set(types["ResourceType"]) - excluded)
     settings = uses["Set-ClusterParameter"]
     names = {name for table in settings["Multiple"] for name in table} | set(settings["Name"])
-    functions = _guards(names - excluded)
+    functions = [_guards(names - excluded), *(path_guard(cmdlet, uses[cmdlet]) for cmdlet in PATH_CMDLETS)]
     for mark in (mark for mark, is_set in ((PROGRAMS_MARK, with_programs), (ACCOUNT_MARK, with_account)) if is_set):
         uses[mark] = {}
-        functions = f"{functions.rstrip()}, @{{ Name = {quote(mark)}; ScriptBlock = {{ $true }} }}\n"
-    return _role(uses, functions)
+        functions.append(f"@{{ Name = {quote(mark)}; ScriptBlock = {{ $true }} }}")
+    return _role(uses, f"    FunctionDefinitions = {', '.join(functions)}\n")
 
 
 def _pipelines(kind: str) -> list[Pipeline]:
@@ -91,7 +90,7 @@ def _piped_parameter(command: str, kind: str) -> str:
 def _guards(parameter_names: Iterable[str]) -> str:
     text = (SCRIPTS / "guards.ps1").read_text(encoding="ascii")
     functions = text[text.index("@{") :].replace("'NAMES'", quote(*sorted(parameter_names)))
-    return "    FunctionDefinitions = " + functions.replace("'PATH'", quote("^" + PATH))
+    return functions.rstrip().replace("'PATH'", quote("^" + PATH))
 
 
 def _role(uses: Uses, guards: str = "") -> str:
@@ -115,6 +114,6 @@ def _parameter_entry(command: str, parameter: str, values: list[Any]) -> str:
     limit = ""
     if parameter in EXACT or f"{command} {parameter}" in EXACT:
         limit = "; ValidateSet = " + quote(*sorted({str(value) for value in values}))
-    elif parameter in PATHS:
-        limit = "; ValidatePattern = " + quote(f"({PATH})?" if None in values else PATH)
+    elif parameter in PATTERNS:
+        limit = "; ValidatePattern = " + quote(PATTERNS[parameter])
     return f"@{{ Name = {quote(parameter)}{limit} }}"

@@ -147,6 +147,10 @@ SENTENCES = Sentences({
         "The path is not on a disk of the cluster, or is a link. Use a path below C:\\ClusterStorage, or on a "
         "clustered disk with a drive letter. For other storage, use Failover Cluster Manager."
     ),
+    "windows-refused-no-file-system": lazy(
+        "PowerShell on %(node)s does not find the drive. An older endpoint can hide it: write and install the endpoint "
+        "again. If that does not help, check the drive, or connect without the endpoint."
+    ),
     "windows-refused-not-on-node": lazy(
         "The node does not have this virtual machine, checkpoint or device. The machine may have moved. Check its "
         "owner node, then try again."

@@ -120,6 +120,12 @@ def test_refusals_of_the_endpoint_name_its_limit(steps, code):
     assert reason(role_of(False, False).refusal(steps)).code == code
 
 
+def test_a_hidden_file_system_is_recognized_in_an_error_of_hyper_v():
+    hidden = Error("Cannot find a provider with the name 'FileSystem'.", "ObjectNotFound")
+    assert reason(hidden).code == "windows-refused-no-file-system"
+    assert reason(Error("'FileSystem' failed to start.", "OperationFailed")).code == "windows-refused-hyper-v"
+
+
 def test_a_missing_command_and_the_version_are_named():
     assert "N1 does not offer the command Save-VM" in sentence(reason(errors.unknown_command("Save-VM")))
     assert "Windows Server 2019" in sentence(reason(binding_error("Set-VM", "NamedParameterNotFound", "x")))

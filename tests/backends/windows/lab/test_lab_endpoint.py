@@ -59,3 +59,20 @@ def test_without_programs_only_programs_are_refused():
 )
 def test_what_the_pipelines_do_not_use_is_refused(steps, error_id):
     assert refused(OPERATOR, steps) == error_id
+
+
+def test_every_cmdlet_with_a_path_is_called_by_a_guard():
+    steps = [step for steps in pipelines("commands", "reads", "operator_reads", "screens") for step in steps]
+    with_paths = {name for name, parameters in steps if "-Wsfc" not in name and "\\" in str(parameters)}
+    assert with_paths == OPERATOR.guards | {"New-SmbShare"}  # a function of Windows that resolves no path
+
+
+def test_every_path_of_a_cmdlet_is_checked():
+    changed = [
+        [(name, parameters | {key: r"C:\Windows\a"})]
+        for steps in pipelines("commands", "reads", "operator_reads")
+        for name, parameters in steps
+        for key, value in parameters.items()
+        if "-Wsfc" not in name and isinstance(value, str) and "\\" in value
+    ]
+    assert {refused(OPERATOR, steps) for steps in changed} == {INVALID, r"'C:\Windows\a' is not on a disk of the cluster."}
