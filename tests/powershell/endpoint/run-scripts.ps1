@@ -128,6 +128,7 @@ Import-Module "$product/powershell/WsfcConsole.psm1" -Force
 $id = '44444444-4444-4444-8444-44444444444A'
 function global:Get-CimInstance($Namespace, $Query, $ClassName) {
     $class = if ($ClassName) { $ClassName } else { ($Query -split ' ')[3] }
+    if ($Namespace -ne 'root/virtualization/v2') { throw "$class is not in $Namespace." }
     if ($Windows.Without -ne $class) { [pscustomobject]@{ Class = $class; CurrentHorizontalResolution = 1280; CurrentVerticalResolution = 800 } }
 }
 function global:Invoke-CimMethod($InputObject, $MethodName, [hashtable]$Arguments) {

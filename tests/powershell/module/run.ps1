@@ -85,6 +85,7 @@ Test-Rows 'load' { Get-WsfcSnapshot -Part Load }
 Test-Rows 'groups' { Get-WsfcSnapshot -Group 'web 1', $Tables['MSCluster_ResourceGroup'][5].Name, 'deleted' }
 Test 'a node that hangs holds up the machines of some roles for a short time only' 'root/HyperVCluster/v2 10' { "$AskedNamespace $AskedSeconds" }
 function Get-Machine([string[]]$Group) { Get-WsfcSnapshot -Group $Group | ForEach-Object { ConvertFrom-Json $_ } | Where-Object { $_.table -eq 'machines' } }
+Test 'a node reports only its own machines' 'root/virtualization/v2' { $null = Get-WsfcMachine; $MachineNamespace }
 Test 'roles without machines need no query' '0 root/MSCluster' { "$(@((Get-Machine 'FILES').rows).Count) $AskedNamespace" }
 Test 'very many roles: one query without conditions' '5' { @((Get-Machine (@('web 1') * 51)).rows).Count }
 
@@ -254,6 +255,7 @@ Test 'a long log comes in parts, which a client can append to a file' 'N1_cluste
 }
 Test 'a log that fails' 'error Get-ClusterLog,Get-ClusterLog' { Get-WsfcClusterLog -Minutes 666 }
 Test 'validation report' 'report.htm' { (ConvertFrom-Json @(Test-WsfcCluster -Category Inventory, Network)[0]).rows[0][0] }
+Test 'validation runs only the chosen tests' 'Inventory, Network' { $AskedTests }
 foreach ($bad in 'Storage', 'Storage Spaces Direct', '*') { Test "no validation of $bad" 'error ParameterArgumentValidationError,Test-WsfcCluster' { Test-WsfcCluster -Category Inventory, $bad } }
 [void][System.IO.Directory]::CreateDirectory("$env:TMPDIR/WsfcReportOld")
 [System.IO.Directory]::SetLastWriteTimeUtc("$env:TMPDIR/WsfcReportOld", [datetime]::UtcNow.AddDays(-2))
