@@ -75,6 +75,7 @@ foreach ($name in 'New-Object', 'shutdown.exe', 'Get-ClusterNode', 'Get-ClusterG
 
 function global:Get-Service { [pscustomobject]@{ Status = $Windows.WinRM } }
 function global:Resolve-Account([string]$Name) { if ($Windows.Unknown -eq $Name) { throw 'unknown' } }
+function global:Get-AuthenticodeSignature($LiteralPath) { [pscustomobject]@{ SignerCertificate = $Windows['Signer'] } }
 function global:Unblock-File { }
 function global:Test-PSSessionConfigurationFile($Path) { [System.IO.File]::Exists($Path) }
 function global:New-ScheduledTaskAction([string]$Execute, [string]$Argument) { $Argument.Split('\')[-1] }
@@ -118,6 +119,16 @@ Test 'install on a node with nothing but FailoverClusters' 'False, False' {
     $env:PSModulePath = $path
     @(foreach ($role in 'Reader', 'Operator') { [System.IO.File]::ReadAllText("$target/WsfcConsole/RoleCapabilities/Wsfc$role.psrc") -match "'(Hyper-V|ClusterAwareUpdating)'" }) -join ', '
 }
+$Windows.Done = @()
+$Windows.Signer = 'CN=Contoso'
+Test 'a signed endpoint is not changed for such a node' '1 0 ClusterAwareUpdating, Hyper-V,' {
+    $env:PSModulePath = "$folder/other"
+    $lines = @(& "$folder/full/install.ps1")
+    $env:PSModulePath = $path
+    "$LASTEXITCODE $($Windows.Done.Count) $($lines[1..2] | ForEach-Object { $_.Split(' ')[2] })"
+}
+function Get-Hashes([string]$Folder) { (Get-ChildItem -LiteralPath $Folder -Recurse -File | Get-FileHash).Hash -join ' ' }
+Test 'a signed endpoint is installed byte for byte' (Get-Hashes "$folder/full/WsfcConsole") { [void](& "$folder/full/install.ps1"); Get-Hashes "$target/WsfcConsole" }
 $Windows.Done = @()
 Test 'uninstall' 'no task Install updates, no endpoint WsfcConsole, restart WinRM, False' { [void](& "$folder/full/uninstall.ps1"); "$($Windows.Done -join ', '), $([System.IO.Directory]::Exists("$target/WsfcConsole"))" }
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from clustermgr.backends.windows.endpoint.roles import exported_functions, operator_role, quote, reader_role
+from clustermgr.backends.windows.endpoint.signatures import signed_files
 from clustermgr.backends.windows.module_code import EXTRA_CODE, SCRIPTS
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
@@ -49,13 +50,18 @@ class Endpoint:
 
 
 def write_endpoint(folder: Path, endpoint: Endpoint) -> None:
-    """Write the files, and replace those of an earlier call. Raises Refused before it writes anything, and OSError."""
+    """Write the files, and replace those of an earlier call unless they are signed.
+
+    Raises Refused before it writes anything, and OSError.
+    """
     texts = _texts(endpoint)
+    signed = signed_files(folder, {OPERATOR_FILE: ""} | texts)
     (folder / OPERATOR_FILE).parent.mkdir(parents=True, exist_ok=True)
-    (folder / OPERATOR_FILE).unlink(missing_ok=True)
-    for name, text in texts.items():
+    if OPERATOR_FILE not in texts:
+        (folder / OPERATOR_FILE).unlink(missing_ok=True)
+    for name in texts.keys() - signed:
         # Without the byte order mark, Windows PowerShell reads names in the code page of the server.
-        (folder / name).write_text(text, encoding="utf-8-sig", newline="\r\n")
+        (folder / name).write_text(texts[name], encoding="utf-8-sig", newline="\r\n")
 
 
 def _texts(endpoint: Endpoint) -> dict[str, str]:

@@ -8,6 +8,8 @@ Set-StrictMode -Version 2
 $ErrorActionPreference = 'Stop'
 $session = Join-Path $PSScriptRoot 'WsfcConsole.pssc'
 $target = "$env:ProgramFiles\WindowsPowerShell\Modules\WsfcConsole"
+$without = @{ 'Hyper-V' = 'virtual machines (Install-WindowsFeature Hyper-V-PowerShell)'; ClusterAwareUpdating = 'Cluster-Aware Updating' }
+$absent = @($without.Keys | Where-Object { -not (Get-Module -ListAvailable -Name $_) } | Sort-Object)
 
 # ---- Is everything there? Nothing is changed before.
 $missing = @(
@@ -15,7 +17,10 @@ $missing = @(
         'The module FailoverClusters. Install it with: Install-WindowsFeature RSAT-Clustering-PowerShell'
     }
     if ([string](Get-Service -Name WinRM).Status -ne 'Running') { 'The service WinRM does not run. Start it with: Enable-PSRemoting' }
-    $settings = & ([scriptblock]::Create([System.IO.File]::ReadAllText($session)))
+    if ($absent -and (Get-AuthenticodeSignature -LiteralPath "$PSScriptRoot\WsfcConsole\WsfcConsole.psm1").SignerCertificate) {
+        foreach ($name in $absent) { "The module $name, for $($without[$name]). A signed endpoint is not changed to work without it." }
+    }
+    $settings = Import-PowerShellDataFile -LiteralPath $session
     $accounts = @($settings.RoleDefinitions.Keys)
     # The file names a service account without its "$", because PowerShell appends one
     if ($settings.ContainsKey('GroupManagedServiceAccount')) { $accounts += $settings.GroupManagedServiceAccount + '$' }
@@ -34,9 +39,7 @@ if ($missing) {
 if (Test-Path -LiteralPath $target) { Remove-Item -LiteralPath $target -Recurse -Force }
 Copy-Item -LiteralPath "$PSScriptRoot\WsfcConsole" -Destination $target -Recurse
 Get-ChildItem -LiteralPath $target -Recurse -File | Unblock-File  # Windows does not load downloaded modules
-$without = @{ 'Hyper-V' = 'virtual machines (Install-WindowsFeature Hyper-V-PowerShell)'; ClusterAwareUpdating = 'Cluster-Aware Updating' }
-foreach ($name in $without.Keys) {
-    if (Get-Module -ListAvailable -Name $name) { continue }
+foreach ($name in $absent) {
     # A module that is missing can keep the endpoint from opening
     foreach ($file in Get-ChildItem -LiteralPath (Join-Path $target 'RoleCapabilities')) {
         $text = [System.IO.File]::ReadAllText($file.FullName).Replace("'$name', ", '')

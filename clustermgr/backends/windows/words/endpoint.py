@@ -9,6 +9,9 @@ ENDPOINT = {
         "“%(name)s” is not the name of a group or account. Enter the domain, a backslash and the name, in single "
         "quotes: 'CONTOSO\\Console readers'."
     ),
+    "endpoint-file-signed": lazy(
+        "The signed file %(name)s would change. Write the endpoint into a new folder, and sign it again."
+    ),
     "endpoint-same-group": lazy("Readers and operators must be different groups."),
     "endpoint-programs-need-operators": lazy("Only operators can create clustered programs. Add --operators."),
 }

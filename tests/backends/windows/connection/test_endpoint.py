@@ -9,6 +9,7 @@ from clustermgr.backends.windows.endpoint.files import OPERATOR_FILE
 
 READERS = ("--readers", r"CONTOSO\Console readers")
 OPERATORS = ("--operators", r"CONTOSO\Console operators")
+SIGNATURE = b"\r\n# SIG # Begin signature block\r\n# MIIF\r\n# SIG # End signature block\r\n"
 
 
 def write(folder, *arguments) -> str:
@@ -53,6 +54,23 @@ def test_service_account_is_written_without_the_dollar_sign_that_powershell_appe
     write(tmp_path, *READERS, "--account", typed)
     assert r"GroupManagedServiceAccount = 'CONTOSO\console'" in text(tmp_path)
     assert "RunAsVirtualAccount" not in text(tmp_path)
+
+
+def test_signed_files_stay_when_the_groups_change(tmp_path):
+    write(tmp_path, *READERS)
+    signed = {path: path.read_bytes() + SIGNATURE for path in tmp_path.rglob("*.ps*1")}
+    for path, content in signed.items():
+        path.write_bytes(content)
+    write(tmp_path, *READERS, *OPERATORS)
+    assert {path: path.read_bytes() for path in signed} == signed
+    assert "WsfcOperator" in text(tmp_path)
+
+
+def test_a_signed_file_of_another_version_is_refused_before_anything_is_written(tmp_path):
+    (tmp_path / "uninstall.ps1").write_bytes(b"exit" + SIGNATURE)
+    with pytest.raises(CommandError, match=r"signed file uninstall\.ps1 would change"):
+        write(tmp_path, *READERS)
+    assert [path.read_bytes() for path in tmp_path.iterdir()] == [b"exit" + SIGNATURE]
 
 
 def test_names_stay_text(tmp_path):

@@ -75,4 +75,7 @@ def test_every_path_of_a_cmdlet_is_checked():
         for key, value in parameters.items()
         if "-Wsfc" not in name and isinstance(value, str) and "\\" in value
     ]
-    assert {refused(OPERATOR, steps) for steps in changed} == {INVALID, r"'C:\Windows\a' is not on a disk of the cluster."}
+    assert {refused(OPERATOR, steps) for steps in changed} == {
+        INVALID,
+        r"'C:\Windows\a' is not on a disk of the cluster.",
+    }
