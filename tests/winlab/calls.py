@@ -20,20 +20,14 @@ WITHOUT_CLUSTER_CMDLETS = frozenset({"Get-WsfcErrorText", "Get-WsfcLog", "Get-Ws
 def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[Any]:
     """Yield the output of a statement in a session. Raises Error."""
     name, parameters = steps[0]
-    if name == EXTRA_LOADER:
-        if node.refuses_extra_code:
-            raise Error("This script has been blocked by your antivirus software.", "ScriptContainedMaliciousContent")
-        return
     if any(character.isspace() for character in name):
         session.has_module = True
-        yield _load_module(name, parameters)
+        yield _load_extra_code(node) if name == EXTRA_LOADER else _load_module(name, parameters)
         return
     is_reader = session.user.lower() in {reader.lower() for reader in node.lab.readers}
     role = endpoint.role_of(is_reader, node.lab.has_programs, node.has_service_account)
-    if not session.is_ordinary and (error := role.refusal(steps)):
+    if not session.is_ordinary and (error := role.refusal(steps) or _path_error(node, role, steps)):
         raise error
-    if not session.is_ordinary and node.hides_file_system:
-        endpoint.require_no_paths(steps, role.guards if node.has_path_guards else ("Move-VMStorage",))
     for command, _ in steps:
         if command in module.FUNCTIONS and not session.has_module:
             raise errors.unknown_command(command)
@@ -66,6 +60,17 @@ def output_of(node: "LabNode", steps: list[Step]) -> Iterator[Any]:
         yield from REPORTS[name](node, parameters)
     else:
         yield from _carry_out(node, steps)
+
+
+def _path_error(node: "LabNode", role: endpoint.Role, steps: list[Step]) -> Error | None:
+    guards = role.guards if node.has_path_guards else ("Move-VMStorage",)
+    return endpoint.unresolved_path(steps, guards) if node.hides_file_system else None
+
+
+def _load_extra_code(node: "LabNode") -> str:
+    if node.refuses_extra_code:
+        raise Error("This script has been blocked by your antivirus software.", "ScriptContainedMaliciousContent")
+    return ""
 
 
 def _carry_out(node: "LabNode", steps: list[Step]) -> Iterator[Any]:

@@ -80,12 +80,13 @@ def role_of(is_reader: bool, has_programs: bool, has_account: bool = False) -> R
     return Role(commands, frozenset(settings), storage, tuple(paths), frozenset(guards))
 
 
-def require_no_paths(steps: list[Step], guards: Collection[str]) -> None:
-    """Raises Error for a cmdlet that resolves a path outside a function, where the endpoint hides the file system."""
+def unresolved_path(steps: list[Step], guards: Collection[str]) -> Error | None:
+    """Return the error of a cmdlet that resolves a path outside a function, where the file system is hidden."""
     for name, parameters in steps:
         is_function = name in guards or "-Wsfc" in name or "-Smb" in name
         if not is_function and any(WINDOWS_PATH.match(str(value)) for value in parameters.values()):
-            raise Error("Cannot find a provider with the name 'FileSystem'.", "ProviderNotFound", command=name)
+            return Error("Cannot find a provider with the name 'FileSystem'.", "ProviderNotFound", command=name)
+    return None
 
 
 def _patterns(parameters: str) -> dict[str, str]:

@@ -100,6 +100,11 @@ foreach ($name in 'install.ps1', 'uninstall.ps1') {
 }
 $global:Windows = @{ WinRM = 'Stopped'; Unknown = 'CONTOSO\Console readers'; Done = @() }
 Test 'install without what it needs' "1 3 0 False" { $lines = @(& "$folder/full/install.ps1"); "$LASTEXITCODE $($lines.Count) $($Windows.Done.Count) $([System.IO.Directory]::Exists("$target/WsfcConsole"))" }
+Test 'install in constrained language' 'Nothing was installed: a policy restricts scripts' {
+    $state = [initialsessionstate]::CreateDefault2()
+    $state.LanguageMode = 'ConstrainedLanguage'
+    [powershell]::Create($state).AddScript([System.IO.File]::ReadAllText("$folder/full/install.ps1")).Invoke()[0].Split('.')[0]
+}
 $Windows.WinRM = 'Running'
 $Windows.Unknown = 'CONTOSO\console$'
 Copy-Item "$folder/full/install.ps1" "$folder/strict"

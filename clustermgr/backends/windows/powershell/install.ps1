@@ -6,6 +6,10 @@
 param([switch]$Updates)
 Set-StrictMode -Version 2
 $ErrorActionPreference = 'Stop'
+if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
+    Write-Output 'Nothing was installed: a policy restricts scripts. Sign the endpoint, and allow the signer in App Control or AppLocker.'
+    exit 1
+}
 $session = Join-Path $PSScriptRoot 'WsfcConsole.pssc'
 $target = "$env:ProgramFiles\WindowsPowerShell\Modules\WsfcConsole"
 $without = @{ 'Hyper-V' = 'virtual machines (Install-WindowsFeature Hyper-V-PowerShell)'; ClusterAwareUpdating = 'Cluster-Aware Updating' }
