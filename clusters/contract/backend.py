@@ -18,6 +18,9 @@ from clusters.domain.state import State
 
 LOGON_SOURCE = "logon"  # exists while nodes refuse the console's account
 MAIN_SOURCE = "engine"
+STILL_READING = "windows-still-reading"
+DATA_MISSING = "data-missing"
+"""The error codes of a source that does respond: its first answer takes long, or its answers lack data."""
 
 
 @dataclass(frozen=True, slots=True)

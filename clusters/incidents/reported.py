@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from django.conf import settings
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
-from clusters.contract.backend import LOGON_SOURCE
+from clusters.contract.backend import LOGON_SOURCE, STILL_READING
 from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
@@ -71,7 +71,8 @@ class Reports:
         """Return the problems at `now` (wall time)."""
         main = self._main
         # Nodes without quorum respond, although they are not enough: that is an incident of the quorum.
-        is_silent = main is not None and snapshot.state.cluster.has_quorum is not False
+        is_reading = main is not None and main.error.get("code") == STILL_READING
+        is_silent = not is_reading and snapshot.state.cluster.has_quorum is not False
         if main and is_silent and main.failing_since and pauses.is_over(NO_RESPONSE_AFTER, main.failing_since, now):
             rule = RULES[RuleCode.NO_RESPONSE]
             since = cluster_time(snapshot, main.failing_since)

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from django.utils.translation import gettext
 
+from clusters.contract.backend import DATA_MISSING, STILL_READING
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
 from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.state import State
@@ -42,6 +43,9 @@ class ContactSummary:
     every_s: float | None = None  # between observations, while nothing changes
     pushed: bool = False
     without_quorum: bool = False  # only nodes without quorum respond
+    is_reading: bool = False  # the cluster responds, but its first answer takes long
+    is_incomplete: bool = False  # all sources respond, but data is missing
+    partial_failures: tuple[str, ...] = ()  # of all sources, while the cluster itself responds
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,6 +163,10 @@ def _translated(text: str) -> str:
     return gettext(text) if text else ""
 
 
+def _lacks_data(source: Source) -> bool:
+    return bool(source.error.get("code") == DATA_MISSING)
+
+
 def contact_of(cluster: Cluster) -> ContactSummary:
     """Return when the cluster last responded, and since when it does not."""
     snapshot = snapshot_of(cluster)
@@ -169,7 +177,7 @@ def contact_of(cluster: Cluster) -> ContactSummary:
     has_responded = any(source.seen_at for source in sources)
     # A failure of the cluster itself comes before a longer failure of one host.
     failing = [source for source in sources if source.failing_since]
-    failing.sort(key=lambda source: (source.name != MAIN, source.failing_since))
+    failing.sort(key=lambda source: (source.name != MAIN, _lacks_data(source), source.failing_since))
     main = next((source for source in sources if source.name == MAIN), Source())
     if not failing:
         return ContactSummary(
@@ -196,4 +204,7 @@ def contact_of(cluster: Cluster) -> ContactSummary:
         every_s=main.every_s,
         pushed=main.pushed,
         without_quorum=without_quorum,
+        is_reading=main.error.get("code") == STILL_READING,
+        is_incomplete=all(map(_lacks_data, failing)),
+        partial_failures=() if old else tuple(dict.fromkeys(sentence(one.error) for one in failing if one.error)),
     )

@@ -98,8 +98,8 @@ def present_start(clusters: list[Cluster]) -> Start:
         mark=summarize(worst).page_mark if worst else None,
         headline=_headline(worst) if worst and _needs_attention(worst) else "",
         href=page_address("cluster", worst.slug) if worst else "",
-        unreachable=sum(contact.old for contact in contacts),
-        partly_unreachable=sum(bool(contact.failing_since) and not contact.old for contact in contacts),
+        unreachable=sum(contact.old and not contact.is_reading for contact in contacts),
+        partly_unreachable=sum(bool(one.failing_since) and not (one.old or one.is_incomplete) for one in contacts),
     )
 
 

@@ -42,6 +42,8 @@ class Strip:
     failing_since: datetime | None
     failure: str
     old: bool
+    is_reading: bool
+    is_incomplete: bool
     cluster: int  # id, by which the browser finds the time of the last observation
     is_current: bool
     cluster_at: datetime | None
@@ -78,6 +80,8 @@ def present_strip(cluster: Cluster) -> Strip:
         failing_since=summary.contact.failing_since,
         failure=summary.contact.failure,
         old=summary.contact.old,
+        is_reading=summary.contact.is_reading,
+        is_incomplete=summary.contact.is_incomplete,
         cluster=cluster.pk,
         is_current=summary.contact.has_responded and not summary.contact.old,
         cluster_at=summary.contact.cluster_at,

@@ -10,7 +10,7 @@ from django.db import OperationalError, connection
 from django.test.utils import CaptureQueriesContext
 
 from clustermgr.alerts.models import AlertRule
-from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, Observation, Source
+from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, STILL_READING, Observation, Source
 from clusters.domain.commands import MoveRole, PauseNode, StartRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role, key_of
 from clusters.domain.messages import say
@@ -195,6 +195,12 @@ def test_a_refused_logon_is_an_incident_until_the_node_accepts_one(console: Cons
         sources = (Source(MAIN_SOURCE, after(at)), *more)
         console.books.commit(Observation(after(at), console.state, sources=sources), now=after(at))
         assert console.evaluate(at) == incidents
+
+
+def test_a_long_first_read_is_no_incident(console: Console) -> None:
+    reading = Observation(after(60), console.state, sources=(Source(MAIN_SOURCE, None, say(STILL_READING)),))
+    console.books.commit(reading, now=after(70))
+    assert console.evaluate(120) == []
 
 
 def test_a_drain_without_progress_is_an_incident_after_15_minutes(console: Console) -> None:

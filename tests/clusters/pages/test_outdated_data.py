@@ -4,7 +4,9 @@ import pytest
 from django.test import Client
 
 from clusters import models
+from clusters.domain import codec
 from clusters.domain.items import Disk
+from clusters.domain.messages import say, to_parameter
 from clusters.domain.states import DiskState, DiskUse
 from clusters.models import Cluster
 from tests.support import sample_cluster
@@ -74,3 +76,23 @@ def test_the_timeline_begins_at_the_first_known_move(bob: Client) -> None:
 def test_a_disk_of_unknown_size_shows_no_free_space(alice: Client, cluster: Cluster) -> None:
     sample_cluster.store(cluster, instead=(Disk("files", "Files", DiskState.ONLINE, DiskUse.ROLE),))
     assert "free of" not in alice.get("/clusters/ams/disks/?q=Files").content.decode()
+
+
+def test_the_overview_names_the_missing_data_of_every_node(bob: Client, cluster: Cluster) -> None:
+    for node in ("N1", "N2"):
+        fail(cluster, node)
+        why = to_parameter([say("windows-table-failed", node=node, data="shares", reason="<denied>")])
+        models.Source.objects.filter(name=node).update(error=codec.encode(say("data-missing", why=why)))
+    shown = bob.get("/clusters/ams/").content.decode()
+    assert "Data missing since" in shown
+    assert all(f"{node} could not read its file shares. Windows says: &lt;denied&gt;" in shown for node in ("N1", "N2"))
+
+
+@pytest.mark.parametrize("page", ["/", "/clusters/ams/"])
+def test_a_long_first_read_is_no_lack_of_response(bob: Client, cluster: Cluster, page: str) -> None:
+    fail(cluster, "engine")
+    models.Source.objects.update(error=codec.encode(say("windows-still-reading")))
+    shown = bob.get(page).content.decode().lower()
+    assert "reading since" in shown
+    assert "no response since" not in shown
+    assert "does not respond" not in shown

@@ -23,6 +23,14 @@
     readPosition = () => document.getElementById('at').dataset,
     address = () => location.pathname + location.search,
     loadedBranches = () => window.clusterConsole.loadedBranches?.() ?? ''; /* a wall has no tree */
+  const silentSince = () => Date.parse(document.querySelector('.strip.is-old .no-response time')?.dateTime);
+  const writeSince = (since) => {
+    for (const text of since ? document.querySelectorAll('span[data-since]') : [])
+      window.clusterConsole.setText(text, window.clusterConsole.clock.format(since));
+  };
+  /* Also on a page that is not live, such as that of an earlier moment. */
+  for (const name of ['DOMContentLoaded', 'htmx:afterSwap'])
+    document.addEventListener(name, () => writeSince(silentSince()));
   if (!document.getElementById('at')) return;
 
   let { position, token } = readPosition();
@@ -237,15 +245,8 @@
   };
   const lastMessageAt = () => window.clusterConsole.now() - (Date.now() - lastMessage);
   /* Texts that may no longer be true name the last moment when they were: the last message of the server or of the cluster. */
-  const dateOldTexts = () => {
-    const silentCluster = document.querySelector('.strip.is-old .tone-unk time'),
-      since = body.matches('.stale, .actions-off')
-        ? lastMessageAt()
-        : silentCluster && Date.parse(silentCluster.dateTime);
-    if (!since) return;
-    for (const text of document.querySelectorAll('[data-since]'))
-      window.clusterConsole.setText(text, window.clusterConsole.clock.format(since));
-  };
+  const dateOldTexts = () => writeSince(body.matches('.stale, .actions-off') ? lastMessageAt() : silentSince());
+  for (const name of ['live:frame', 'htmx:afterSwap']) document.addEventListener(name, dateOldTexts);
   const showDisconnected = () => {
     if (!findBand()) return;
     showStatus('gone');
