@@ -31,6 +31,9 @@ class LabNode(Server):
     denied: Collection[str] = ()  # of "winrm", "cluster", "hyperv" and "logs"
     failing: Collection[str] = ()  # names of tables and functions
     hanging: Collection[str] = ()  # likewise
+    empty: Collection[str] = ()  # tables that have no rows, without an error
+    denied_namespaces: Collection[str] = ()  # of WMI, such as "root/cimv2"
+    has_summaries = True  # Msvm_SummaryInformation can be queried
     loses_events = False
     garbles_replies = False
     warns = True

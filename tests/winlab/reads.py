@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from tests.winlab import errors, ids, parts
 from tests.winlab.server.output import Error, Pause, net_object
 from tests.winlab.tables.columns import ROW, Rows, texts_of, time_text
+from tests.winlab.tables.gaps import VIRTUALIZATION, with_gaps
 from tests.winlab.tables.machines import machines_on
 from tests.winlab.versions import W2016
 from tests.winlab.win32 import text_of
@@ -40,12 +41,12 @@ def snapshot(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
                 error = _refusal(node, part)
                 results |= dict.fromkeys(parts.PARTS[part], error) if error else parts.part_tables(node, part, names)
     yield from begin
-    yield from _answer(node, results)
+    yield from _answer(node, with_gaps(node, results, is_local="LocalMachines" in wanted))
 
 
 def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from obstacles(node, "Get-WsfcMachine")
-    if "hyperv" in node.denied:
+    if "hyperv" in node.denied or VIRTUALIZATION in node.denied_namespaces:
         raise errors.hyperv_denied(node.lab.is_german)
     identity, results = parameters.get("Id", ""), None
     with node.lab.present():
@@ -58,7 +59,7 @@ def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from begin
     if results is None:
         raise errors.of_module("WsfcNotOnThisNode", f"This node has no Machine with the id '{identity}'.", identity)
-    yield from _answer(node, results)
+    yield from _answer(node, with_gaps(node, results, is_local=True))
 
 
 def log(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:

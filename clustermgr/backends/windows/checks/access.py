@@ -3,9 +3,10 @@
 import asyncio
 from collections.abc import Mapping
 
+from clustermgr.backends.windows.checks.completeness import LIMIT_SECONDS
 from clustermgr.backends.windows.checks.contacts import contacts, obstacle
 from clustermgr.backends.windows.checks.membership import membership
-from clustermgr.backends.windows.checks.reading import LIMIT_SECONDS, Reading
+from clustermgr.backends.windows.checks.reading import Reading
 from clustermgr.backends.windows.checks.report import MAX_SECONDS, REFUSED, report
 from clustermgr.backends.windows.options import Address, Settings, parse_options
 from clustermgr.backends.windows.reads import Part, Read

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from clustermgr.backends.windows.acting.limits import OF_READERS
+from clustermgr.backends.windows.checks.completeness import LIMIT_SECONDS, Completeness
 from clustermgr.backends.windows.checks.findings import CLOCK, CLUSTER, IDENTITY, LOGS, MACHINES, POWERSHELL, ROLE
 from clustermgr.backends.windows.checks.membership import computer_name, core_group, is_same_computer, membership
 from clustermgr.backends.windows.options import Settings
@@ -16,7 +17,6 @@ from clustermgr.backends.windows.tables import Tables, rows_of
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import Message, say
 
-LIMIT_SECONDS = 60
 MAX_SKEW_SECONDS = 30
 EVENT_LOGS = ("System", "Microsoft-Windows-FailoverClustering/Operational")
 ROLES = {
@@ -48,16 +48,20 @@ class Reading:
                 POWERSHELL if is_old else CLUSTER, AccessVerdict.FAILED, self.cluster_failure(error, node)
             )
             return
-        yield AccessFinding(CLUSTER, AccessVerdict.WELL)
+        if self.snapshot:
+            yield AccessFinding(CLUSTER, AccessVerdict.WELL)
         yield _clock(tables, node, began, datetime.now(UTC))
         yield (identity := self._identity(tables, session))
         if identity.verdict is AccessVerdict.WELL:
             self.snapshot = self.snapshot or tables
-        yield await self._machines(session)
+        completeness = Completeness(self.settings, self.snapshot or tables)
+        yield await self._machines(session, completeness)
         if not session.is_lost:
             yield await self._logs(session)
         if not session.is_lost:
             yield await self._role(session)
+        if self.snapshot is tables and not session.is_lost:  # last, because a dead disk can hold it up
+            yield await completeness.of_cluster(session)
 
     def cluster_failure(self, error: RemotingError, node: str) -> Message:
         """Return why the cluster cannot be read."""
@@ -85,16 +89,16 @@ class Reading:
             return AccessFinding(IDENTITY, AccessVerdict.FAILED, say("check-other-cluster", node=node, host=host))
         return AccessFinding(IDENTITY, AccessVerdict.WELL)
 
-    async def _machines(self, session: Session) -> AccessFinding:
+    async def _machines(self, session: Session, completeness: Completeness) -> AccessFinding:
         node = session.address.name
         try:
-            await session.read(Read(Part.HOST), LIMIT_SECONDS)
+            return await completeness.of_machines(session)
         except RemotingError as error:
             if error.message.code == "windows-command-missing":
-                return AccessFinding(MACHINES, AccessVerdict.WARNING, say("check-hyper-v-missing", node=node))
+                verdict = AccessVerdict.FAILED if completeness.expected.runs_machines(node) else AccessVerdict.WARNING
+                return AccessFinding(MACHINES, verdict, say("check-hyper-v-missing", node=node))
             missing = say("check-hyper-v-right-missing", node=node, user=self.settings.user)
             return AccessFinding(MACHINES, AccessVerdict.FAILED, self._explained(error, node, missing))
-        return AccessFinding(MACHINES, AccessVerdict.WELL)
 
     async def _logs(self, session: Session) -> AccessFinding:
         node = session.address.name

@@ -1,6 +1,7 @@
 """The virtual machines of roles, and what their roles show of them."""
 
 from clustermgr.backends.windows.hyperv.hardware import unknown_machine, with_hardware
+from clustermgr.backends.windows.hyperv.inference import with_inference
 from clustermgr.backends.windows.hyperv.moves import Moves
 from clustermgr.backends.windows.hyperv.notes import Jobs, with_shielding, work_of
 from clustermgr.backends.windows.hyperv.power import STARTED, STOPPED, with_summary, without_summary
@@ -13,6 +14,7 @@ from clustermgr.backends.windows.hyperv.replication import (
 from clustermgr.backends.windows.hyperv.settings import Settings
 from clustermgr.backends.windows.hyperv.summaries import Summaries, Summary
 from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import Group, Member
@@ -41,7 +43,19 @@ class Machines:
         self.moves = Moves(facts)
         self.jobs = Jobs(facts)
         self.waiting: set[str] = set()  # roles whose host has not described the machine since their last change
+        self.undescribed: set[str] = set()  # those of them whose host was asked, and has described no machine
         self._facts = facts
+
+    def note_undescribed(self, answer: TableAnswer) -> set[str]:
+        """Return the roles that have waited in vain for this reply of their host."""
+        if answer.read.part not in (Part.HOST, Part.LOCAL_MACHINES) or answer.records("machines"):
+            return set()
+        node = self._facts.node_id(answer.host)
+        groups = filter(None, map(self._facts.groups.by_id.get, self.waiting - self.undescribed))
+        asked = (group for group in groups if group.changed <= answer.order)
+        roles = {group.id for group in asked if self._facts.node_id(group.row.text("OwnerNode")) == node}
+        self.undescribed |= roles
+        return roles
 
     def update(self, group: Group, member: Member, folders: Folders) -> tuple[VirtualMachine, Guest]:
         """Return the machine of a role, and what the role shows of it. `member` is the resource of the machine."""
@@ -60,6 +74,7 @@ class Machines:
             machine = self._unobserved(machine, state_of(member))
         if summary is None and not moving and not self._is_registered(group, machine):
             machine = with_unknown_replication(machine)
+        machine = with_inference(machine, is_inferred=self._is_inferred(machine, member))
         machine = self.with_settings(machine, folders)
         return machine, _guest(group, state_of(member), machine, moving)
 
@@ -76,11 +91,19 @@ class Machines:
         summary = self.summaries.find(machine.uuid, facts.host_of(machine.owner))
         if summary is not None and summary.order >= group.changed and facts.is_in_service(machine.owner):
             self.waiting.discard(group.id)
+            self.undescribed.discard(group.id)
             return summary
         self.waiting.add(group.id)
         if group.changed and machine.uuid and group.changed == group.order:
             facts.plan_on(machine.owner, Part.LOCAL_MACHINES)
         return None
+
+    def _is_inferred(self, machine: VirtualMachine, member: Member) -> bool:
+        if machine.id not in self.undescribed:
+            return False
+        if state_of(member) in (ResourceState.OFFLINE, ResourceState.FAILED):
+            self.undescribed.discard(machine.id)  # Hyper-V need not have such a machine
+        return state_of(member) is ResourceState.ONLINE and self._facts.is_in_service(machine.owner)
 
     def _is_registered(self, group: Group, machine: VirtualMachine) -> bool:
         """Return whether a host has the machine, and will describe it with the next read."""
@@ -108,7 +131,7 @@ def stop_machines(draft: Draft) -> None:
 
 
 def _unknown(machine: VirtualMachine) -> VirtualMachine:
-    machine = with_unknown_replication(machine)
+    machine = with_inference(with_unknown_replication(machine), is_inferred=False)
     return updated(
         machine, power=machine.power if machine.power in STOPPED else Power.UNKNOWN, heartbeat=Heartbeat.NONE,
         migration=MigrationState.NONE, migration_progress=None, migration_failure=NOTHING,

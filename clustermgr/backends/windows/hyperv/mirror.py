@@ -108,7 +108,7 @@ class HyperVMirror(ClusterMirror):
                 self._files.take(answer)
         if machines.waiting:  # for these, even an unchanged row is news
             described = (self._roles.get(row.guid("Name")) for row in answer.records("machines"))
-            roles |= machines.waiting.intersection(described)
+            roles |= machines.waiting.intersection(described) | machines.note_undescribed(answer)
         return roles | {self._roles[machine] for machine in changed if machine in self._roles}
 
     def guest_of(self, group: Group) -> Guest:
@@ -136,6 +136,7 @@ class HyperVMirror(ClusterMirror):
                 del self._roles[old.uuid]
             self._machines.moves.forget(role)
             self._machines.waiting.discard(role)
+            self._machines.undescribed.discard(role)
             self.facts.draft.remove(VirtualMachine, role)
             self._has_other_machines = True
             self.facts.plan_on(old.owner, Part.HOST, SETTLE_SECONDS)  # the machine may still be there

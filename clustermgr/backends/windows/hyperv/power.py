@@ -10,7 +10,11 @@ from vms.domain.items import Heartbeat, Power, VirtualMachine
 POWERS = {
     2: Power.RUNNING, 3: Power.OFF, 4: Power.STOPPING, 6: Power.SAVED, 32769: Power.SAVED, 9: Power.PAUSED,
     32768: Power.PAUSED, 32776: Power.PAUSED, 10: Power.STARTING, 32773: Power.SAVING, 32777: Power.RESTORING,
+    11: Power.STARTING, 32779: Power.SAVED, 32780: Power.SAVING, 32781: Power.STOPPING, 32782: Power.STARTING,
+    32783: Power.SAVED,
 }  # fmt: skip
+AMBIGUOUS = (32781, 32782, 32783)
+"""Forced shutdown, forced restart and hibernated. Microsoft also documents these numbers for critical states."""
 HEARTBEATS = {2: Heartbeat.OK, 6: Heartbeat.NO_CONTACT, 12: Heartbeat.NO_CONTACT, 13: Heartbeat.LOST}
 APPLICATIONS = {2: Heartbeat.APPLICATIONS_HEALTHY, 32782: Heartbeat.APPLICATION_CRITICAL}
 CRITICAL_HEALTH = 25
@@ -23,9 +27,7 @@ MAX_NOTES = 10_000
 def with_summary(machine: VirtualMachine, summary: Summary) -> VirtualMachine:
     """Return the machine as its host describes it. What a machine reports only while it runs stays as it was seen."""
     row = summary.row
-    power = POWERS.get(row.code("EnabledState"), Power.UNKNOWN)
-    if power is Power.PAUSED and row.code("HealthState") == CRITICAL_HEALTH:
-        power = Power.PAUSED_CRITICAL
+    power = _power_of(row)
     # The uptime of a paused machine does not grow, and a starting one has not started yet.
     is_timed = power is Power.RUNNING or (power in STARTED and machine.started_at is None)
     return updated(
@@ -43,6 +45,16 @@ def without_summary(machine: VirtualMachine, resource: ResourceState) -> Virtual
     """Return the machine as it was seen, unless the state of its resource contradicts that."""
     power = _power_with(machine.power, resource)
     return machine if power is machine.power else updated(machine, power=power, heartbeat=Heartbeat.NONE)
+
+
+def _power_of(row: Record) -> Power:
+    code = row.code("EnabledState")
+    power = POWERS.get(code, Power.UNKNOWN)
+    if row.code("HealthState") != CRITICAL_HEALTH:
+        return power
+    if code in AMBIGUOUS:
+        return Power.UNKNOWN
+    return Power.PAUSED_CRITICAL if power is Power.PAUSED else power
 
 
 def _power_with(seen: Power, resource: ResourceState) -> Power:

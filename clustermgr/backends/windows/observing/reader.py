@@ -24,6 +24,7 @@ from clusters.domain.messages import say
 
 MAX_GROUPS = 200  # for more roles, a complete read is faster
 MAX_RECONNECT_SECONDS = 10.0
+MAX_INCOMPLETE_SECONDS = 300.0  # until a read that lacked data is repeated
 CHANGES = "changes"  # the line of the session that reads changed roles
 REST_FACTORS = {Part.CLUSTER: 1, Part.STORAGE: 1, Part.MACHINES: 1, Part.ROLES: 10}
 """After a read, its lane rests so many times as long: a flood of notifications must not keep the node busy."""
@@ -42,7 +43,7 @@ class Reader:
         self.choice = NodeChoice(settings, pool)
         self.lanes = Lanes(self._carry_out, lambda: self.choice.current is not None)
         self.freshness = Freshness()
-        self.status = SourceStatus()
+        self.status = SourceStatus(settings)
         self.requests = Requests()
         self.running_nodes: frozenset[str] = frozenset()  # in small letters; others are not read
         self.reports_first_failure = False
@@ -173,6 +174,9 @@ class Reader:
             self.lanes.plan(read, interval_s)
         if self.status.record_reply(read, reply.tables, node):
             self._changed()
+        if incomplete := self.status.incomplete_replies(read):
+            retry_s = self._timing.retry_after_s(incomplete, MAX_INCOMPLETE_SECONDS)
+            self.lanes.plan(read, max(retry_s, usual_s / self._timing.share_of_time))
 
     def _fail(self, read: Read, error: RemotingError) -> None:
         self._interpreter.add(Missed(read))

@@ -1,36 +1,56 @@
 """Which reads of a Windows cluster fail, and what is outdated because of that."""
 
+from collections import Counter
 from collections.abc import Collection, Iterator
 from datetime import datetime
 
+from clustermgr.backends.windows.gaps.expected import Expected
+from clustermgr.backends.windows.gaps.explaining import explained
+from clustermgr.backends.windows.gaps.finding import Gap, gaps_in
+from clustermgr.backends.windows.options import Settings
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.remoting.causes import shortened
-from clustermgr.backends.windows.tables import Tables, incomplete_tables
+from clustermgr.backends.windows.tables import Tables
 from clusters.contract.backend import Source
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 
 SOURCES = {Part.STORAGE: "storage", Part.MACHINES: "machines", Part.ROLES: "roles", Part.CLUSTER: "settings"}
-OF_NODES = (Part.HOST, Part.LOCAL_MACHINES, Part.LOG)
+OF_NODES = (Part.HOST, Part.LOCAL_MACHINES, Part.LOAD, Part.LOG)
 """Other reads of a node fail in normal operation, for example when a machine has just moved away."""
 
 
 class SourceStatus:
     """The sources beside the main one: parts of the cluster that are read separately, and what each node knows."""
 
-    def __init__(self) -> None:
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._expected = Expected()
         self._seen_at: dict[str, datetime | None] = {}
         self._errors: dict[str, dict[tuple[Part, str], Message]] = {}
+        self._gaps: dict[str, dict[Part, list[Gap]]] = {}
+        self._incomplete = Counter[tuple[str | None, Part]]()
 
     def record_reply(self, read: Read, tables: Tables, node: str) -> bool:
         """Note a reply of this node, and return whether an error has begun or ended."""
-        # A machine can leave its node during the read.
-        problems = {} if read.node else incomplete_tables(tables)
-        reason = shortened(next(iter(problems.values()), ""))
-        return self.record(read, say("windows-read-incomplete", node=node, reason=reason) if problems else NOTHING)
+        self._expected.take(read, tables)
+        name = _source_of(read)
+        if name is None:
+            return False
+        found = gaps_in(read.part, tables, node, self._expected)
+        earlier = self.incomplete_replies(read)
+        self._incomplete[name, read.part] = earlier + 1 if found else 0
+        # An empty table counts the second time: the last machine can leave its node during a read.
+        gaps = [gap for gap in found if gap.error or earlier]
+        before = self._gaps.setdefault(name, {}).get(read.part, [])
+        self._gaps[name][read.part] = gaps
+        return self.record(read, NOTHING) or gaps != before
+
+    def incomplete_replies(self, read: Read) -> int:
+        """Return how many replies in a row have lacked data."""
+        return self._incomplete[_source_of(read), read.part]
 
     def record(self, read: Read, error: Message) -> bool:
         """Note the end of a read, and return whether an error has begun or ended."""
-        name = _node_source(read.node) if read.node and read.part in OF_NODES else SOURCES.get(read.part)
+        name = _source_of(read)
         if name is None:
             return False
         errors = self._errors.setdefault(name, {})
@@ -43,17 +63,27 @@ class SourceStatus:
         for name in self._errors.keys() - {*SOURCES.values(), *map(_node_source, nodes)}:
             del self._errors[name]
             self._seen_at.pop(name, None)
+            self._gaps.pop(name, None)
 
     def sources(self, seen_at: datetime | None) -> Iterator[Source]:
         """Return the parts, and the nodes that fail. Pages show the age of the oldest source that has no error, so a
         part that is read as planned has the time of the whole cluster, `seen_at`."""
-        for name, errors in sorted(self._errors.items()):
-            if error := next(filter(None, errors.values()), NOTHING):
-                yield Source(name, self._seen_at.get(name), _with_consequence(name, error))
+        for name in sorted(self._errors):
+            if error := self._error_of(name):
+                yield Source(name, self._seen_at.get(name), error)
                 continue
             self._seen_at[name] = seen_at
             if name in SOURCES.values():
                 yield Source(name, seen_at)
+
+    def _error_of(self, name: str) -> Message:
+        if error := next(filter(None, self._errors[name].values()), NOTHING):
+            return _with_consequence(name, error)
+        return explained((gap for gaps in self._gaps.get(name, {}).values() for gap in gaps), self._settings)
+
+
+def _source_of(read: Read) -> str | None:
+    return _node_source(read.node) if read.node and read.part in OF_NODES else SOURCES.get(read.part)
 
 
 def _node_source(node: str) -> str:

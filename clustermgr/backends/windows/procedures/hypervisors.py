@@ -16,6 +16,8 @@ from clustermgr.backends.windows.state.records import Record
 from clustermgr.backends.windows.tables import Malformed, parse_tables
 from clusters.domain.placement.leaving_nodes import is_serving
 from clusters.domain.requests.announced_stops import machines_of
+from clusters.domain.state import State
+from clusters.domain.states import ResourceState
 
 TRIES = 3  # a table is incomplete if a machine leaves its node during the read
 NO_NAMESPACE = "hresult 0x8004100e"  # of WMI
@@ -47,6 +49,8 @@ async def inventories(run: Run, nodes: Collection[str], *, are_outside: bool = F
         states = await _ask_all(run, responding, Part.LOCAL_MACHINES, way)
         parts = {node: _inventory(run, settings.get(node), answer, asked_at) for node, answer in states.items()}
         found = {node: inventory for node, inventory in parts.items() if inventory}
+        if not are_outside:
+            found = {node: one for node, one in found.items() if one.machines or not _runs_machines(run.state, node)}
         if len(found) == len(nodes) or len(settings) < len(responding):
             break
     return found
@@ -92,7 +96,16 @@ def _inventory(run: Run, settings: TableAnswer | None, states: TableAnswer, aske
     named = _ids(hardware, "Id") | _ids(machines, "Name")
     if "" in named or not named <= _ids(settings.records("machines"), "Name"):
         return None
+    if bool(hardware) != bool(machines):
+        return None
     return Inventory(asked_at, machines, hardware, settings.records("drives"))
+
+
+def _runs_machines(state: State, node: str) -> bool:
+    """Return whether the cluster contradicts a Hyper-V that lists no machine."""
+    resources = (resource for role in state.roles_on(node) for resource in state.resources_of(role.id))
+    is_online = any(found.type == "virtual-machine" and found.state is ResourceState.ONLINE for found in resources)
+    return is_online and is_serving(state, node)
 
 
 def _has_no_hyperv(states: TableAnswer) -> bool:

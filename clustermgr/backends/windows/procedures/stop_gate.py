@@ -24,7 +24,7 @@ from clusters.domain.requests.announced_stops import LEAVING, AnnouncedLoss, Ann
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
 
-STOPPED = frozenset({3, 6, 32769})  # values of EnabledState: off, and saved in two spellings
+STOPPED = frozenset({3, 6, 32769, 32779})  # values of EnabledState: off, saved in two spellings, and fast saved
 UNKNOWN_ROLE = "?"
 TURN = "turn"
 LEFT = "left"

@@ -75,6 +75,10 @@ class TableAnswer:
             self.records("cluster") and any(map(node_id, self.records("nodes")))
         ):
             raise Malformed("the reply describes no cluster with nodes")
+        # Otherwise all roles, or all their resources, would count as deleted.
+        for table, dependent in (("groups", "resources"), ("resources", "parameters")):
+            if self.read.part is Part.CLUSTER and self.records(dependent) and not self.records(table):
+                raise Malformed(f"the table {table!r} is empty, although the table {dependent!r} is not")
 
 
 def node_id(row: Record) -> str:

@@ -72,8 +72,9 @@ READING = {
         "endpoint."
     ),
     "check-hyper-v-right-missing": lazy(
-        "On %(node)s, %(user)s is not a member of Hyper-V Administrators. Without this right, the console does not "
-        "show the memory, processors and settings of the virtual machines there."
+        "On %(node)s, %(user)s is not a member of Hyper-V Administrators, or lacks Remote Enable for the WMI "
+        "namespace root\\virtualization\\v2. Without these rights, the console does not show the memory, processors "
+        "and settings of the virtual machines there."
     ),
     "check-logs-right-missing": lazy(
         "On %(node)s, %(user)s is not a member of Event Log Readers. Without this right, the console shows neither "

@@ -140,7 +140,7 @@ OBSERVING = {
         "%(node)s is a member of another cluster. Correct or remove its address on the Connection page."
     ),
     "windows-node-without-address": lazy("The console has no address for %(node)s. Add one on the Connection page."),
-    "windows-read-incomplete": lazy("%(node)s could not read everything: %(reason)s"),
+    "windows-read-incomplete": lazy("%(node)s could not read everything: %(reason)s"),  # in stored outages
     "windows-storage-outdated": lazy("The data of disks and volumes may be outdated. %(why)s"),
     "windows-machines-outdated": lazy("The data of virtual machines may be outdated. %(why)s"),
     "windows-settings-outdated": lazy("Some settings of the cluster and its roles may be outdated. %(why)s"),

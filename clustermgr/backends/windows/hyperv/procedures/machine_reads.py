@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, TypeVar
 
@@ -16,7 +16,7 @@ from clusters.domain.items import Resource
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState
-from vms.domain.items import VirtualMachine
+from vms.domain.items import Power, VirtualMachine
 
 T = TypeVar("T")
 MACHINE = "virtual-machine"
@@ -48,12 +48,19 @@ def machine_check(
             if answer.is_complete(table)
         }
         if rows.keys() >= {"hardware", *tables}:
-            return result(Found(view.item(VirtualMachine, role), {"machines": [], **rows}), view)
+            return result(Found(as_reported(view, role), {"machines": [], **rows}), view)
         if view.is_late:
             raise Unread(say("machine-read-incomplete"))
         return None
 
     return Check(checked, (role,), partial(_reads, role, with_files=with_files))
+
+
+def as_reported(view: View, role: str) -> VirtualMachine:
+    """Return the machine. Its state is unknown unless Hyper-V has reported it in these answers."""
+    machine = view.item(VirtualMachine, role)
+    is_reported = any(row.guid("Name") == machine.uuid for row in view.records("machines"))
+    return machine if is_reported else replace(machine, power=Power.UNKNOWN)
 
 
 async def read_again(run: Run, role: str) -> None:

@@ -8,7 +8,9 @@ from clustermgr.backends.windows.acting.checks import Check, View, existing, rea
 from clustermgr.backends.windows.acting.endings import Ended, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.hyperv.inference import INFERRED
 from clustermgr.backends.windows.hyperv.power import CHANGING, STOPPED
+from clustermgr.backends.windows.hyperv.procedures.machine_reads import as_reported
 from clustermgr.backends.windows.hyperv.summaries import MAX_UPTIME_MS
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
@@ -104,6 +106,8 @@ async def _unless_stopped(run: Run, role: str, allowed: definition.Check) -> Vir
 
 async def _if_allowed(run: Run, role: str, allowed: definition.Check) -> VirtualMachine:
     machine, *_ = await _before(run, role)
+    if INFERRED in machine.warnings:  # the cluster would not show the result
+        raise Failed(INFERRED)
     _check(run, role, first(when.role_not_moving, allowed))
     return machine
 
@@ -147,7 +151,7 @@ async def _wait_for(run: Run, machine: VirtualMachine, goal: Power) -> None:
             return goal not in STOPPED or role.state not in (RoleState.ONLINE, RoleState.PENDING) or view.is_late
         lost = lost_node(view.state, machine.owner)
         if standstill.is_reached(view, is_working=power in CHANGING and not lost):
-            raise _ending(lost, power)
+            raise _ending(lost, as_reported(view, machine.id).power)
         return False
 
     await run.wait("end", _on_owner(has_ended, machine.id))

@@ -1,0 +1,52 @@
+"""Data that a node did not return, and the remedies."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+SUBJECTS = {
+    "cluster": lazy("the configuration of the cluster"),
+    "storage": lazy("the disks and volumes"),
+    "access": lazy("the access of nodes to shared volumes"),
+    "states": lazy("the states of its virtual machines"),
+    "all-machines": lazy("the virtual machines of the other nodes"),
+    "settings": lazy("the settings of Hyper-V and its virtual machines"),
+    "computer": lazy("its manufacturer and model"),
+    "shares": lazy("its file shares"),
+    "counters": lazy("the storage and network use of its virtual machines"),
+}
+SYMPTOMS = {
+    "windows-table-failed": lazy("%(node)s could not read %(data)s. Windows says: %(reason)s."),
+    "windows-table-empty": lazy("%(node)s returned an empty list instead of %(data)s."),
+}
+REMEDIES = {
+    "windows-namespace-needed": lazy(
+        "On this node, %(user)s needs Enable Account and Remote Enable for the WMI namespace %(namespace)s."
+    ),
+    "windows-group-needed": lazy(
+        "On this node, %(user)s needs membership in %(membership)s, and Enable Account and Remote Enable for the WMI "
+        "namespace %(namespace)s."
+    ),
+    "windows-full-access-needed": lazy(
+        "For this, %(user)s needs full access to the cluster, or the constrained endpoint."
+    ),
+    "windows-services-needed": lazy("Check the services and event logs of WMI, Hyper-V and the cluster on %(node)s."),
+    "windows-counters-needed": lazy("Check the counters of Hyper-V in Performance Monitor on %(node)s."),
+    "windows-newer-endpoint-needed": lazy(
+        "Check that Get-VM lists the machines on %(node)s. If it does, write and install the endpoint again."
+    ),
+}
+RESULTS = {
+    "data-missing": lazy("Some data is missing. %(why)s"),
+    "hyperv-state-inferred": lazy(
+        "Hyper-V does not report the state of this machine. Its cluster resource is online, so the machine is running "
+        "or paused. The overview of the cluster names the cause."
+    ),
+}
+
+
+def _subject(code: str) -> str:
+    return str(SUBJECTS.get(code, code))
+
+
+SENTENCES = Sentences({**SYMPTOMS, **REMEDIES, **RESULTS}, {(code, "data"): _subject for code in SYMPTOMS})
