@@ -14,6 +14,7 @@ from clustermgr.backends.windows.tables import Tables, rows_of
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 
 LIMIT_SECONDS = 60
+OTHERS_SECONDS = 15  # any node that hangs holds up the list of all machines
 MAX_GROUPS = 200  # with more, reading their owners would use up the time for the other nodes
 
 
@@ -26,25 +27,30 @@ class Completeness:
         self._settings = settings
         self._snapshot = snapshot
 
-    async def of_cluster(self, session: Session) -> AccessFinding:
+    async def of_cluster(self, session: Session, *, with_machines: bool) -> AccessFinding:
         """Return the result for the parts that are the same on every node."""
         gaps = gaps_in(Part.CLUSTER, self._snapshot, session.address.name, self.expected)
         try:
-            gaps += await self._gaps(session, Part.STORAGE, Part.MACHINES)
+            gaps += await self._gaps(session, Part.STORAGE)
             if len(rows_of(self._snapshot, "groups")) <= MAX_GROUPS:
                 gaps += await self._gaps(session, Part.ROLES)
         except RemotingError as error:
             return AccessFinding(CLUSTER, AccessVerdict.FAILED, error.message)
+        try:
+            gaps += await self._gaps(session, Part.MACHINES, limit_s=OTHERS_SECONDS) if with_machines else []
+        except RemotingError as error:
+            if not gaps:  # the console then asks each node for its own machines
+                return AccessFinding(CLUSTER, AccessVerdict.WARNING, error.message)
         return self._finding(CLUSTER, gaps)
 
     async def of_machines(self, session: Session) -> AccessFinding:
         """Return the result for the parts that only this node has. Raises RemotingError."""
         return self._finding(MACHINES, await self._gaps(session, Part.HOST, Part.LOAD))
 
-    async def _gaps(self, session: Session, *parts: Part) -> list[Gap]:
+    async def _gaps(self, session: Session, *parts: Part, limit_s: float = LIMIT_SECONDS) -> list[Gap]:
         gaps = []
         for part in parts:
-            gaps += gaps_in(part, await session.read(Read(part), LIMIT_SECONDS), session.address.name, self.expected)
+            gaps += gaps_in(part, await session.read(Read(part), limit_s), session.address.name, self.expected)
         return gaps
 
     def _finding(self, check: str, gaps: Sequence[Gap]) -> AccessFinding:

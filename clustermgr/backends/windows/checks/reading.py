@@ -54,14 +54,15 @@ class Reading:
         yield (identity := self._identity(tables, session))
         if identity.verdict is AccessVerdict.WELL:
             self.snapshot = self.snapshot or tables
-        completeness = Completeness(self.settings, self.snapshot or tables)
-        yield await self._machines(session, completeness)
+        own_cluster = self.snapshot if identity.verdict is AccessVerdict.WELL else None
+        completeness = Completeness(self.settings, own_cluster or tables)
+        yield (machines := await self._machines(session, completeness))
         if not session.is_lost:
             yield await self._logs(session)
         if not session.is_lost:
             yield await self._role(session)
         if self.snapshot is tables and not session.is_lost:  # last, because a dead disk can hold it up
-            yield await completeness.of_cluster(session)
+            yield await completeness.of_cluster(session, with_machines=machines.verdict is not AccessVerdict.FAILED)
 
     def cluster_failure(self, error: RemotingError, node: str) -> Message:
         """Return why the cluster cannot be read."""
