@@ -61,6 +61,7 @@ class UpdateTask:
     rounds: list[Round] = field(default_factory=lambda: [ROUNDS["restart"]])
     is_missing: bool = False
     is_disabled: bool = False
+    has_crashed: bool = False  # its last result still says that it is running
     last_run: datetime = NEVER
     result: int = NEVER_RAN
     report: dict[str, Any] = field(default_factory=dict)  # updates.json
@@ -68,8 +69,9 @@ class UpdateTask:
 
     def start(self, engine: Engine, now: datetime) -> None:
         """A task that is running is not started again."""
-        if self.result == RUNNING:
+        if self.result == RUNNING and not self.has_crashed:
             return
+        self.has_crashed = False
         is_broken = engine.facts.find(ActiveFault, fault_id(Fault(FaultType.PATCH_FAILS, self.node)))
         self._round = ROUNDS["error"] if is_broken else self.rounds.pop(0) if self.rounds else Round()
         self.last_run, self.result = now, RUNNING
@@ -77,6 +79,10 @@ class UpdateTask:
         timers = {**engine.tables.timers, self._timer: self._continue}
         engine.tables = replace(engine.tables, timers=timers)
         self._begin(engine, "searching")
+
+    def crash(self, engine: Engine) -> None:
+        engine.timeline.stop(self._timer)
+        self.has_crashed = True
 
     def lose_power(self, engine: Engine) -> None:
         """Task Scheduler reports 0 for a run that has never ended."""

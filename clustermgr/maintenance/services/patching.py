@@ -12,8 +12,14 @@ from django.db import transaction
 from django.utils import timezone
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
-from clustermgr.maintenance.domain.patching.run import DECISIONS, IN_WORK, Decided, Run
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, continue_unseen, requests
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
+from clustermgr.maintenance.domain.patching.steps import (
+    RequestResult,
+    continue_run,
+    continue_unseen,
+    leaving_nodes,
+    requests,
+)
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import requesters
@@ -115,9 +121,9 @@ def against_updating(cluster: Cluster) -> Message:
 
 
 def nodes_in_work(cluster_id: int) -> set[str]:
-    """Return the nodes that open runs have begun with, and not finished."""
+    """Return the nodes of open runs that may restart at any moment."""
     runs = map(run_of, PatchingRun.objects.filter(cluster_id=cluster_id, ended_at=None))
-    return {work.node for run in runs for work in run.nodes if work.stage in IN_WORK}
+    return {node for run in runs for node in leaving_nodes(run, snapshots.current(cluster_id).state)}
 
 
 def waiting_runs(cluster_id: int) -> Iterator[ObjectProblem]:

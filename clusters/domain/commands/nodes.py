@@ -23,6 +23,7 @@ class PauseNode(OfNode):
     # Time limit: waits for every virtual machine on the node.
     drain: bool = True
     target: str = ""
+    before_updates: bool = False  # Windows moves no role if the node cannot install updates
 
     def undo(self, before: State) -> Command | None:
         """Return how to undo a pause. A drain cannot be undone, because it moves roles."""

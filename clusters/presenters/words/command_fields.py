@@ -105,6 +105,7 @@ EXTRA_FIELDS: Table[type, dict[str, FieldWords]] = Table(
                 lambda value, names: _("Disk") if value == "physical-disk" else choice_label("resource_type", value),
             )
         },
+        commands.PauseNode: {"before_updates": FieldWords(lazy("Before updates"), as_flag)},
         commands.PatchNode: {"return_minutes": FieldWords(lazy("Minutes to wait for each restart"))},
         commands.InjectFault: {"fault": FieldWords(lazy("Fault"), _fault_settings)},
         commands.SetClock: {"speed": FieldWords(QUESTIONS["speed"].label, lambda value, names: f"{value:g}×")},

@@ -49,6 +49,7 @@ MACHINE_VALUES = {
     "processor_compatibility": "on",
 }  # fmt: skip
 OF_PAGES = [
+    commands.PauseNode("ams-hv01", before_updates=True),
     machines.SetMachine(
         "dc-02",
         tuple(MACHINE_VALUES.items()),

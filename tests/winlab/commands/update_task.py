@@ -8,7 +8,7 @@ from psrpcore.types import ErrorCategory
 from tests.winlab.commands.call import Call, translates
 from tests.winlab.errors import CIM
 from tests.winlab.server.output import Error, net_object
-from tests.winlab.updates import UpdateTask
+from tests.winlab.updates import RUNNING, UpdateTask
 
 TASK = "Install updates"
 COLUMNS = ("state", "result", "message", "started", "changed")
@@ -28,6 +28,13 @@ def last_run(call: Call, task_name: str) -> list[Any]:
     task = _task(call, task_name)
     values = {"TaskName": task_name, "LastRunTime": task.last_run.replace(second=0, microsecond=0)}
     return [net_object(f"{CIM}CimInstance", properties=values | {"LastTaskResult": task.result})]
+
+
+@translates("", "Get-ScheduledTask")
+def state(call: Call, task_name: str) -> list[Any]:
+    task = _task(call, task_name)
+    number = 4 if task.result == RUNNING and not task.has_crashed else 1 if task.is_disabled else 3
+    return [net_object(f"{CIM}CimInstance", properties={"TaskName": task_name, "State": number})]
 
 
 @translates("", "Get-WsfcUpdate")

@@ -41,6 +41,10 @@ FAILURES = {
         "may still be installing updates."
     ),
     "windows-updates-unreadable": lazy("%(node)s reports the state of its updates in a form that cannot be read."),
+    "windows-updates-during-updating": lazy(
+        "Cluster-Aware Updating is in progress, so the console does not update or restart %(node)s any further. Try "
+        "again when it has ended."
+    ),
     "windows-update-task-missing": lazy(
         "%(node)s does not have the scheduled task “Install updates”. Run install.ps1 -Updates from the endpoint's "
         "folder on this node, then try again."

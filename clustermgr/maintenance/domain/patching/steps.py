@@ -132,7 +132,7 @@ def _needed_requests(run: Run) -> Iterator[Request]:
 def _command(run: Run, work: NodeWork) -> Command | None:
     match work.stage:
         case PatchingStage.DRAINING:
-            return PauseNode(work.node)
+            return PauseNode(work.node, before_updates=run.runs_command)
         case PatchingStage.PATCHING:
             return PatchNode(work.node, run.return_minutes)
         case PatchingStage.RESTARTING if run.restarts and not work.has_left:
@@ -174,7 +174,7 @@ def _may_return(run: Run, work: NodeWork) -> bool:
 
 
 def _drain(run: Run, work: NodeWork, node: Node, state: State, result: RequestResult | None, now: datetime) -> NodeWork:
-    others = _others_in_work(run, node.id)
+    others = _other_leaving(run, state, node.id)
     if result is None:  # not accepted yet, and maybe never
         reason = refusal(state, node.id, others)
         return replace(work.at(PatchingStage.WAITING, now), message=reason) if reason or _is_drained(node) else work
@@ -269,7 +269,7 @@ def _begin_next(run: Run, state: State, now: datetime) -> Run:
         if in_work >= run.at_once:
             break
         judge = judge or Judge(state)
-        if reason := refusal(state, work.node, _others_in_work(run, work.node), judge):
+        if reason := refusal(state, work.node, _other_leaving(run, state, work.node), judge):
             run = run.with_node(replace(work, message=reason))
             continue
         if held := held_back(run, work, state, now):
@@ -301,5 +301,17 @@ def _is_drained(node: Node) -> bool:
     return node.paused and node.drain is DrainState.DRAINED
 
 
-def _others_in_work(run: Run, node: str) -> tuple[str, ...]:
-    return tuple(work.node for work in run.nodes if work.stage in IN_WORK and work.node != node)
+def leaving_nodes(run: Run, state: State) -> tuple[str, ...]:
+    """Return the nodes that may restart at any moment."""
+    return tuple(work.node for work in run.nodes if work.stage in IN_WORK or _may_still_restart(work, state))
+
+
+def _may_still_restart(work: NodeWork, state: State) -> bool:
+    """The run continues without a node whose result is unknown. That counts until a person resumes the node."""
+    is_unknown = work.message.code in MAY_RESTART or work.message.code == "patch-command-unknown"
+    node = state.find(Node, work.node)
+    return work.stage is PatchingStage.FAILED and is_unknown and node is not None and node.paused
+
+
+def _other_leaving(run: Run, state: State, node: str) -> tuple[str, ...]:
+    return tuple(other for other in leaving_nodes(run, state) if other != node)

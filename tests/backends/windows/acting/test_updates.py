@@ -7,7 +7,7 @@ import pytest
 
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, separated
-from clusters.domain.commands import PatchNode
+from clusters.domain.commands import PatchNode, PauseNode
 from clusters.domain.items import Node
 from clusters.domain.log import Cause
 from clusters.domain.operations import Phase
@@ -190,6 +190,34 @@ async def test_the_result_of_an_earlier_run_does_not_count():
         console.lab.commands.ignored = {"Start-ScheduledTask"}
         task = await console.carry_out(console.command, STEP_SECONDS)
     assert task.message.code == "windows-update-task-not-started"
+
+
+@simulation
+@pytest.mark.parametrize("fault", ["missing", "disabled"])
+async def test_a_node_that_cannot_install_updates_is_not_drained_for_them(fault):
+    async with drained(fault, before="settle") as console:
+        task = await console.carry_out(PauseNode(console.command.node, before_updates=True))
+    assert (task.message.code, console.find(Node, "N2").paused) == (f"windows-update-task-{fault}", False)
+
+
+@simulation
+async def test_a_crashed_task_is_not_awaited_and_can_be_started_again():
+    async with drained("install") as console:
+        await reach(console, key := await console.begin(console.command), UpdateStep.DOWNLOADING)
+        console.task.crash(console.lab.engine)
+        assert (await console.end(key, STEP_SECONDS)).message.code == "windows-update-task-stopped"
+        console.lab.nodes["N2"].failing = {"Get-ScheduledTask"}  # like an older endpoint
+        console.task.result = 0
+        assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
+
+
+@simulation
+async def test_no_further_round_begins_during_cluster_aware_updating():
+    async with drained("install install") as console:
+        await reach(console, key := await console.begin(console.command), UpdateStep.DOWNLOADING)
+        console.lab.cau.started_at = console.lab.nodes["N1"].now()
+        task = await console.end(key, STEP_SECONDS)
+    assert (task.message.code, starts(console)) == ("windows-updates-during-updating", 1)
 
 
 def test_a_start_that_windows_has_ignored_does_not_end_the_running_task():

@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE, require, unmet
 from clustermgr.backends.windows.procedures.nodes.failbacks import is_moving, require_member, resume
+from clustermgr.backends.windows.procedures.nodes.update_task import require_task
 from clustermgr.backends.windows.reads import Read
 from clusters.domain.actions import conditions as when
 from clusters.domain.commands import Failback, PauseNode
@@ -29,6 +30,8 @@ MAX_REASONS = 3
 
 @handles(PauseNode)
 async def pause_node(run: Run, command: PauseNode) -> None:
+    if command.before_updates:
+        await run.step("update task", partial(require_task, run, command.node))
     await pause(run, command)
 
 

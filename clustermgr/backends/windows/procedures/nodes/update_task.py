@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clustermgr.backends.windows.acting.endings import Declined, Failed, Unknown, Unread
@@ -26,6 +26,9 @@ STOPPED = 267014
 QUEUED = 267045
 START_IGNORED = frozenset({0x800710E0, 0x8004131F})
 """If somebody starts the task while it is running, one of these replaces RUNNING."""
+SWITCHED_OFF = frozenset({"1", "Disabled"})
+IDLE = frozenset({"3", "Ready"})
+"""States of a task, which arrive as a number or a name."""
 MISSING = re.compile("0x8007000[23]|CmdletizationQuery_NotFound", re.IGNORECASE)
 DISABLED = re.compile("0x80041326", re.IGNORECASE)
 STEPS = {"downloading": UpdateStep.DOWNLOADING, "installing": UpdateStep.INSTALLING, "ended": UpdateStep.INSTALLING}
@@ -69,7 +72,25 @@ async def read_task(run: Run, node: str) -> TaskState:
         found = await run.query(Call((step("Get-ScheduledTaskInfo", TaskName=TASK),), node=node))
     if not found or not isinstance(result := found[0].get("LastTaskResult"), int):
         raise Unread(say("windows-updates-unreadable", node=node))
-    return TaskState(str(found[0].get("LastRunTime")), result % 2**32, report)
+    task = TaskState(str(found[0].get("LastRunTime")), result % 2**32, report)
+    # After a crash, the last result can still say that the task is running.
+    return replace(task, result=STOPPED) if task.is_running and await _read_state(run, node) in IDLE else task
+
+
+async def require_task(run: Run, node: str) -> None:
+    """Raise Failed if the task is missing, disabled, or cannot be read."""
+    await read_task(run, node)
+    if await _read_state(run, node) in SWITCHED_OFF:
+        raise Failed(say("windows-update-task-disabled", node=node))
+
+
+async def _read_state(run: Run, node: str) -> str:
+    """Return "" if it is unknown: older endpoints lack this command."""
+    try:
+        found = await run.query(Call((step("Get-ScheduledTask", TaskName=TASK),), node=node))
+    except Declined:
+        return ""
+    return str(found[0].get("State")) if len(found) == 1 else ""
 
 
 async def read_report(run: Run, node: str) -> Report:

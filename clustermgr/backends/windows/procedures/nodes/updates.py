@@ -100,6 +100,8 @@ class _Rounds:
         """Raise Cancelled, or Failed if the node must not restart now. The task restarts it without asking."""
 
         async def refusal() -> Message:
+            if (await self._run.updating.check()).is_running:
+                return say("windows-updates-during-updating", node=self._node.id)
             state, node = (view := await self._run.read(*COMPLETE)).state, view.item(Node, self._node.id)
             if node.state not in IN_SERVICE:
                 return say("windows-updates-node-down", node=node.id)
