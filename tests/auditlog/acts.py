@@ -157,6 +157,7 @@ IN_OWN_TESTS = {
     "connections/pacemaker/test_migration_transport.py": "connection-migration-transport",
     "connections/pacemaker/test_self_test.py": "connection-self-test-switch",
     "connections/pacemaker/test_patch_command.py": "connection-patch-command",
+    "connections/windows/test_consent.py": "connection-delegation",
     "rehearsals/copies/test_cluster_files.py": "add-file",
     "accounts/factors/test_codes.py": "login factor factors factors-app factors-recovery factors-remove",
     "accounts/factors/test_entrance.py": "factors-passkey all-sessions-end",

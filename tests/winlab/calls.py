@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any
 
 from clustermgr.backends.windows.remoting.runspace import EXTRA_LOADER
 from tests.winlab import endpoint, errors, module
+from tests.winlab.environment import check_policies
 from tests.winlab.reads import READS
 from tests.winlab.report_files import REPORTS
 from tests.winlab.server.output import Error, Step, net_object, thrown
@@ -19,6 +20,7 @@ WITHOUT_CLUSTER_CMDLETS = frozenset({"Get-WsfcErrorText", "Get-WsfcLog", "Get-Ws
 
 def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[Any]:
     """Yield the output of a statement in a session. Raises Error."""
+    check_policies(node, session, steps)
     name, parameters = steps[0]
     if any(character.isspace() for character in name):
         session.has_module = True

@@ -37,6 +37,9 @@ class LabNode(Server):
     loses_events = False
     garbles_replies = False
     warns = True
+    is_azure_local = is_in_workgroup = False
+    is_constrained = trusts_endpoint = False  # App Control, and whether it allows the signer of the endpoint
+    needs_second_hop: Collection[str] = ()  # cmdlets
     has_service_account = True  # the endpoint was written with --account
     refuses_extra_code = False  # that for screens and reports, in a session without the endpoint
     hides_file_system = False  # in the endpoint, from cmdlets that no function calls

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
+from tests.winlab.environment import system_tables
 from tests.winlab.tables import hardware, machines, roles, storage
 from tests.winlab.tables.columns import Rows
 from tests.winlab.tables.database import group_tables
@@ -73,7 +74,7 @@ def tables_of_host(node: "LabNode") -> Tables:
     tables: Tables = {"machines": machines.summaries(view, found)}
     for name in ("hardware", "drives", "adapters", "guests", "checkpoints"):
         tables[name] = [row for machine in found for row in getattr(hardware, name)(view, machine)]
-    return tables | host_tables(view, node.id, item.cpus, item.memory_mb, item.hardware)
+    return tables | host_tables(view, node.id, item.cpus, item.memory_mb, system_tables(node))
 
 
 def tables_of_machine(node: "LabNode", machine: VirtualMachine, only_files: bool) -> Tables:

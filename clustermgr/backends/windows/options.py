@@ -6,6 +6,7 @@
 
 "credential" is the name of the stored password. With an empty "endpoint", the module is sent into an ordinary session.
 A node without "fingerprint" needs a certificate from an authority that this computer trusts, or from "authority".
+With "delegation" ("kerberos" or "credssp"), nodes can reach other servers as the account.
 With "cluster_id", a node is not used if it is a member of another cluster.
 The console changes the cluster only with "acts": true.
 With "assume_full_access": true, it does not guess whether the account may only read.
@@ -19,6 +20,7 @@ from enum import StrEnum
 from typing import Any
 
 from clusters.contract.backend import Refused
+from clusters.contract.delegation import METHODS, delegation_of
 from clusters.domain.messages import say
 from clusters.domain.text.amounts import is_between
 
@@ -57,6 +59,7 @@ class Settings:
     cluster_id: str = ""  # in small letters
     allows_actions: bool = False
     assumes_full_access: bool = False
+    delegation: str = ""  # the method in use
 
     def address(self, node: str) -> Address | None:
         """Return the address of the node with this name, in any letter case."""
@@ -70,6 +73,8 @@ def parse_options(options: Mapping[str, Any]) -> Settings:
         raise Refused(say("no-nodes-configured"))
     if not isinstance(options.get("acts", False), bool):
         raise _invalid("acts", str(options["acts"]))
+    if options.get("delegation") not in (None, "", *METHODS):
+        raise _invalid("delegation", str(options["delegation"]))
     transport = _choice(options, "transport", tuple(PORTS))
     port = options.get("port") or PORTS[transport]
     return Settings(
@@ -78,6 +83,7 @@ def parse_options(options: Mapping[str, Any]) -> Settings:
         authentication=Authentication(_choice(options, "authentication", tuple(Authentication))),
         is_https=transport == "https",
         endpoint=_matching(options.get("endpoint"), "endpoint", ENDPOINT),
+        delegation=delegation_of(options),
         authority=_authority(str(options.get("authority") or "")),
         nodes=tuple(_address(str(name), own, port) for name, own in nodes.items()),
         cluster_id=str(options.get("cluster_id") or "").strip("{}").lower(),

@@ -13,7 +13,9 @@ from clustermgr.connections.presenters import windows_connection
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import entries, members
+from clustermgr.connections.services.windows.duplicates import added_already
 from clusters.domain.states import NodeState
+from clusters.presenters.words.sentences import sentence
 
 
 class MembersForm(StepForm):
@@ -107,6 +109,7 @@ class ChangeForm(StepForm):
         found = members.membership(self.draft)
         return {
             "facts": windows_connection.summary(self.draft.options, found, self.draft.findings()),
+            "added_already": sentence(added_already(self.draft)),
             "needed_rights": windows_connection.needed_rights(self.draft.options),
         }
 

@@ -8,7 +8,9 @@ from asgiref.sync import async_to_sync
 from clustermgr.connections.forms.wizard import WINDOWS
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import members
+from clustermgr.connections.services.windows.duplicates import added_already
 from clustermgr.connections.services.windows.passwords import logging_on
+from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.member_checks import MemberTests, PasswordRefused
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
@@ -33,7 +35,9 @@ def with_findings(draft: WizardDraft) -> WizardDraft:
         report = async_to_sync(_tests().report)(draft.options, secrets)
         if report.is_password_refused:
             raise PasswordRefused(say("password-blocked"))
-    return draft.with_findings(report.findings)
+    twice = added_already(draft)
+    warning = (AccessFinding("check-added-once", AccessVerdict.WARNING, twice),) if twice else ()
+    return draft.with_findings({node: (*found, *warning) for node, found in report.findings.items()})
 
 
 def kerberos_error() -> Message:

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from clustermgr.connections.presenters import windows_findings
+from clustermgr.connections.presenters import delegation, windows_findings
 from clustermgr.connections.presenters.windows_findings import WindowsProblem
 from clusters.contract.access_checks import AccessFinding
 from clusters.contract.member_checks import HTTP, KERBEROS, Certificate, Member, Membership, NodeContact
@@ -73,6 +73,7 @@ def settings(options: Mapping[str, Any]) -> Facts:
         (_("Authentication"), "Kerberos" if options.get("authentication") == KERBEROS else "NTLM"),
         (_("Protocol"), _("HTTP with encrypted messages") if options.get("transport") == HTTP else "HTTPS"),
         (_("Endpoint"), str(endpoint) if endpoint else _("Without installation")),
+        (_("Delegation"), delegation.status(options)),
     ]
 
 

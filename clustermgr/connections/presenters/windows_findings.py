@@ -22,8 +22,15 @@ CHECKS = {
     "check-hyper-v": lazy("Read virtual machines"),
     "check-logs": lazy("Read the event logs"),
     "check-clock": lazy("Clocks"),
+    "check-edition": lazy("Edition of Windows"),
+    "check-system-language": lazy("Language of Windows"),
+    "check-domain": lazy("Domain or workgroup"),
+    "check-vmm": lazy("Virtual Machine Manager"),
     "check-role": lazy("Rights for actions"),
+    "check-added-once": lazy("Only one entry in the console"),
 }
+EXPLANATIONS = frozenset({"check-other-language"})
+"""Messages of passed tests that get a paragraph."""
 COMMANDS = {
     "check-winrm-stopped": "Start-Service WinRM; winrm enumerate winrm/config/listener",
     "check-https-missing": "winrm quickconfig -transport:https",
@@ -89,8 +96,9 @@ def _result(check: str, findings: list[AccessFinding], nodes: int) -> Result:
     findings = sorted(findings, key=lambda finding: WORST_FIRST.index(finding.verdict))
     verdict = findings[0].verdict
     bad = (AccessVerdict.FAILED, AccessVerdict.WARNING)
-    problems = tuple(dict.fromkeys(problem(finding.message) for finding in findings if finding.verdict in bad))
-    remarks = dict.fromkeys(sentence(finding.message) for finding in findings if finding.verdict not in bad)
+    explained = [finding for finding in findings if finding.verdict in bad or finding.message.code in EXPLANATIONS]
+    problems = tuple(dict.fromkeys(problem(finding.message) for finding in explained))
+    remarks = dict.fromkeys(sentence(finding.message) for finding in findings if finding not in explained)
     passed = sum(finding.verdict is AccessVerdict.WELL for finding in findings)
     count = ngettext("passed on %(passed)s of %(count)s node", "passed on %(passed)s of %(count)s nodes", nodes)
     figures = (*remarks, count % {"passed": passed, "count": nodes} if verdict is not AccessVerdict.SKIPPED else "")

@@ -19,6 +19,7 @@ from django.db.models import Q
 from clusters.audit.changes import record_change
 from clusters.contract.access_checks import AccessFinding, AccessVerdict, ConnectionTests, HostKey, Secrets
 from clusters.contract.backend import Refused
+from clusters.contract.delegation import delegation_of
 from clusters.credentials import of_clusters as credentials
 from clusters.credentials.of_clusters import Secret
 from clusters.domain.commands import RenameCluster
@@ -66,7 +67,10 @@ def add(plan: Registration, by: User | None = None) -> Cluster:
 def change(cluster: Cluster, options: Mapping[str, Any], keys: Mapping[str, Secret], by: User | None = None) -> None:
     """Change the connection, and delete keys that the options no longer name. Raises keyring.UnreadableSecret."""
     names = {name for name in {*cluster.options, *options} if cluster.options.get(name) != options.get(name)}
+    before, after = (f"delegation: {delegation_of(each) or 'off'}" for each in (cluster.options, options))
     with transaction.atomic():
+        if before != after:  # of other options, the audit log has only the names
+            record_change(cluster, "changed", {"before": [before], "after": [after]})
         cluster.options = dict(options)
         cluster.save(update_fields=["options"])
         for name, key in keys.items():

@@ -131,7 +131,7 @@ def patch_command(request: UserRequest, slug: str) -> HttpResponse:
     except InvalidCommand as error:
         wrong = {"patch_command": entered, "patch_command_errors": (sentence(error.message),)}
         return _show(request, cluster, wrong, status=422)
-    _store_option(request, cluster, "patch_command", entered)
+    store_option(request, cluster, "patch_command", entered)
     return redirect("connection", slug)
 
 
@@ -144,11 +144,11 @@ def migration_transport(request: UserRequest, slug: str) -> HttpResponse:
         raise Http404
     chosen = request.POST.get("migration_transport", "")
     if chosen in connection.transports():
-        _store_option(request, cluster, "migration_transport", chosen)
+        store_option(request, cluster, "migration_transport", chosen)
     return redirect("connection", slug)
 
 
-def _store_option(request: UserRequest, cluster: Cluster, name: str, value: str) -> None:
+def store_option(request: UserRequest, cluster: Cluster, name: str, value: str) -> None:
     """Change an option of the connection, or remove it with ""."""
     if value != cluster.options.get(name, ""):
         unchanged = {key: option for key, option in cluster.options.items() if key != name}
@@ -175,7 +175,7 @@ def remove(request: UserRequest, slug: str) -> HttpResponse:
     is_simulated = connections.is_simulated(cluster.backend)
     title = _("Delete copy") if cluster.is_copy else _("Destroy cluster") if is_simulated else _("Remove")
     context = {
-        **_page_context(cluster, title),
+        **page_context(cluster, title),
         "error": error,
         "stopping": connection.running_roles(state_of(cluster)) if is_simulated else "",
         "is_protected": bool(protected),
@@ -202,7 +202,7 @@ def _missing_confirmation(request: UserRequest, cluster: Cluster) -> str:
 
 def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], status: int = 200) -> HttpResponse:
     context = {
-        **_page_context(cluster, _("Connection")),
+        **page_context(cluster, _("Connection")),
         "entered_name": cluster.name,
         "actions_allowed": registration.allows_actions(cluster),
         "time_zones": zones_with(cluster.time_zone),
@@ -254,7 +254,7 @@ def _simulation_details(cluster: Cluster) -> dict[str, object]:
     return {"began": began, "profile": profile, "size": size if all(isinstance(number, int) for number in size) else ()}
 
 
-def _page_context(cluster: Cluster, title: str) -> dict[str, object]:
+def page_context(cluster: Cluster, title: str) -> dict[str, object]:
     return {
         "cluster": cluster,
         "title": title,

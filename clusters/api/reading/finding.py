@@ -1,7 +1,7 @@
 """Finds an object of a cluster by its id, or by its name if no other object of the kind has it."""
 
 from clusters.api.problems import ApiProblem
-from clusters.domain.items import Item
+from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
@@ -21,11 +21,15 @@ class Finder:
     def lookup(self, kind: str, text: str) -> Item | Message:
         """Return the object, or why there is none.
 
-        An exact id comes first. Otherwise, letter case and surrounding spaces do not matter.
+        An exact id comes first. Otherwise, letter case and surrounding spaces do not matter. A role is also found by
+        the name of its virtual machine, unless another role has that name.
         """
         if item := self._state.get(Key(kind, text)):
             return item
         found = self._index(kind).get(_simplified(text), [])
+        if not found and kind == Role.kind:
+            machines = self._index("vm").get(_simplified(text), [])
+            found = [role for machine in machines if (role := self._state.find(Role, machine.id))]
         if len(found) == 1:
             return found[0]
         name = legible(text[:MAX_SHOWN])

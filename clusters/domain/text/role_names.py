@@ -32,4 +32,11 @@ def _matching(state: State, name: str) -> list[str]:
     if "*" in wanted:
         pattern = wanted.replace("[", "[[]").replace("?", "[?]")
         return sorted(role.id for role in roles if fnmatchcase(role.name.casefold(), pattern))
-    return [role.id for role in roles if wanted in (role.name.casefold(), role.id.casefold())][:1]
+    named = [role.id for role in roles if wanted in (role.name.casefold(), role.id.casefold())]
+    return named[:1] or _of_machine(state, wanted)
+
+
+def _of_machine(state: State, name: str) -> list[str]:
+    """Return the role of the only virtual machine with this name."""
+    found = [machine.id for machine in state.kinds.get("vm", {}).values() if machine.name.casefold() == name]
+    return found if len(found) == 1 else []

@@ -28,6 +28,7 @@ EXPLAINED: Mapping[str, str] = {
     "rehearsals#load-a-file": "add-file",
     "rehearsals#record-and-repeat-a-rehearsal": "recording",
     "simulator": "break",
+    "windows#delegation": "connection-delegation",
     "pacemaker": "connection add add-step",
     "windows#run-the-self-test": "connection-self-test",
     "sign-in": "access-sign-in",

@@ -20,7 +20,7 @@ from clusters.presenters.lists.definition import STATE, Cell, Chip, Column, List
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.moves import with_move
-from clusters.presenters.words.names import Names, subject_name
+from clusters.presenters.words.names import Names, machine_text, subject_name
 from clusters.presenters.words.replication import replication_text
 from clusters.presenters.words.requesters import requester
 from clusters.presenters.words.sentences import drift_text, sentence
@@ -75,7 +75,7 @@ def _processor_use(node: items.Node, names: Names) -> Cell:
 
 def _role_information(role: items.Role, names: Names) -> str:
     text = sentence(role.information, names) or drift_text(role, names) or replication_text(role)
-    return with_move(text, role, names)
+    return with_move(text, role, names) or machine_text(role, names)
 
 
 def _operation(operation: Operation, names: Names) -> Cell:

@@ -34,6 +34,16 @@ class _WindowsNames(dict[str, str]):
         found = (self._state.get(Key(kind, identity)) for kind in LOOKED_UP)
         return next((item.name for item in found if item), default)
 
+    def of_machine(self, role: str) -> str:
+        machine = self._state.get(Key("vm", role))
+        return machine.name if machine else ""
+
+
+def machine_text(role: items.Role, names: Names) -> str:
+    """Return which machine a role has if their names differ, as they do with Virtual Machine Manager."""
+    name = names.of_machine(role.id) if isinstance(names, _WindowsNames) else ""
+    return _("Virtual machine: %(name)s") % {"name": name} if name not in ("", role.name) else ""
+
 
 def names_of(state: State) -> dict[str, str]:
     """Return the names of the cluster's nodes, disks and networks by their id. Read them with `get`."""

@@ -22,6 +22,10 @@ OFFER = "Negotiate, Kerberos"
 _ACCOUNTS_LOCK = threading.Lock()
 
 
+class DelegatedUser(str):
+    """An account whose password or ticket the server has received."""
+
+
 class Logon:
     def __init__(self, server: "Server") -> None:
         self.server, self.user, self.challenge = server, "", OFFER
@@ -30,13 +34,14 @@ class Logon:
     def step(self, authorization: str) -> bool:
         """Take the header of a request. Return whether the connection is logged on."""
         scheme, _, text = authorization.partition(" ")
-        answer = self._answer(scheme, base64.b64decode(text)) if scheme in ("Negotiate", "Kerberos") else b""
+        offer = f"{OFFER}, CredSSP" if self.server.offers_credssp else OFFER
+        answer = self._answer(scheme, base64.b64decode(text)) if scheme in offer.split(", ") else b""
         if scheme and not self.user and not answer:
             self.context = None
             self.server.count("refused_logons")
         elif scheme and self.user:
             self.server.count("logons")
-        self.challenge = f"{scheme} {base64.b64encode(answer).decode()}" if answer else OFFER
+        self.challenge = f"{scheme} {base64.b64encode(answer).decode()}" if answer else offer
         return bool(self.user)
 
     def _answer(self, scheme: str, token: bytes) -> bytes:
@@ -46,6 +51,11 @@ class Logon:
                 self.context = spnego.server(protocol="ntlm" if token.startswith(b"NTLMSSP") else scheme.lower())
             answer = self.context.step(token) or b""
             self.user = self.context.client_principal if self.context.complete else ""
+            if self.user and (scheme == "CredSSP" or self.context.context_attr & spnego.ContextReq.delegate):
+                self.user = DelegatedUser(self.user)
+            if scheme == "CredSSP" and self.context.get_extra_info("auth_stage") == "Authentication failure":
+                self.context = None
+                self.server.count("refused_logons")
         if self.user and (self.server.refuses_logons or time.monotonic() < self.server.refuses_until):
             answer, self.user = b"", ""
         return answer

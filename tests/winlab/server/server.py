@@ -49,6 +49,7 @@ class Server:
     refuses_logons = False  # also with the right password
     refuses_until = 0.0  # likewise, until this value of time.monotonic()
     allows_unencrypted = False
+    offers_credssp = False
     powershell = "5.1.20348.2849"
     endpoints: tuple[str, ...] = (ORDINARY, ENDPOINT)  # those that are installed
     denied_endpoints: tuple[str, ...] = ()  # those that refuse every account

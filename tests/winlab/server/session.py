@@ -12,6 +12,7 @@ import psrpcore
 from psrpcore import types
 
 from tests.winlab.server.job import Job
+from tests.winlab.server.logon import DelegatedUser
 
 if TYPE_CHECKING:
     from tests.winlab.server.server import Server
@@ -32,6 +33,7 @@ class Session:
 
     def __init__(self, server: "Server", endpoint: str, user: str) -> None:
         self.server, self.endpoint, self.user = server, endpoint, user
+        self.is_delegated = isinstance(user, DelegatedUser)
         self.is_ordinary, self.is_closed = endpoint == ORDINARY, False
         self.answered_prompts, self.idle_limit_s, self.used_at = 0, IDLE_LIMIT_SECONDS, time.monotonic()
         self.has_module = not self.is_ordinary

@@ -71,7 +71,8 @@ COLUMNS = {
     "files": "Path Size FileSize VhdType ParentPath",
     "stored": "FullName Length",
     "host": "LogicalProcessorCount MemoryCapacity MaximumVirtualMachineMigrations",
-    "computer": "Manufacturer Model",
+    "computer": "Manufacturer Model PartOfDomain",
+    "system": "Caption OperatingSystemSKU OSLanguage",
     "switches": "Name SwitchType",
     "shares": "Name Path ScopeName",
 }

@@ -8,12 +8,12 @@ from vms.domain.items import HostOffer
 EXTERNAL = 2
 
 
-def host_tables(view: View, node: str, processors: int, memory_mb: int, model: str) -> dict[str, Rows]:
+def host_tables(view: View, node: str, processors: int, memory_mb: int, system: dict[str, Rows]) -> dict[str, Rows]:
     offer = view.state.find(HostOffer, node)
     migrations = view.engine.setting("MaximumVirtualMachineMigrations", 2)
     return {
         "host": [ROW["host"](processors, memory_mb * MB, migrations)],
-        "computer": [ROW["computer"]("", model)],
+        **system,
         "switches": [ROW["switches"](name, EXTERNAL) for name in (offer.switches if offer else ())],
         "shares": _shares(view, node),
     }

@@ -11,6 +11,7 @@ from clusters.domain.messages import say
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
+from vms.domain.disks_on_shares import share_warnings
 
 WHICH = Question("checkpoint", AnswerKind.TEXT)
 HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints)
@@ -78,7 +79,7 @@ ACTIONS = (
         command=DeleteCheckpoint,
         make=lambda key, answers: DeleteCheckpoint(key.id, answers["checkpoint"], answers.get("with_later") == "on"),
         check=HAS_CHECKPOINTS,
-        effects=lambda state, key: (say("checkpoint-is-deleted"),),
+        effects=lambda state, key: (say("checkpoint-is-deleted"), *share_warnings(state, key.id)),
         questions=(WHICH, Question("with_later", AnswerKind.FLAG, optional=True)),
         applies=is_machine,
         submenu=CHECKPOINTS,

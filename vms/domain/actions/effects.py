@@ -8,6 +8,7 @@ from clusters.domain.placement import dependents
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.values.traits import Trait
+from vms.domain.disks_on_shares import share_warnings
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.offline import EFFECTS, Occasion, effects
 from vms.domain.windows_paths import without_checkpoint
@@ -81,4 +82,4 @@ def deletion_effects(state: State, key: Key) -> tuple[Message, ...]:
         files = (say("deletes-unread-disks"),)
     kept = [say("shared-disks-stay")] if is_windows else []
     kept += [say("needed-files-stay")] if Trait.MACHINE_FILES in state.cluster.traits else []
-    return say("machine-is-deleted"), *files, *checkpoints, *kept
+    return say("machine-is-deleted"), *files, *checkpoints, *kept, *share_warnings(state, key.id)

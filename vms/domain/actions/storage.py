@@ -12,13 +12,14 @@ from clusters.domain.values.traits import Trait
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import EvacuateVolume, MoveStorage
+from vms.domain.disks_on_shares import share_warnings
 from vms.domain.storage_plans import evacuation_plan, refusal
 from vms.domain.volumes import unread_machines
 
 
 def move_effects(state: State, key: Key) -> tuple[Message, ...]:
     with_configuration = (say("configuration-moves-too"),) if Trait.WINDOWS in state.cluster.traits else ()
-    return say("storage-moves-in-use"), *with_configuration
+    return say("storage-moves-in-use"), *with_configuration, *share_warnings(state, key.id)
 
 
 def evacuation_effects(state: State, key: Key) -> tuple[Message, ...]:

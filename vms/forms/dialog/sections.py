@@ -10,6 +10,8 @@ from django.utils.translation import ngettext
 from clusters.presenters.properties.sections import Section, Setting
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.sentences import sentence
+from vms.domain.disks_on_shares import share_warnings
 from vms.forms.dialog.lines import Lines
 from vms.forms.hyperv_options import MAC
 from vms.forms.settings import DETACH, DISK_SIZE, SWITCH, UNPLUG, VLAN
@@ -34,6 +36,7 @@ class DeviceTable:
     add: str
     empty: str
     new: tuple[Setting, ...] = ()
+    warnings: tuple[str, ...] = ()
 
     @property
     def is_adding(self) -> bool:
@@ -85,6 +88,7 @@ def _with_disks(section: Section, lines: Lines) -> Section:
         )
         rows.append(DeviceRow(disk.name, _("boot") if disk is disks[0] else "", cells))
     table = DeviceTable(_("Disk"), rows, _("Add disk"), _("The disks of this virtual machine are not known."))
+    table = replace(table, warnings=tuple(map(sentence, share_warnings(lines.form.state, lines.form.vm.id))))
     count = ngettext("%(count)s disk", "%(count)s disks", len(disks)) % {"count": len(disks)}
     return replace(_with_table(section, table), own_summary=count if disks else _("unknown"))
 

@@ -52,9 +52,10 @@ def configure(engine: Engine, role_id: str, values: dict[str, Any]) -> VirtualMa
     """Change fields of a machine, and what its role shows of them."""
     machine = engine.change(machine_of(engine, role_id), **values)
     role = engine.facts.role(role_id)
-    if machine.name != role.name:
-        _rename_resources(engine, role, machine.name)
-    engine.put(replace(role, memory_mb=machine.memory_mb, name=machine.name, drift=changes(machine), tags=machine.tags))
+    name = values.get("name", role.name)  # in a copy of a Windows cluster, the two names can differ
+    if name != role.name:
+        _rename_resources(engine, role, name)
+    engine.put(replace(role, memory_mb=machine.memory_mb, name=name, drift=changes(machine), tags=machine.tags))
     return machine
 
 

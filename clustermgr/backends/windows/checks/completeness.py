@@ -24,6 +24,7 @@ class Completeness:
     def __init__(self, settings: Settings, snapshot: Tables) -> None:
         self.expected = Expected()
         self.expected.take(Read(Part.CLUSTER), snapshot)
+        self.replies: dict[Part, Tables] = {}
         self._settings = settings
         self._snapshot = snapshot
 
@@ -50,7 +51,8 @@ class Completeness:
     async def _gaps(self, session: Session, *parts: Part, limit_s: float = LIMIT_SECONDS) -> list[Gap]:
         gaps = []
         for part in parts:
-            gaps += gaps_in(part, await session.read(Read(part), limit_s), session.address.name, self.expected)
+            self.replies[part] = await session.read(Read(part), limit_s)
+            gaps += gaps_in(part, self.replies[part], session.address.name, self.expected)
         return gaps
 
     def _finding(self, check: str, gaps: Sequence[Gap]) -> AccessFinding:

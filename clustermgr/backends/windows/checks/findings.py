@@ -16,12 +16,25 @@ IDENTITY = "check-identity"
 MACHINES = "check-hyper-v"
 LOGS = "check-logs"
 CLOCK = "check-clock"
+EDITION = "check-edition"
+LANGUAGE = "check-system-language"
+DOMAIN = "check-domain"
+MANAGER = "check-vmm"
 ROLE = "check-role"
-ORDER = (REACH, CERTIFICATE, LOGON, POWERSHELL, CLUSTER, IDENTITY, MACHINES, LOGS, CLOCK, ROLE)
+ENVIRONMENT = (EDITION, LANGUAGE, DOMAIN, MANAGER)
+ORDER = (REACH, CERTIFICATE, LOGON, POWERSHELL, CLUSTER, IDENTITY, MACHINES, LOGS, CLOCK, *ENVIRONMENT, ROLE)
 WORDS = {
     CERTIFICATE: ("certificate", "tls"),
-    LOGON: ("password", "logon-refused", "kerberos", "access-denied", "method-not-offered", "too-many-sessions"),
-    POWERSHELL: ("powershell", "endpoint", "module"),
+    LOGON: (
+        "password",
+        "logon-refused",
+        "kerberos",
+        "credssp",
+        "access-denied",
+        "method-not-offered",
+        "too-many-sessions",
+    ),
+    POWERSHELL: ("powershell", "endpoint", "module", "language"),
 }
 """Words in the codes of the messages with which opening a session fails. All others are about the connection."""
 RENEW_BEFORE = timedelta(days=30)

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 from clustermgr.backends.windows.acting.limits import OF_READERS
 from clustermgr.backends.windows.checks.completeness import LIMIT_SECONDS, Completeness
+from clustermgr.backends.windows.checks.environment import environment
 from clustermgr.backends.windows.checks.findings import CLOCK, CLUSTER, IDENTITY, LOGS, MACHINES, POWERSHELL, ROLE
 from clustermgr.backends.windows.checks.membership import computer_name, core_group, is_same_computer, membership
 from clustermgr.backends.windows.options import Settings
@@ -43,9 +44,9 @@ class Reading:
         try:
             tables = await self._read_cluster(session)
         except RemotingError as error:
-            is_old = error.message.code == "windows-module-old"
+            is_of_module = error.message.code in ("windows-module-old", "windows-language-constrained")
             yield AccessFinding(
-                POWERSHELL if is_old else CLUSTER, AccessVerdict.FAILED, self.cluster_failure(error, node)
+                POWERSHELL if is_of_module else CLUSTER, AccessVerdict.FAILED, self.cluster_failure(error, node)
             )
             return
         if self.snapshot:
@@ -57,6 +58,8 @@ class Reading:
         own_cluster = self.snapshot if identity.verdict is AccessVerdict.WELL else None
         completeness = Completeness(self.settings, own_cluster or tables)
         yield (machines := await self._machines(session, completeness))
+        for finding in environment(completeness.replies.get(Part.HOST, {}), own_cluster or tables):
+            yield finding
         if not session.is_lost:
             yield await self._logs(session)
         if not session.is_lost:

@@ -92,14 +92,17 @@ def _role_definitions(endpoint: Endpoint) -> str:
 
 
 def _parse_group(text: str) -> str:
-    r"""Return the name in the form DOMAIN\name. Raises Refused."""
+    r"""Return DOMAIN\name, or for .\name only the name, which each node looks up. Raises Refused."""
     found = ACCOUNT_NAME.fullmatch(text.strip())
     parts = [part.strip() for part in found.groups()] if found else [""]
     if not all(part and part.isprintable() for part in parts):
         raise Refused(say("endpoint-name-invalid", name=text))
-    return "\\".join(parts)
+    return "\\".join(parts).removeprefix(".\\")
 
 
 def _parse_service_account(text: str) -> str:
     """Return the name of a group managed service account without its "$", which PowerShell appends. Raises Refused."""
-    return _parse_group(text.strip().removesuffix("$"))
+    name = _parse_group(text.strip().removesuffix("$"))
+    if "\\" not in name:
+        raise Refused(say("endpoint-account-is-local"))
+    return name

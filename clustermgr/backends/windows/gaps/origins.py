@@ -31,6 +31,7 @@ OF_TABLES = {
     "machines": STATES,
     "access": ACCESS,
     "computer": Origin("computer", CIMV2),
+    "system": Origin("system", CIMV2),
     "shares": Origin("shares", r"root\Microsoft\Windows\SMB"),
 }
 

@@ -3,7 +3,7 @@
 from clustermgr.backends.windows.hyperv.hardware import unknown_machine, with_hardware
 from clustermgr.backends.windows.hyperv.inference import with_inference
 from clustermgr.backends.windows.hyperv.moves import Moves
-from clustermgr.backends.windows.hyperv.notes import Jobs, with_shielding, work_of
+from clustermgr.backends.windows.hyperv.notes import Jobs, with_manager, with_shielding, work_of
 from clustermgr.backends.windows.hyperv.power import STARTED, STOPPED, with_summary, without_summary
 from clustermgr.backends.windows.hyperv.replication import (
     health_of,
@@ -76,6 +76,7 @@ class Machines:
             machine = with_unknown_replication(machine)
         machine = with_inference(machine, is_inferred=self._is_inferred(machine, member))
         machine = self.with_settings(machine, folders)
+        machine = with_manager(machine, group.row.text("Name"), summary.row if summary else None)
         return machine, _guest(group, state_of(member), machine, moving)
 
     def with_settings(self, machine: VirtualMachine, folders: Folders) -> VirtualMachine:

@@ -1,6 +1,7 @@
-"""Remarks and warnings about a machine: its shielding, and the jobs of Hyper-V that work on it."""
+"""Remarks and warnings about a machine: its shielding, its manager, and the jobs of Hyper-V that work on it."""
 
 from clustermgr.backends.windows.hyperv.moves import EVERY_SECONDS
+from clustermgr.backends.windows.hyperv.vmm import MANAGED, is_vmm_role, marks_in
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
@@ -70,6 +71,15 @@ def work_of(machine: VirtualMachine) -> Message:
 
 def with_shielding(machine: VirtualMachine, options: Record) -> VirtualMachine:
     return with_notes(machine, SHIELDED, (say("hyperv-shielded"),) if options.is_on("Shielded") else (), ())
+
+
+def with_manager(machine: VirtualMachine, role_name: str, summary: Record | None) -> VirtualMachine:
+    """Return the machine with the remark that says who manages it."""
+    was_managed = MANAGED in machine.remarks
+    is_managed = is_vmm_role(role_name) or (bool(marks_in([summary])) if summary else was_managed)
+    if is_managed == was_managed:
+        return machine
+    return with_notes(machine, MANAGED.code, (MANAGED,) if is_managed else (), ())
 
 
 def with_notes(

@@ -1,6 +1,7 @@
 """The state of a machine: from the row of its host, or else from what was seen and what its resource proves."""
 
 from clustermgr.backends.windows.hyperv.summaries import Summary
+from clustermgr.backends.windows.hyperv.vmm import without_marks
 from clustermgr.backends.windows.state.records import Record
 from clusters.domain.states import ResourceState
 from clusters.domain.values.item_copies import updated
@@ -78,5 +79,5 @@ def _heartbeat(row: Record) -> Heartbeat:
 def _notes(row: Record, old: str) -> str:
     if row.raw("Notes") is None:
         return old
-    lines = "\n".join(row.texts("Notes"))[:MAX_NOTES].splitlines()
+    lines = without_marks("\n".join(row.texts("Notes")))[:MAX_NOTES].splitlines()
     return "\n".join(legible(line.replace("\t", " ")) for line in lines)

@@ -30,6 +30,7 @@ ENDPOINT_QUOTAS = {
 }
 NO_CLUSTER_SERVICE = 1753  # Win32: no endpoint
 DENIED_ID = re.compile("AccessDenied|Unauthorized|LogInfoUnavailable|0x80041003|0x80070005")
+CONSTRAINED_ID = re.compile("ConstrainedLanguage|OnlyToCoreTypes|LanguageBoundaries|DotSourceNotSupported")
 KERBEROS_CODE = re.compile(r"-17653283(\d\d)")
 # Wrong or expired password; locked, unknown or expired account.
 KERBEROS_REFUSALS = frozenset({"53", "60", "61", "66", "78", "83"})
@@ -58,6 +59,8 @@ def _with_code(error: CallRefused, win32: int, user: str) -> RemotingError:
         return ServiceStopped(say("windows-cluster-service-stopped", node=node))
     if win32 in ACCESS_DENIED or DENIED_ID.search(error.error_id):
         error.message = say("windows-right-missing", node=node, user=user, reason=reason)
+    elif CONSTRAINED_ID.search(error.error_id):
+        error.message = say("windows-language-constrained", node=node)
     elif error.error_id == "CommandNotFoundException":
         error.message = say("windows-command-missing", node=node, command=", ".join(error.targets))
     else:
@@ -120,6 +123,8 @@ def _winrm_cause(cause: BaseException, address: Address, settings: Settings) -> 
             return say("windows-endpoint-missing", node=node, endpoint=settings.endpoint or "Microsoft.PowerShell")
         case WSManFaultError() if cause.code in QUOTAS:
             return say("windows-too-many-sessions", node=node, user=settings.user)
+        case WSManFaultError() if "language mode" in str(cause):  # while an endpoint imports the module
+            return say("windows-language-constrained", node=node)
         case WSManFaultError() if quota := ENDPOINT_QUOTAS.get(cause.code or 0):
             path = rf"WSMan:\localhost\Plugin\{settings.endpoint or 'Microsoft.PowerShell'}\Quotas"
             return say("windows-too-many-sessions-of-endpoint", node=node, quota=quota, path=path)

@@ -114,6 +114,8 @@ class Runspace:
         try:
             functions = self.run([(LOADER, {"Text": module_text()})], LOAD_SECONDS)
         except CallRefused as error:
+            if error.message.code == "windows-language-constrained":
+                raise Lost(error.message) from error
             raise Lost(say("windows-module-refused", node=self._node, reason=shortened(error.error_id))) from error
         if not any(functions):
             raise Lost(say("windows-module-refused", node=self._node, reason="New-Module"))

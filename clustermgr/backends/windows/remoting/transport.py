@@ -18,6 +18,7 @@ from clustermgr.backends.windows.options import Address, Authentication, Setting
 from clustermgr.backends.windows.remoting.account import kerberos_name
 from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
 from clustermgr.backends.windows.remoting.certificates import CONNECT_SECONDS, unverified_context, verifying_context
+from clustermgr.backends.windows.remoting.delegation import DelegatingLogon
 from clustermgr.backends.windows.remoting.errors import Lost
 from clustermgr.backends.windows.remoting.logons import LogonAnswer, Logons
 from clusters.domain.libraries import difference_of, require
@@ -108,13 +109,14 @@ class Transport(WSMan):
             self.owed_since, self.took_s = math.inf, time.monotonic() - began
 
 
-class GuardedLogon(HTTPNegotiateAuth):
+class GuardedLogon(DelegatingLogon):
     """Every logon passes here, also that of an open session after its TCP connection was lost."""
 
     def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
         self._is_kerberos = settings.authentication is Authentication.KERBEROS
         user = kerberos_name(settings.user) if self._is_kerberos else settings.user
         super().__init__(user, logons.password, settings.authentication.value, wrap_required=not settings.is_https)
+        self.delegate_by(settings.delegation)
         self._address = address
         self._settings = settings
         self._logons = logons
@@ -135,7 +137,7 @@ class GuardedLogon(HTTPNegotiateAuth):
     def _log_on(self, response: requests.Response, **options: Any) -> requests.Response:
         with self._logons.attempt(self._address, self._settings) as logon:
             try:
-                response = super().handle_401(response, **options)  # type: ignore[no-untyped-call]
+                response = super().handle_401(response, **options)
             except Exception as error:
                 if not is_kerberos_refusal(error):
                     raise

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
+from clustermgr.backends.windows.state.editions import edition_remarks
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import MAX_INT, MAX_TEXT, UNLIMITED, Record, safe_text
 from clusters.domain.bookings import nodes_in_use
@@ -55,6 +56,7 @@ def node_of(facts: Facts, identity: str, usage: Usage) -> Node:
     reported = STATES.get(row.code("State"))
     drain = DRAINS.get(row.code("NodeDrainStatus"), DrainState.NONE)
     begins = drain is not old.drain and (old.drain is DrainState.NONE or drain is DrainState.DRAINING)
+    edition = edition_remarks(facts.of_host(identity, "system") or (), row, old.remarks)
     node = updated(
         old, name=name, state=state, until=None,
         paused=reported is NodeState.PAUSED if reported in (NodeState.UP, NodeState.PAUSED) else old.paused,
@@ -62,7 +64,7 @@ def node_of(facts: Facts, identity: str, usage: Usage) -> Node:
         drain_done=0 if begins else old.drain_done,
         assigned_vote=row.number_or("NodeWeight", old.assigned_vote, 1),
         current_vote=row.number_or("DynamicWeight", old.current_vote, 1),
-        site=_site(row), information=_information(row, state, drain), remarks=tuple(_remarks(row)),
+        site=_site(row), information=_information(row, state, drain), remarks=(*_remarks(row), *edition),
     )  # fmt: skip
     return _with_hardware(facts, node)
 

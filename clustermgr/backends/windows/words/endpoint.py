@@ -7,8 +7,9 @@ from clusters.presenters.words.sentences import Sentences
 ENDPOINT = {
     "endpoint-name-invalid": lazy(
         "“%(name)s” is not the name of a group or account. Enter the domain, a backslash and the name, in single "
-        "quotes: 'CONTOSO\\Console readers'."
+        "quotes: 'CONTOSO\\Console readers'. For a local group of each node, enter '.\\Readers'."
     ),
+    "endpoint-account-is-local": lazy("A service account needs a domain. In a workgroup, leave out --account."),
     "endpoint-file-signed": lazy(
         "The signed file %(name)s would change. Write the endpoint into a new folder, and sign it again."
     ),

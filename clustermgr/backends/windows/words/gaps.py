@@ -12,6 +12,7 @@ SUBJECTS = {
     "all-machines": lazy("the virtual machines of the other nodes"),
     "settings": lazy("the settings of Hyper-V and its virtual machines"),
     "computer": lazy("its manufacturer and model"),
+    "system": lazy("the edition and language of its Windows"),
     "shares": lazy("its file shares"),
     "counters": lazy("the storage and network use of its virtual machines"),
 }

@@ -10,6 +10,7 @@ from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import logons
 from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Refused
+from clusters.contract.delegation import delegation_of
 from clusters.contract.member_checks import HTTPS, NTLM, PasswordRefused
 from clusters.credentials import of_clusters as credentials
 from clusters.credentials.keyring import UnreadableSecret
@@ -71,7 +72,8 @@ def logging_on(draft: WizardDraft) -> Iterator[Secrets]:
 
 def has_new_receivers(options: Mapping[str, Any], before: Mapping[str, Any]) -> bool:
     """Whether a password would go somewhere else with these options than before, or with less protection."""
-    return not _receivers(options) <= _receivers(before)
+    is_newly_delegated = delegation_of(options) not in ("", delegation_of(before))
+    return is_newly_delegated or not _receivers(options) <= _receivers(before)
 
 
 def delete_if_redirected(cluster: Cluster, before: Mapping[str, Any]) -> bool:

@@ -17,7 +17,12 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("folder", type=Path, help="is created if it does not exist")
-        parser.add_argument("--readers", required=True, metavar=r"DOMAIN\GROUP", help="group that may only read")
+        parser.add_argument(
+            "--readers",
+            required=True,
+            metavar=r"DOMAIN\GROUP",
+            help=r"group that may only read; .\GROUP is a local one",
+        )
         parser.add_argument("--operators", metavar=r"DOMAIN\GROUP", help="group that may also change the cluster")
         parser.add_argument(
             "--account",

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.windows.remoting.runspace import MODULE
+from clustermgr.backends.windows.module_code import module_text
 from clusters.domain.states import RoleType
 from tests.backends.windows.lab_reads import every_part, parts_of, read
 from tests.support.source_code import ROOT
@@ -100,7 +100,7 @@ def differences_from_classes(parts):
 def test_every_table_has_the_recorded_columns():
     recorded = {part["table"]: part["columns"] for parts in RECORDED.values() for part in parts}
     # No recording has the files on the volumes, so their columns come from the text of the module.
-    recorded["stored"] = re.search(r"-Table stored -Columns (.*)", MODULE.read_text("utf-8-sig"))[1].split(", ")
+    recorded["stored"] = re.search(r"-Table stored -Columns (.*)", module_text())[1].split(", ")
     assert {table: text.split() for table, text in COLUMNS.items()} == {table: recorded[table] for table in COLUMNS}
 
 

@@ -91,7 +91,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
         (
             "connection connection-name connection-tests connection-switch connection-patch-command connection-remove "
-            "connection-time-zone connection-migration-transport"
+            "connection-time-zone connection-migration-transport connection-allow-actions connection-delegation"
         ).split(),
         ("ams",),
     ),

@@ -15,6 +15,7 @@ from clustermgr.backends.windows.hyperv.procedures.membership import refresh_aft
 from clustermgr.backends.windows.hyperv.procedures.role_calls import monitor, role_calls
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import Wanted, as_configured, boot_calls, setting_calls
 from clustermgr.backends.windows.hyperv.procedures.tpm import enable_tpm
+from clustermgr.backends.windows.hyperv.vmm import MANAGED
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Role, key_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -196,6 +197,8 @@ def _refuse(command: SetMachine, now: Found, state: State) -> None:
     _raise_first([not_in_version(state, command), settings.refusal(state, command)])
     wanted = _wanted(command)
     _raise_first(drives.drive_refusals(now, state, command, wanted))
+    if "notes" in wanted and MANAGED in now.machine.remarks and now.first("machines").raw("Notes") is None:
+        raise Failed(say("hyperv-vmm-notes-unread"))
     if wanted.get("has_tpm") and now.machine.has_tpm is None:
         raise Failed(say("tpm-not-in-version"))
 

@@ -8,6 +8,7 @@ from typing import Any
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline, step
 from clustermgr.backends.windows.hyperv.hardware import SHUTDOWN_SERVICE
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found
+from clustermgr.backends.windows.hyperv.vmm import with_marks, without_marks
 from clustermgr.backends.windows.state.records import MB
 from clusters.domain.values.legible import legible
 from vms.domain.commands import SetMachine
@@ -61,8 +62,8 @@ def setting_calls(now: Found, command: SetMachine, wanted: Wanted) -> Calls:
     machine = as_configured(now)
     yield from _memory(machine, wanted)
     yield from _plain(machine, wanted)
-    if "notes" in wanted and _words(wanted["notes"]) != _words(machine.notes):
-        yield "notes", on_machine(machine, "Set-VM", Notes=wanted["notes"])
+    if "notes" in wanted and _words(without_marks(wanted["notes"])) != _words(machine.notes):
+        yield "notes", on_machine(machine, "Set-VM", Notes=with_marks(wanted["notes"], now.tables["machines"]))
     if "secure_boot" in wanted:
         yield from _secure_boot(now, wanted["secure_boot"])
     if machine.has_tpm and wanted.get("has_tpm") is False:

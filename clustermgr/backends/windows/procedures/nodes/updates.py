@@ -16,6 +16,7 @@ from clustermgr.backends.windows.procedures.nodes.shutdowns import SLOWER as SLO
 from clustermgr.backends.windows.procedures.nodes.shutdowns import Position, read_joins, send_shutdown
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.backends.windows.procedures.stop_gate import UPDATING, stop_gate
+from clustermgr.backends.windows.state.editions import against_windows_update
 from clustermgr.maintenance.domain.patching import updates
 from clustermgr.maintenance.domain.patching.updates import (
     MAX_ROUNDS,
@@ -38,7 +39,7 @@ Before = tuple[str, str, bool]
 """The last run of the task, the start of its last finished report, and whether it is running."""
 
 
-@handles(PatchNode)
+@handles(PatchNode, limit=against_windows_update)
 async def patch_node(run: Run, command: PatchNode) -> Message:
     """Windows cannot stop an installation safely, so a cancellation takes effect when the round has ended."""
     rounds = _Rounds(run, run.original(Node, command.node), command.return_minutes, stop_gate(run, command))

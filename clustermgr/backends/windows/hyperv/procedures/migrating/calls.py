@@ -9,12 +9,14 @@ from clustermgr.backends.windows.acting.endings import Declined
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.role_moves import MovePlan, has_left
 from clusters.domain.items import Node, Role
+from clusters.domain.messages import say, to_parameter
 
 CMDLET = "Move-ClusterVirtualMachineRole"
 OF_THE_CLUSTER = range(5001, 6000)
 """The Win32 codes with which the Cluster service itself refuses, on whichever node it is asked."""
 NODE_PAUSED = 70
 WRONG_STATE = 5023
+WITHOUT_CREDENTIALS = frozenset({5, 1312, 1326})  # access denied, no logon session, logon failure
 GONE = frozenset({"WsfcObjectNotFound", "ClusterObjectNotFound"})
 UNDER_WAY = frozenset({"live-migrating", "queued"})
 
@@ -25,6 +27,18 @@ async def send_migration(run: Run, plan: MovePlan, kind: str) -> None:
     node = run.original(Node, plan.target).name
     steps = pipeline(WsfcKind.GROUP, role, CMDLET, Node=node, MigrationType=kind, Wait=0)
     await _send(run, "migrate", Call(steps, once=True), role, has_left(plan.before))
+
+
+async def send_live_migration(run: Run, plan: MovePlan) -> None:
+    """Raises Declined. Windows has no error of its own for a missing second hop, so the remedy comes with several."""
+    try:
+        await send_migration(run, plan, "Live")
+    except Declined as refusal:
+        is_unexplained = is_about_the_session(refusal) and refusal.message.code.startswith("windows-refused-unknown")
+        if refusal.win32 not in WITHOUT_CREDENTIALS and not is_unexplained:
+            raise
+        message = say("second-hop-refused", why=to_parameter([refusal.message]))
+        raise Declined(message, refusal.error_id, refusal.win32) from refusal
 
 
 async def send_cancellation(run: Run, role: str) -> None:

@@ -8,7 +8,7 @@ from clustermgr.backends.windows.hyperv.procedures.migrating.calls import (
     UNDER_WAY,
     WRONG_STATE,
     send_cancellation,
-    send_migration,
+    send_live_migration,
 )
 from clustermgr.backends.windows.hyperv.procedures.migrating.events import MigrationLogs
 from clustermgr.backends.windows.hyperv.procedures.migrating.results import confirm_no_restart, why_it_stayed
@@ -48,7 +48,7 @@ async def live_migrate(run: Run, command: LiveMigrate) -> Message:
     async with moving(run, plan.before, plan.target):
         migration = Migration(run, plan, await run.group_name(machine.id))
         logs = await MigrationLogs.opened(run, plan, machine)
-        await send_migration(run, plan, "Live")
+        await send_live_migration(run, plan)
         async with run.cancellable(migration.cancel):
             end = await run.wait("end", Check(migration.end, [machine.id], migration.reads))
         is_cancelled = run.is_cancel_requested or machine.id in run.own_moves.cancelled

@@ -1,0 +1,73 @@
+"""What follows from the environment of a Windows cluster, and delegation."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+ENVIRONMENT = {
+    "windows-language-constrained": lazy(
+        "PowerShell on %(node)s runs the console's module in constrained language mode, in which it cannot work. App "
+        "Control or AppLocker causes this, as on Azure Local. Sign the files of the endpoint, allow the signer in a "
+        "supplemental policy, and install and use that endpoint. An unsigned endpoint does not help."
+    ),
+    "windows-azure-local": lazy(
+        "This cluster runs Azure Local, which supports only its own updates. The console therefore starts neither "
+        "Windows Update nor Cluster-Aware Updating. Use Azure Update Manager or Start-SolutionUpdate."
+    ),
+    "check-edition-name": lazy("Edition: %(edition)s"),
+    "check-edition-unknown": lazy(
+        "A node does not report its edition, so the console may not recognize Azure Local, where Windows Update must "
+        "not be used. Install the endpoint again. Without an endpoint, give the account Remote Enable for the WMI "
+        "namespace root\\cimv2."
+    ),
+    "check-in-domain": lazy("in a domain"),
+    "check-workgroup": lazy(
+        "The nodes are in a workgroup. Use NTLM, and a local account with the same password on every node. Windows "
+        "refuses a local administrator unless LocalAccountTokenFilterPolicy is 1. Write the endpoint with local "
+        "groups ('.\\Readers') and without --account. Live migration needs Windows Server 2025."
+    ),
+    "check-english": lazy("in English"),
+    "check-other-language": lazy(
+        "The language of Windows is %(language)s. Its errors and some events appear in that language. The console "
+        "may not recognize why a migration has failed, and Windows may refuse to create its validation report."
+    ),
+    "check-vmm-not-found": lazy("no sign of it"),
+    "check-vmm-found": lazy(
+        "Virtual Machine Manager manages virtual machines in this cluster. The console accepts the name of a machine "
+        "for its role, and keeps the mark #CLUSTER-INVARIANT# in its notes. Virtual Machine Manager sees changes "
+        "only after a refresh, and may move machines back. Create and delete its machines there."
+    ),
+    "hyperv-managed-by-vmm": lazy(
+        "Virtual Machine Manager manages this virtual machine. Refresh the machine there after a change."
+    ),
+    "hyperv-vmm-notes-unread": lazy(
+        "The console cannot read the present notes, so a change could remove the mark of Virtual Machine Manager. "
+        "Change the description there."
+    ),
+    "check-added-already": lazy(
+        "This cluster is already in the console as %(name)s. Each entry reads the nodes and sends alerts. The "
+        "protections, approvals and patching runs of one do not hold back the other. Keep only one entry."
+    ),
+}
+
+DELEGATION = {
+    "second-hop-refused": lazy(
+        "%(why)s If the account has its rights, live migration probably needs a second hop, from the node to other "
+        "servers. If you use the endpoint, write it with --account. Otherwise a superuser can set up delegation on "
+        "the Connection page. Until then, drain the node or use Failover Cluster Manager."
+    ),
+    "delegation-not-with-endpoint": lazy(
+        "The endpoint runs commands under its own account, so delegation has no effect. Write the endpoint with "
+        "--account, or connect without it."
+    ),
+    "delegation-needs-kerberos": lazy("The console logs on with NTLM. First change the authentication to Kerberos."),
+    "delegation-needs-https": lazy(
+        "The console sends the password only to nodes with a checked certificate. First change the protocol to HTTPS."
+    ),
+    "windows-credssp-failed": lazy(
+        "CredSSP with %(node)s failed before the password was sent (%(reason)s). Install the updates of Windows on "
+        "the node, or turn off delegation on the Connection page."
+    ),
+}
+
+SENTENCES = Sentences({**ENVIRONMENT, **DELEGATION})

@@ -1,0 +1,43 @@
+"""The methods of delegation with their risks, and which one a Windows cluster uses."""
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+
+from clusters.contract.access_checks import Options
+from clusters.contract.delegation import CREDSSP, against_delegation
+from clusters.contract.member_checks import KERBEROS
+from clusters.presenters.words.sentences import sentence
+
+
+@dataclass(frozen=True, slots=True)
+class DelegationChoice:
+    """`obstacle` says why the connection cannot use this method."""
+
+    value: str
+    title: str
+    description: str
+    obstacle: str
+
+
+def choices(options: Options) -> list[DelegationChoice]:
+    kerberos = _(
+        "Each node receives a ticket of the account, which is valid in the whole domain for some hours. The account "
+        "must not be marked as sensitive, or be in Protected Users."
+    )
+    credssp = _(
+        "Each node receives the password itself. First run Enable-WSManCredSSP -Role Server on every node. The "
+        "console logs on without delegation to nodes where this is missing."
+    )
+    return [
+        DelegationChoice(method, title, description, sentence(against_delegation(options, method)))
+        for method, title, description in ((KERBEROS, "Kerberos", kerberos), (CREDSSP, "CredSSP", credssp))
+    ]
+
+
+def status(options: Options) -> str:
+    chosen = next((choice for choice in choices(options) if choice.value == options.get("delegation")), None)
+    if chosen is None:
+        return _("Off")
+    unused = _("%(method)s, but not in use. %(reason)s") % {"method": chosen.title, "reason": chosen.obstacle}
+    return unused if chosen.obstacle else chosen.title
