@@ -130,6 +130,21 @@ Test 'error in the machines of some roles' 'begin groups resources parameters ow
 $global:FailClass = ''
 Import-Cluster $small 'Msvm_SummaryInformation'
 Test 'machines of some roles, where the class is missing' 'True' { $null -eq (Get-Machine 'web 1').rows }
+function Get-LocalState {
+    foreach ($answer in Get-WsfcSnapshot -Part LocalMachines | ForEach-Object { ConvertFrom-Json $_ }) {
+        foreach ($row in $answer.rows) {
+            if ($answer.table -eq 'machines') { $row[1, 2, 3, 6, 8, 13] -join '|' } elseif ($answer.table -eq 'problems') { $row[1] }
+        }
+    }
+}
+$ofGetVM = "web 1|9|2|4096|60000|25`ntool|3|||0|5"
+Test 'states from Get-VM, where the class is missing' $ofGetVM { Get-LocalState }
+$global:NoAccess = $true
+Test 'the error of WMI stays if Get-VM finds nothing' 'HRESULT 0x80041002,Get-CimClass' { Get-LocalState }
+$global:NoAccess = $false
+Import-Cluster $small
+$global:Tables['Msvm_SummaryInformation'] = @()
+Test 'states from Get-VM, where the class has no objects' $ofGetVM { Get-LocalState }
 Import-Cluster $small 'MSCluster_ResourceGroup'
 Test 'a class that every Windows has is missing: not the same as no groups' 'error HRESULT 0x80041002,Get-CimClass' { Get-WsfcSnapshot | Select-Object -Skip 5 }
 Import-Cluster $small
