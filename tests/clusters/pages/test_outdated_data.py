@@ -85,6 +85,7 @@ def test_the_overview_names_the_missing_data_of_every_node(bob: Client, cluster:
         models.Source.objects.filter(name=node).update(error=codec.encode(say("data-missing", why=why)))
     shown = bob.get("/clusters/ams/").content.decode()
     assert "Data missing since" in shown
+    assert '</b> <a href="/clusters/ams/">Show the cause' in shown
     assert all(f"{node} could not read its file shares. Windows says: &lt;denied&gt;" in shown for node in ("N1", "N2"))
 
 
