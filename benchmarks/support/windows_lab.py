@@ -20,7 +20,9 @@ for number, lab in enumerate({clusters!r}, start=1):
 class WindowsLab:
     """Clusters on loopback addresses. Use it in a `with` statement."""
 
-    def __init__(self, count: int, nodes: int, machines: int) -> None:
+    def __init__(self, count: int, nodes: int, machines: int, **options: object) -> None:
+        """`options` replace those with which the console connects."""
+        self._options = options
         size = f"--clusters={count}", f"--nodes={nodes}", f"--machines={machines}"
         self._process = subprocess.Popen(
             [sys.executable, "-m", "tests.winlab", "--json", *size],
@@ -29,6 +31,8 @@ class WindowsLab:
 
     def __enter__(self) -> "WindowsLab":
         self._clusters: list[dict[str, Any]] = json.loads(self._line())
+        for cluster in self._clusters:
+            cluster["options"] |= self._options
         return self
 
     def __exit__(self, *error: object) -> None:

@@ -23,6 +23,7 @@ def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[An
     check_policies(node, session, steps)
     name, parameters = steps[0]
     if any(character.isspace() for character in name):
+        node.script_characters += len(name) + sum(len(str(value)) for value in parameters.values())
         session.has_module = True
         yield _load_extra_code(node) if name == EXTRA_LOADER else _load_module(name, parameters)
         return

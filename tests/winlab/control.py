@@ -157,6 +157,8 @@ def _renew(node: LabNode, days: int) -> str:
 
 
 def _status(node: LabNode) -> dict[str, object]:
-    counts = {name: getattr(node, name) for name in ("logons", "refused_logons", "opened_sessions")}
+    counts = {
+        name: getattr(node, name) for name in ("logons", "refused_logons", "opened_sessions", "script_characters")
+    }
     now = {"service": node.service, "answers": node.is_answering()}
     return now | {"sessions": len(node.sessions), "connections": len(node.connections)} | counts

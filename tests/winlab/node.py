@@ -50,6 +50,7 @@ class LabNode(Server):
     refuses_after_boot_s = 0.0  # real time without logons, after it has got power and again after it has joined
     quota_fault = 0  # the code with which WinRM refuses new sessions
     clock_offset_s = 0.0
+    script_characters = 0  # that it has received, with their parameters
     module_version = module.VERSION
 
     def __init__(self, lab: "Lab", item: Node) -> None:

@@ -26,6 +26,7 @@ from clusters.domain.states import NodeState
 MAX_SHORT_CALLS = 2
 MAX_LONG_CALLS = 8
 MAX_NODES_TRIED = 3
+KEEP_SECONDS = 80.0  # an idle session waits so long for the next command
 LOST_BY_THE_NODE = frozenset({"ClusterRpcConnection", "ClusterNodeNotReachable", "InvalidHandle"})
 """Errors of a node that lost its connection to the cluster, possibly after the cluster accepted the call."""
 
@@ -40,7 +41,7 @@ class Sender:
     def __init__(self, account: Account, patience_s: float, candidates: Callable[[], Sequence[Address]]) -> None:
         self._account = account
         self._settings = account.settings
-        self._pool = SessionPool(account, patience_s)
+        self._pool = SessionPool(account, patience_s, KEEP_SECONDS)
         self._candidates = candidates
         self._failures: dict[Address, tuple[float, RemotingError]] = {}  # the last time that a node opened no session
         self._short = defaultdict[Address, asyncio.Semaphore](lambda: asyncio.Semaphore(MAX_SHORT_CALLS))
@@ -99,6 +100,8 @@ class Sender:
                 await note(False)
                 raise
             except RemotingError as error:
+                if session.may_lack_right:
+                    session.end()  # only a new session has a right that is granted now
                 if isinstance(error, CallRefused) and error.error_id not in LOST_BY_THE_NODE:
                     raise
                 raise Unanswered(error.message) from error

@@ -240,6 +240,7 @@ class Observer:
         before = reader.running_nodes
         reader.running_nodes = frozenset(map(str.casefold, running))
         reader.lanes.cancel_node_reads(before - reader.running_nodes)
+        self._pool.end_idle(before - reader.running_nodes)
         reader.status.keep_nodes(running)
         active = {node.name.casefold() for node in nodes if node.state is NodeState.UP}
         if active != reader.choice.active:

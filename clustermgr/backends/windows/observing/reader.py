@@ -4,10 +4,11 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from datetime import UTC, datetime
 from itertools import count
 
+from clustermgr.backends.windows.observing.first_reads import first_read_turn
 from clustermgr.backends.windows.observing.freshness import Freshness
 from clustermgr.backends.windows.observing.interpreter import Interpreter, Missed
 from clustermgr.backends.windows.observing.lanes import CLUSTER, Lanes
@@ -138,12 +139,15 @@ class Reader:
     async def _read(self, read: Read) -> None:
         address = self._settings.address(read.node) if read.node else self.choice.current
         order = next(self._order)
-        began = time.monotonic()
         try:
             if address is None:
                 raise Lost(say("windows-node-without-address", node=read.node))
             line = CHANGES if read.part is Part.GROUPS else ""
-            tables = await self._pool.read(address, read, LIMITS_SECONDS.get(read.part, DEFAULT_LIMIT_SECONDS), line)
+            limit_s = LIMITS_SECONDS.get(read.part, DEFAULT_LIMIT_SECONDS)
+            is_first = read.node and read.part in self._timing.intervals_s and _source(read) not in self._took_s
+            async with first_read_turn() if is_first else nullcontext():
+                began = time.monotonic()
+                tables = await self._pool.read(address, read, limit_s, line)
         except RemotingError as error:
             self._fail(read, error)
             self.requests.answer(read, order, error)

@@ -30,7 +30,7 @@ MAX_RETRY_SECONDS = 60.0
 class Timing:
     """Names of times end in their unit."""
 
-    patience_s: float = 2.0  # for a response; then another node is tried. A node responds at least every second
+    patience_s: float = 2.0  # for a response; then another node is tried. A read gets one at least every second
     heartbeat_s: int = 2  # the watch then also checks that the Cluster service runs
     collect_s: float = 0.25  # for more notifications, before the read
     poll_s: float = 3.0  # between complete reads while no notifications arrive

@@ -11,6 +11,7 @@ from clustermgr.backends.windows.remoting.pool import SessionPool
 from clustermgr.backends.windows.tables import Malformed, Table, parse_table
 
 MISSED_BEATS = 4
+BEAT_DELAY_SECONDS = 0.25  # a request waits this much longer than for a beat, so that each beat costs only one
 
 log = logging.getLogger(__name__)
 
@@ -48,7 +49,10 @@ class Watch:
         async with self._pool.session(self.address, "watch") as session:
             step = "Watch-WsfcCluster", {"HeartbeatSeconds": heartbeat_s}
             silence_s = MISSED_BEATS * heartbeat_s + self._pool.patience_s
-            following = asyncio.create_task(session.follow(step, received=self._receive, silence_s=silence_s))
+            poll_s = heartbeat_s + BEAT_DELAY_SECONDS
+            following = asyncio.create_task(
+                session.follow(step, received=self._receive, silence_s=silence_s, poll_s=poll_s)
+            )
             try:
                 while not following.done() and (left_s := self._pool.patience_s - session.waiting_s) > 0:
                     await asyncio.wait([following], timeout=left_s)

@@ -1,7 +1,6 @@
-"""A session on one node, for asyncio. It has a thread of its own, because pypsrp blocks and is not thread-safe."""
+"""A session on one node, for asyncio. Its calls run in a thread, because pypsrp blocks."""
 
 import asyncio
-import queue
 import threading
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
@@ -19,16 +18,16 @@ from clustermgr.backends.windows.remoting.logons import Logons
 from clustermgr.backends.windows.remoting.runspace import Received, Runspace
 from clustermgr.backends.windows.remoting.transport import POLL_SECONDS, RESPONSE_SECONDS
 from clustermgr.backends.windows.remoting.win32_codes import LIST_TEXTS, may_have_text_of_code
+from clustermgr.backends.windows.remoting.worker import Worker
 from clustermgr.backends.windows.tables import Malformed, Tables, parse_tables, rows_of
 from clusters.domain.messages import say
 
 MODULE_VERSION = 1  # the oldest version of WsfcConsole.psm1 that the console can use
 SIGN_OF_LIFE: Step = ("Measure-Object", {"InputObject": 0})  # exists in every endpoint, and does nothing
-IDLE_SECONDS = 60  # Windows closes a connection that is idle for 120 seconds
+IDLE_SECONDS = 90  # Windows closes a connection that is idle for 120 seconds; each node is read every 60
+DENIALS = ("windows-right-missing", "windows-command-missing")  # an endpoint hides the commands of other roles
 OPEN_SECONDS = 90
 CLOSE_SECONDS = 3  # the thread continues after this time, but the caller does not wait for it
-
-Job = tuple[Callable[[], Any], Future[Any]]
 
 
 class Session:
@@ -36,15 +35,18 @@ class Session:
 
     def __init__(self, address: Address, account: Account, logons: Logons) -> None:
         self.address = address
+        self.created_at = time.monotonic()
         self.is_lost = False
+        self.may_lack_right = False  # a call was denied, or a table has failed
         self.finishes_calls = False  # stopping a call that changes something is like Ctrl+C, and may undo it
         self._settings = account.settings
+        self._logons = logons
         self._runspace = Runspace(address, account.settings, logons)
         self._code_texts: Mapping[int, str] = {}
-        self._jobs = queue.SimpleQueue[Job | None]()
+        self._worker = Worker(f"windows {address.name}")
+        self._next_sign: asyncio.TimerHandle | None = None
         self._closed = Future[None]()
         self._closed.set_running_or_notify_cancel()
-        threading.Thread(target=self._work, name=f"windows {address.name}", daemon=True).start()
 
     @property
     def powershell(self) -> str:
@@ -68,6 +70,20 @@ class Session:
     async def open(self) -> None:
         await self._do(self._runspace.open, OPEN_SECONDS)
 
+    def use_logons(self, logons: Logons) -> None:
+        """Take a password that was saved after the session began, for the time when its connection breaks."""
+        if logons is not self._logons:
+            self._logons = logons
+            self._worker.add(partial(self._complete, Future(), lambda: self._runspace.transport.use_logons(logons)))
+
+    async def responds(self, limit_s: float) -> bool:
+        """Return whether the node still has this session. If not, the session ends."""
+        try:
+            await self._do(self._give_sign_of_life, limit_s)
+        except RemotingError:
+            self.end()
+        return not self.is_lost
+
     async def call(self, *steps: Step, limit_s: float = 60) -> list[Any]:
         """Run a pipeline, and return its output."""
         output: list[Any] = await self._request(partial(self._runspace.run, steps, limit_s), limit_s)
@@ -78,8 +94,12 @@ class Session:
         tables: Tables = await self._request(partial(self._read, read, limit_s), limit_s)
         return tables
 
-    async def follow(self, *steps: Step, received: Received, silence_s: float) -> None:
-        """Run an endless pipeline until it fails or the session is closed. `received` runs in the event loop."""
+    async def follow(self, *steps: Step, received: Received, silence_s: float, poll_s: float = POLL_SECONDS) -> None:
+        """Run an endless pipeline until it fails or the session is closed. `received` runs in the event loop.
+
+        Without output, the node responds after `poll_s`.
+        """
+        self._runspace.transport.poll_s = poll_s
         loop = asyncio.get_running_loop()
 
         def forward(output: Any) -> None:
@@ -117,7 +137,8 @@ class Session:
     def end(self) -> Future[None]:
         """End the session on the node and the thread, without waiting for it. See `finishes_calls` for what runs."""
         self.is_lost, self._runspace.is_closing = True, not self.finishes_calls
-        self._jobs.put(None)
+        self._cancel_sign()
+        self._worker.add(self._close, is_last=True)
         return self._closed
 
     async def close(self) -> None:
@@ -127,9 +148,11 @@ class Session:
         try:
             return await self._do(work, None if limit_s is None else limit_s + 2 * POLL_SECONDS)
         except CallRefused as error:
-            if error.win32 or not may_have_text_of_code(error.error_id):
-                raise
-            raise with_code_texts(error, await self._texts_of_codes(), self._settings.user) from None
+            refusal: RemotingError = error
+            if not error.win32 and may_have_text_of_code(error.error_id):
+                refusal = with_code_texts(error, await self._texts_of_codes(), self._settings.user)
+            self.may_lack_right |= refusal.message.code in DENIALS
+            raise refusal from None
 
     async def _texts_of_codes(self) -> Mapping[int, str]:
         """Return none if the node does not list them: the refusal is certain nevertheless."""
@@ -146,8 +169,12 @@ class Session:
         if self.is_lost:
             raise self._closed_error()
         future = Future[Any]()
-        self._jobs.put((work, future))
-        return await self._in_time(asyncio.wrap_future(future), limit_s)
+        self._cancel_sign()
+        self._worker.add(partial(self._complete, future, work))
+        try:
+            return await self._in_time(asyncio.wrap_future(future), limit_s)
+        finally:
+            self._plan_sign()
 
     async def _in_time(self, result: Awaitable[Any], limit_s: float | None) -> Any:
         try:
@@ -167,23 +194,32 @@ class Session:
         versions = [row.get("Module") for row in rows_of(tables, "begin")]
         if not all(isinstance(version, int) and version >= MODULE_VERSION for version in versions):
             raise Lost(say("windows-module-old", node=node))
+        self.may_lack_right |= bool(rows_of(tables, "problems"))
         return tables
 
-    def _work(self) -> None:
-        while job := self._next_job():
-            work, future = job
-            if future.set_running_or_notify_cancel():
-                self._complete(future, work)
+    def _plan_sign(self) -> None:
+        self._cancel_sign()
+        if not self.is_lost:
+            self._next_sign = asyncio.get_running_loop().call_later(IDLE_SECONDS, self._keep_open)
+
+    def _cancel_sign(self) -> None:
+        if self._next_sign:
+            self._next_sign.cancel()
+
+    def _keep_open(self) -> None:
+        self._worker.add(partial(self._complete, Future(), self._give_sign_of_life))
+        self._plan_sign()
+
+    def _give_sign_of_life(self) -> None:
+        self._runspace.run([SIGN_OF_LIFE], RESPONSE_SECONDS)
+
+    def _close(self) -> None:
         self._runspace.close()
         self._closed.set_result(None)
 
-    def _next_job(self) -> Job | None:
-        try:
-            return self._jobs.get(timeout=IDLE_SECONDS)
-        except queue.Empty:
-            return partial(self._runspace.run, [SIGN_OF_LIFE], RESPONSE_SECONDS), Future()
-
     def _complete(self, future: Future[Any], work: Callable[[], Any]) -> None:
+        if not future.set_running_or_notify_cancel():
+            return
         try:
             if self.is_lost:
                 raise self._closed_error()

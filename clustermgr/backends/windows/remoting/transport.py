@@ -85,6 +85,7 @@ class Transport(WSMan):
         self.is_open = False
         self.owed_since = math.inf
         self.took_s = 0.0
+        self.poll_s: float = POLL_SECONDS
         if not GUARD_DIFFERENCE:
             self.transport.session = _http_session(address, settings, logons)
 
@@ -92,6 +93,12 @@ class Transport(WSMan):
         """Raise Lost if the installed pypsrp must not be used. Call this before the first request."""
         if GUARD_DIFFERENCE:
             raise Lost(say("windows-pypsrp-changed", reason=GUARD_DIFFERENCE))
+
+    def use_logons(self, logons: Logons) -> None:
+        """Log on with another password from now on. The present connection stays."""
+        if (session := self.transport.session) and isinstance(session.auth, GuardedLogon):
+            session.auth.password = logons.password
+            session.auth._logons = logons
 
     def forget_encryption(self) -> None:
         """Make the next request agree on new keys, as a new TCP connection must."""
@@ -101,8 +108,12 @@ class Transport(WSMan):
         """Send a request once. pypsrp would repeat those for output: five minutes for a node without power."""
         is_poll = action == WSManAction.RECEIVE
         began = time.monotonic()
-        self.operation_timeout = POLL_SECONDS if is_poll and self.is_open else RESPONSE_SECONDS
-        self.owed_since = began if self.is_open or not is_poll else math.inf  # a new session loads its modules
+        self.operation_timeout = RESPONSE_SECONDS
+        if is_poll and self.is_open:
+            self.operation_timeout = self.poll_s  # type: ignore[assignment]  # WS-Management allows fractions
+            self.owed_since = began + self.poll_s - POLL_SECONDS
+        else:
+            self.owed_since = math.inf if is_poll else began  # a new session loads its modules
         try:
             return super().invoke(action, *arguments, **options)
         finally:

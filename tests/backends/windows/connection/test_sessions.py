@@ -12,7 +12,7 @@ from clustermgr.backends.windows.remoting import errors
 from clustermgr.backends.windows.remoting import transport as wsman
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.parameters import sendable
-from clustermgr.backends.windows.remoting.pool import MAX_IDLE, SessionPool
+from clustermgr.backends.windows.remoting.pool import SessionPool
 from clustermgr.backends.windows.remoting.session import SIGN_OF_LIFE, short_session
 from clusters.contract.backend import Refused
 from clusters.domain.libraries import difference_of
@@ -67,7 +67,7 @@ def server():
 @pytest.fixture
 def servers():
     with ExitStack() as stack:
-        yield [stack.enter_context(Server(snapshot, {USER: PASSWORD})) for _ in range(MAX_IDLE + 3)]
+        yield [stack.enter_context(Server(snapshot, {USER: PASSWORD})) for _ in range(7)]
 
 
 @TRANSPORTS
@@ -267,19 +267,6 @@ async def test_a_session_that_was_lost_while_idle_is_replaced(server, transport,
     getattr(server, loss)()
     assert "end" in await pool.read(node, READ, 60)
     await pool.close()
-
-
-@pytest.mark.slow
-async def test_few_idle_sessions_stay_open_beside_that_of_the_kept_node(servers):
-    account = StoredPassword(PASSWORD).account(options(*servers))
-    pool = SessionPool(account, 60)
-    pool.kept = account.settings.nodes[0]
-    for address in account.settings.nodes:
-        await pool.read(address, READ, 60)
-    await until(lambda: not servers[1].sessions and not servers[2].sessions)
-    assert len(servers[0].sessions) == 1
-    await pool.close()
-    await until(lambda: not any(server.sessions for server in servers))
 
 
 @pytest.mark.parametrize("value", ["\ufffe", "half \ud83d", 2**64, 1.5, {"a": [object()]}], ids=range(5))
