@@ -100,7 +100,7 @@ class KnownRights:
     async def _test(self, address: Address) -> None:
         self._due = time.monotonic() + RETRY_SECONDS
         try:
-            async with short_session(address, self._account) as session:
+            async with short_session(address, self._account, defers_module=True) as session:
                 has_endpoint = bool(self._account.settings.endpoint)
                 found = await rights_in(session, has_endpoint)
                 against_hops = await _against_hops(session, found) if has_endpoint else self.against_hops

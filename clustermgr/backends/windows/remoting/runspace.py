@@ -36,6 +36,7 @@ class Runspace:
     def __init__(self, address: Address, settings: Settings, logons: Logons) -> None:
         self.transport = Transport(address, settings, logons)
         self.is_closing = False  # another thread sets it to stop a pipeline
+        self.defers_module = False  # until a call needs one of its functions
         self.powershell = ""  # its version
         self._node = address.name
         self._streaming: PowerShell | None = None
@@ -52,12 +53,15 @@ class Runspace:
         self.powershell = _powershell_version(self._pool)
         if self.powershell and tuple(map(int, self.powershell.split(".")[:2])) < MIN_POWERSHELL:
             raise Lost(say("windows-powershell-old", node=self._node, version=self.powershell))
-        if not self._settings.endpoint:
+        if not self._settings.endpoint and not self.defers_module:
             self._load_module()
 
     def run(self, steps: Sequence[Step], limit_s: float, received: Received | None = None) -> list[Any]:
         """Run a pipeline, and return its output. `received` gets it instead; the limit is then for each output."""
         if not self._settings.endpoint:
+            if self.defers_module and any("-Wsfc" in name for name, _ in steps):
+                self.defers_module = False
+                self._load_module()
             self._load_extra_code(steps)
         pipeline = PowerShell(self._pool)
         for name, parameters in steps:

@@ -67,7 +67,9 @@ class Session:
         """How long the last request took."""
         return self._runspace.transport.took_s
 
-    async def open(self) -> None:
+    async def open(self, *, defers_module: bool = False) -> None:
+        """With `defers_module`, the node receives the module only if a call needs it."""
+        self._runspace.defers_module = defers_module
         await self._do(self._runspace.open, OPEN_SECONDS)
 
     def use_logons(self, logons: Logons) -> None:
@@ -236,11 +238,11 @@ class Session:
 
 
 @asynccontextmanager
-async def short_session(address: Address, account: Account) -> AsyncIterator[Session]:
+async def short_session(address: Address, account: Account, *, defers_module: bool = False) -> AsyncIterator[Session]:
     """Open a session with the functions of the module, and close it afterwards. Raises RemotingError."""
     session = Session(address, account, await account.logons())
     try:
-        await session.open()
+        await session.open(defers_module=defers_module)
         yield session
     finally:
         closed = session.end()

@@ -13,7 +13,9 @@ from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting import keeping, session, worker
 from clustermgr.backends.windows.remoting import pool as pools
 from clustermgr.backends.windows.remoting.errors import CallRefused
+from clustermgr.backends.windows.rights import KnownRights, Rights
 from tests.backends.windows.connecting import StoredPassword, until
+from tests.winlab.lab import READER, USER
 
 pytestmark = pytest.mark.slow
 
@@ -47,6 +49,21 @@ async def test_each_node_receives_the_module_once_and_an_idle_session_has_no_thr
         await asyncio.gather(*map(read, [*lab.nodes] * 3))
         assert lab.total("script_characters") == characters > 0
         assert lab.total("opened_sessions") == lab.total("logons") == 2
+
+
+@pytest.mark.parametrize(("user", "rights"), [(USER, Rights.FULL_ACCESS), (READER, Rights.READ_ACCESS)])
+async def test_the_regular_test_of_rights_sends_no_script(lab, user, rights):
+    account = StoredPassword(lab.password).account(lab.options(endpoint="", user=user))
+    known = KnownRights(account, lambda: None)
+    known.refresh(account.settings.nodes[0])
+    await known.wait(60)
+    assert (known.rights, lab.total("script_characters")) == (rights, 0)
+
+
+async def test_a_deferred_module_is_sent_when_a_call_needs_it(lab):
+    account = StoredPassword(lab.password).account(lab.options(endpoint=""))
+    async with session.short_session(account.settings.nodes[0], account, defers_module=True) as opened:
+        assert "end" in await opened.read(Read(Part.LOAD))
 
 
 async def test_a_read_that_hangs_holds_up_no_other(lab, monkeypatch):
