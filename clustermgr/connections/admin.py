@@ -36,7 +36,10 @@ else:
     Inline = admin.TabularInline
     FormOfCluster = ModelForm
 
-TEXTS = (model_names(models.SelfTestRun, lazy("self-test"), lazy("self-tests")),)
+TEXTS = (
+    model_names(models.SelfTestRun, lazy("self-test"), lazy("self-tests")),
+    model_names(models.ActionTestRun, lazy("action test"), lazy("action tests")),
+)
 
 
 class GrantInline(BySuperusers, Inline):
@@ -143,7 +146,7 @@ class ClusterAdmin(BySuperusers, Scoped):
         transaction.on_commit(lambda: notify.permissions_changed_from_thread(form.instance.pk))
 
 
-@admin.register(models.SelfTestRun)
+@admin.register(models.SelfTestRun, models.ActionTestRun)
 class SelfTestRunAdmin(ReadOnly, SeenBySuperusers):
     """The results are on their own page. Like the Connection page, only superusers can see them."""
 

@@ -1,9 +1,21 @@
 """What the app for connections adds to the core."""
 
+from django.db.models.signals import post_save
+
 from clustermgr.connections import admin, words
-from clusters.extending import Extension
+from clustermgr.connections.domain.action_test import ActionTest
+from clustermgr.connections.models import ActionTestRun
+from clustermgr.connections.presenters.proven_actions import proof_notes
+from clustermgr.connections.services import action_tests
+from clusters.domain import codec
+from clusters.extending import Extension, on
+from clusters.models.run import RUN_MODELS
+from clusters.presenters.actions.menu import COMMAND_NOTES
 
 EXTENSION = Extension(
+    stored=(RUN_MODELS.plus_new({"action-test": ActionTestRun}), *codec.classes_plus(ActionTest)),
     texts=(*words.TEXTS, *admin.TEXTS),
-    workers=("clustermgr.connections.worker.SelfTestWorker",),
+    pages=(COMMAND_NOTES.plus(proof_notes),),
+    signals=(on(post_save, action_tests.record_run, sender=ActionTestRun),),
+    workers=("clustermgr.connections.worker.SelfTestWorker", "clustermgr.connections.worker.action_test_worker"),
 )

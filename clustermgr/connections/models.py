@@ -1,8 +1,9 @@
-"""The latest self-test of a cluster."""
+"""The latest self-test of a cluster, and its action tests."""
 
 from django.db import models
 
 from clusters.models.cluster import Cluster
+from clusters.models.run import StoredRun
 
 
 class SelfTestRun(models.Model):
@@ -25,3 +26,14 @@ class SelfTestRun(models.Model):
 
     def __str__(self) -> str:
         return f"{self.cluster} {self.requested_at:%Y-%m-%d %H:%M}"
+
+
+class ActionTestRun(StoredRun):
+    """A stored `clustermgr.connections.domain.action_test.ActionTest`."""
+
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="action_tests")
+
+    class Meta(StoredRun.Meta):
+        constraints = [
+            models.UniqueConstraint(fields=["cluster"], condition=models.Q(ended_at=None), name="one_open_action_test")
+        ]

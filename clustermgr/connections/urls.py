@@ -26,4 +26,10 @@ urlpatterns = [
     path("clusters/<slug:slug>/self-test/switch/", self_test.switch, name="connection-self-test-switch"),
     path("clusters/<slug:slug>/self-test/progress/", self_test.progress, name="connection-self-test-progress"),
     path("clusters/<slug:slug>/self-test/recording/", self_test.recording, name="connection-self-test-recording"),
+    path("clusters/<slug:slug>/self-test/actions/", self_test.switch_actions, name="connection-self-test-actions"),
+    path(
+        "clusters/<slug:slug>/self-test/actions/progress/",
+        self_test.actions_progress,
+        name="connection-self-test-actions-progress",
+    ),
 ]

@@ -1,4 +1,4 @@
-"""Runs the self-tests that users have requested. A test only reads, so an interrupted one simply begins again."""
+"""Runs the self-tests and action tests that users have requested."""
 
 import gzip
 import logging
@@ -6,8 +6,9 @@ from functools import partial
 
 from django.utils import timezone
 
-from clustermgr.connections.models import SelfTestRun
-from clustermgr.connections.services import self_tests
+from clustermgr.connections.models import ActionTestRun, SelfTestRun
+from clustermgr.connections.services import action_tests, self_tests
+from clustermgr.maintenance.worker.runs import RunWorker
 from clusters.contract.backend import BackendError
 from clusters.contract.self_tests import LISTEN_SECONDS, SelfTestReport
 from clusters.domain import codec
@@ -25,7 +26,7 @@ log = logging.getLogger(__name__)
 
 
 class SelfTestWorker:
-    """Runs one test at a time."""
+    """Runs one test at a time. A test only reads, so an interrupted one simply begins again."""
 
     def __init__(self, process: str = "", listen_s: float = LISTEN_SECONDS, pause_s: float = PAUSE_SECONDS) -> None:
         self._process = process or processes.own_name()
@@ -68,3 +69,10 @@ class SelfTestWorker:
         else:
             fields = {"sections": codec.encode(result.sections), "recording": gzip.compress(result.recording.encode())}
         CLAIMS.store(row, ended_at=timezone.now(), progress=100, **fields)
+
+
+def action_test_worker(process: str = "") -> RunWorker[ActionTestRun]:
+    """Return the worker for action tests. An interrupted one continues with its stored step."""
+    return RunWorker(
+        ActionTestRun, action_tests.step, pause_seconds=PAUSE_SECONDS, needs_response=True, process=process
+    )

@@ -15,6 +15,7 @@ from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.requests import FailedOperation, failed_requests, without_incident
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
+from clusters.domain.incidents.trials import is_trial
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
@@ -120,6 +121,8 @@ def _unexplained_failures(cluster_id: int, first: datetime, last: datetime) -> Q
 
 def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> Iterator[FailedOperation]:
     for row in _unexplained_failures(cluster_id, *pauses.begun(FAILURE_STANDS, now)):
+        if is_trial(row.token, row.subject_name):
+            continue
         subject = Key(row.subject_kind, row.subject)
         ended = cluster_time(snapshot, row.ended_at)
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING

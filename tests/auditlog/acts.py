@@ -156,6 +156,7 @@ IN_OWN_TESTS = {
     "connections/pacemaker/test_connection_page.py": "add-step connection-change",
     "connections/pacemaker/test_migration_transport.py": "connection-migration-transport",
     "connections/pacemaker/test_self_test.py": "connection-self-test-switch",
+    "connections/windows/test_action_test.py": "connection-self-test-actions",
     "connections/pacemaker/test_patch_command.py": "connection-patch-command",
     "connections/windows/test_consent.py": "connection-delegation",
     "rehearsals/copies/test_cluster_files.py": "add-file",

@@ -29,7 +29,7 @@ FEATURES = {
     "alerts": "",
     "auditlog": "",
     "accounts": "alerts auditlog",
-    "connections": "",
+    "connections": "maintenance",
     "maintenance": "accounts",
     "approvals": "alerts connections maintenance",
     "history": "maintenance",

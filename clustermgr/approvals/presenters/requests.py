@@ -186,7 +186,7 @@ def _result_href(approval: Approval) -> str:
     if "run" in approval.result:
         page = "patching-run" if approval.topic == Topic.PATCHING else "validation-report"
         return reverse(page, args=[slug, approval.result["run"]])
-    return reverse("operations", args=[slug]) if approval.topic == Topic.COMMANDS else ""
+    return reverse("operations", args=[slug]) if approval.topic in (Topic.COMMANDS, Topic.ACTION_TEST) else ""
 
 
 def _level_line(cluster: Cluster, own: ApprovalLevel, general: ApprovalLevel) -> LevelLine:

@@ -17,7 +17,7 @@ from clusters.ledger import snapshots
 from clusters.models import Approval, Cluster
 from clusters.operations.services import Refused
 
-FOR_SUPERUSERS = frozenset({Topic.REMOVE_CLUSTER, Topic.LOWER_LEVEL})
+FOR_SUPERUSERS = frozenset({Topic.REMOVE_CLUSTER, Topic.LOWER_LEVEL, Topic.ACTION_TEST})
 
 
 def visible(user: User, audience: Audience) -> QuerySet[Approval]:

@@ -114,6 +114,7 @@ def _effect(approval: Approval, cluster: Cluster) -> str:
     effects: dict[str, str] = {
         Topic.PATCHING: _("The nodes are drained and patched in this order. The steps need no further approval."),
         Topic.VALIDATION: _("The disk moves to each node and back. Roles that use it may be interrupted."),
+        Topic.ACTION_TEST: _("An empty test machine is created, moved and deleted, without further approval."),
         Topic.REMOVE_CLUSTER: removal,
         Topic.LOWER_LEVEL: _("Afterwards, one person can do more without approval."),
         Topic.UNPROTECT: _("Afterwards, it is possible to delete or remove this."),

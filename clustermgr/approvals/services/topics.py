@@ -8,7 +8,7 @@ from django.contrib.auth.models import User
 
 from clustermgr.approvals.services import levels
 from clustermgr.approvals.services.contents import commands_of, keys_of
-from clustermgr.connections.services import registration
+from clustermgr.connections.services import action_tests, registration
 from clustermgr.maintenance.domain.patching.run import Run
 from clustermgr.maintenance.domain.validation.run import Validation, begin
 from clustermgr.maintenance.services import patching, validation
@@ -121,6 +121,15 @@ def _start_validation(case: Case) -> Result:
     return {"run": validation.start(case.cluster, run, case.requester, reason, case.now, is_approved=True).pk}
 
 
+def _against_action_test(case: Case) -> Message:
+    return action_tests.start_refusal(case.cluster)
+
+
+def _start_action_test(case: Case) -> Result:
+    action_tests.start(case.cluster, case.requester, case.now, is_approved=True)
+    return {}
+
+
 def _against_removal(case: Case) -> Message:
     if registration.count_unfinished(case.cluster, case.now):
         return say("approval-unfinished-operations")
@@ -164,4 +173,5 @@ HANDLERS = {
     Topic.REMOVE_CLUSTER: Handler(_remove_cluster, _against_removal),
     Topic.LOWER_LEVEL: Handler(_lower_level, _against_lowering),
     Topic.UNPROTECT: Handler(_unprotect),
+    Topic.ACTION_TEST: Handler(_start_action_test, _against_action_test),
 }

@@ -40,6 +40,7 @@ LEVELS = {
 TITLES = {
     Topic.PATCHING: lazy("Patch nodes: %(what)s"),
     Topic.VALIDATION: lazy("Validate the cluster, with a failover of %(what)s"),
+    Topic.ACTION_TEST: lazy("Run the action test on %(what)s"),
     Topic.REMOVE_CLUSTER: lazy("Remove %(what)s from the console"),
     Topic.UNPROTECT: lazy("Switch off the delete protection of %(what)s"),
 }

@@ -10,12 +10,17 @@ from django.views.decorators.http import require_POST, require_safe
 from django_htmx.http import HttpResponseClientRefresh
 
 from clustermgr.connections.models import SelfTestRun
+from clustermgr.connections.presenters.action_test import action_panel
 from clustermgr.connections.presenters.self_test import result_groups, summary
-from clustermgr.connections.services import self_tests
+from clustermgr.connections.services import action_tests, self_tests
 from clustermgr.connections.views.adding import superuser_view
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
+from clusters.domain.messages import say
 from clusters.models import Cluster
+from clusters.operations.services import Refused
+from clusters.presenters.current_state import state_of
+from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, themes
 from clusters.workers.run_claims import is_running
@@ -24,14 +29,18 @@ from clusters.workers.run_claims import is_running
 @require_safe
 @superuser_view
 def page(request: UserRequest, slug: str) -> HttpResponse:
-    """Show the latest test."""
-    cluster = _cluster(slug)
+    """Show the latest tests."""
+    return _page(request, _cluster(slug))
+
+
+def _page(request: UserRequest, cluster: Cluster, refusal: str = "") -> HttpResponse:
     context = {"cluster": cluster, "title": _("Self-test"), "themes": themes(), "crumbs": _crumbs(cluster)}
+    context |= {"acting": action_panel(cluster), "refusal": refusal}
     if row := self_tests.latest(cluster):
         sections, error = self_tests.results(row)
         context |= {"groups": result_groups(sections), "summary": summary(sections), "error": sentence(error)}
         context |= _progress(row)
-    return render(request, "connections/selftest.html", context)
+    return render(request, "connections/selftest.html", context, status=409 if refusal else 200)
 
 
 @require_safe
@@ -70,6 +79,36 @@ def recording(request: UserRequest, slug: str) -> HttpResponse:
         raise Http404
     disposition = content_disposition_header(True, self_tests.file_name(row.requested_at))
     return HttpResponse(content, content_type="application/json", headers={"Content-Disposition": disposition})
+
+
+@require_POST
+@superuser_view
+def switch_actions(request: UserRequest, slug: str) -> HttpResponse:
+    """Start an action test, or cancel it."""
+    cluster = _cluster(slug)
+    try:
+        if "cancel" in request.POST:
+            action_tests.cancel(cluster, request.user)
+        elif request.POST.get("consent") == "on":
+            action_tests.start(cluster, request.user, timezone.now())
+        else:
+            raise Refused(say("action-test-needs-consent"))
+    except Refused as refused:
+        return _page(request, cluster, sentence(refused.message, names_of(state_of(cluster))))
+    return redirect("connection-self-test", slug)
+
+
+@require_safe
+@superuser_view
+def actions_progress(request: UserRequest, slug: str) -> HttpResponse:
+    """Show the step of the action test. After its end, the browser loads the page again."""
+    cluster = _cluster(slug)
+    if not request.htmx:
+        return redirect("connection-self-test", slug)
+    panel = action_panel(cluster)
+    if not panel.step:
+        return HttpResponseClientRefresh()
+    return render(request, "connections/_actiontestprogress.html", {"cluster": cluster, "acting": panel})
 
 
 def _cluster(slug: str) -> Cluster:

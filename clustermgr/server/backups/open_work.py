@@ -8,6 +8,9 @@ from functools import partial
 from typing import TypeVar
 
 from clustermgr.alerts.models import AlertMessage, Silence
+from clustermgr.connections.domain import step_results
+from clustermgr.connections.models import ActionTestRun
+from clustermgr.connections.services import action_tests
 from clustermgr.maintenance.domain.patching.run import hold
 from clustermgr.maintenance.domain.validation.run import abandon
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
@@ -47,6 +50,13 @@ def cancel_validation_runs(restore: Restore) -> Iterator[str]:
     for row in _not_known_as_ended(ValidationRun, restore):
         validation.RUNS.change(row, partial(abandon, reason=say("validation-restored")))
         yield f"{row.cluster.slug}: validation run {row.pk} is cancelled."
+
+
+def end_action_tests(restore: Restore) -> Iterator[str]:
+    for row in ActionTestRun.objects.filter(ended_at=None).select_related("cluster"):
+        test = action_tests.RUNS.change(row, partial(step_results.abandon, why=say("action-test-restored")))
+        left = f" Delete {test.machine} and {legible(test.folder)} if they still exist." if test.may_exist else ""
+        yield f"{row.cluster.slug}: the action test is cancelled.{left}"
 
 
 def _not_known_as_ended(model: type[Row], restore: Restore) -> Iterator[Row]:

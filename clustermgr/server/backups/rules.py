@@ -31,6 +31,7 @@ CHANGED: dict[str, Rule] = {
     "clusters.Operation": open_work.end_operations_as_unknown,
     "clusters.PatchingRun": open_work.hold_patching_runs,
     "clusters.ValidationRun": open_work.cancel_validation_runs,
+    "clusters.ActionTestRun": open_work.end_action_tests,
     "clusters.Approval": open_work.end_requests,
     "clusters.AlertMessage": open_work.give_up_alerts,
     "clusters.Silence": open_work.delete_unconfirmed_silences,

@@ -7,6 +7,7 @@ from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.incident import Identity, ObjectProblem
 from clusters.domain.incidents.maintenance import is_planned
 from clusters.domain.incidents.rules import RULES, RuleCode, family
+from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
@@ -65,6 +66,12 @@ def possible_causes(change: RoleChange, state: State) -> Iterator[Identity]:
 
 def restart_problems(role: Role | None, last: Transition | None) -> Iterator[ObjectProblem]:
     """Return the failure of a role that the cluster restarts immediately; nothing if a user or the cluster moves it."""
-    if role and last and not is_planned(last) and last.cause in (Cause.FAILOVER, Cause.RESTART):
+    if (
+        role
+        and last
+        and not is_planned(last)
+        and last.cause in (Cause.FAILOVER, Cause.RESTART)
+        and not is_test_role(role)
+    ):
         rule = RULES[RuleCode.ROLE_FAILED]
         yield ObjectProblem(rule.code.value, Key(Role.kind, role.id), role.name, rule.level, last.evidence)

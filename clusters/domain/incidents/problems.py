@@ -10,6 +10,7 @@ from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
 from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
+from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
 from clusters.domain.messages import Message, say
 from clusters.domain.observing.lifecycle import CRITICAL, RUNNING_OUTSIDE, RUNNING_TWICE, role_severity
@@ -71,7 +72,7 @@ def find_causes(state: State, thresholds: Thresholds) -> tuple[ObjectProblem, ..
 
 def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
     """Return the problems of one role, if it still exists."""
-    if role is None or not state.cluster.has_quorum or role.type in INTERNAL_ROLES:
+    if role is None or not state.cluster.has_quorum or role.type in INTERNAL_ROLES or is_test_role(role):
         return
     if role.status in (RUNNING_TWICE, RUNNING_OUTSIDE):
         summary = say("incident-running-twice" if role.status == RUNNING_TWICE else "incident-running-outside")

@@ -40,6 +40,7 @@ class Topic(StrEnum):
     REMOVE_CLUSTER = "remove-cluster"
     LOWER_LEVEL = "lower-level"
     UNPROTECT = "unprotect"
+    ACTION_TEST = "action-test"
 
 
 class Outcome(StrEnum):

@@ -1,6 +1,6 @@
 """Menus of actions: the actions pane and context menus, with the same lines and submenus."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
@@ -14,6 +14,7 @@ from clusters.domain.actions.submenus import IN_TABS, MOVES, POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
+from clusters.domain.values.tables import Rows
 from clusters.models import Cluster
 from clusters.presenters.actions.links import (
     BEST,
@@ -35,6 +36,8 @@ from clusters.presenters.words.submenus import HINTS, SUBMENUS
 
 MAX_NAMED = 2
 """Actions that the line of a submenu names."""
+COMMAND_NOTES: Rows[Callable[[Cluster, State, Sequence[Key]], Mapping[type, str]]] = Rows()
+"""Functions that return what is known about commands for these objects, by the class of the command."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +58,7 @@ class MenuItem:
     submenu_href: str = ""  # address of the menu that it opens, if it has one
     reason_id: str = ""  # the item that shows the reason: this one, or an earlier one with the same reason
     shows_reason: bool = True
+    note: str = ""  # from COMMAND_NOTES
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,12 +105,21 @@ def action_menu(
     state = state_of(cluster)
     entries = _entries(state, keys, rights)
     names = names_of(state)
+    notes = {command: note for find in COMMAND_NOTES for command, note in find(cluster, state, keys).items()}
     actions = [
         Line(
             entry.action.group,
             entry.action.place,
             entry.action.submenu,
-            menu_item(entry, keys, cluster.slug, names, list_filter, submenus=not pane),
+            menu_item(
+                entry,
+                keys,
+                cluster.slug,
+                names,
+                list_filter,
+                submenus=not pane,
+                note=notes.get(entry.action.command, ""),
+            ),
         )
         for entry in entries
     ]
@@ -257,6 +270,7 @@ def menu_item(
     names: dict[str, str],
     list_filter: str = "",
     submenus: bool = False,
+    note: str = "",
 ) -> MenuItem:
     """Return the menu item of an action. With `submenus`, its nodes get a menu of their own."""
     action = entry.action
@@ -274,6 +288,7 @@ def menu_item(
         post=not has_dialog,
         reason=reason,
         hint=accepted,
+        note="" if reason else note,
         letter=action.letter.upper() if action.letter == MOVE_LETTER else "",
         danger=action.risk is Risk.DESTROYS,
         submenu_href=address(action, slug, keys, page="targets") if has_submenu else "",

@@ -66,6 +66,7 @@ ENDINGS = {
         "%(name)s is not complete, and is not in the cluster. %(why)s Its files are in %(folder)s. Try again, or "
         "delete the incomplete virtual machine."
     ),
+    "hyperv-created": lazy("%(name)s was created."),
     "hyperv-created-incompletely": lazy(
         "%(name)s was created, but is not started. %(why)s Check its priority and its offline action."
     ),

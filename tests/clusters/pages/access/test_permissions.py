@@ -97,6 +97,7 @@ SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     ),
     "connection-change": ("ams", "nodes"),
     **{f"connection-self-test{end}": ("ams",) for end in ("", "-switch", "-progress", "-recording")},
+    **{f"connection-self-test-actions{end}": ("ams",) for end in ("", "-progress")},
     **dict.fromkeys("walls walls-save walls-delete walls-find walls-approve walls-revoke".split(), ()),
     **dict.fromkeys("alerts alert-address-add alert-quiet-hours alert-rules alert-silences".split(), ()),
     **dict.fromkeys("alert-address alert-test alert-retry program program-delete".split(), (1,)),

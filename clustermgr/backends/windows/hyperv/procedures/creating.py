@@ -29,7 +29,8 @@ from vms.domain.items import OfflineAction, VirtualMachine
 
 
 @handles(CreateMachine)
-async def create_machine(run: Run, command: CreateMachine) -> None:
+async def create_machine(run: Run, command: CreateMachine) -> Message:
+    """Create the machine. The result has its id as `uuid`, because another machine can get the same name."""
     plan = await _plan(run, command)
     name = command.machine
     folder = paths.MachineFolder(plan.root, command.machine)
@@ -44,7 +45,7 @@ async def create_machine(run: Run, command: CreateMachine) -> None:
         await _show(run, folder)
         await volume_files.show(run, read_on(run.state, plan.node, Part.HOST))
         raise
-    with _ending_as(lambda why: say("hyperv-created-incompletely", name=name, why=why)):
+    with _ending_as(lambda why: say("hyperv-created-incompletely", name=name, uuid=uuid, why=why)):
         # From here on, it is a role like any other.
         await volume_files.delete_marks(run, "complete", folder.file(new_files.mark_of(command)))
         await _show(run, folder)
@@ -54,6 +55,7 @@ async def create_machine(run: Run, command: CreateMachine) -> None:
         with _ending_as(lambda why: say("hyperv-created-not-started", name=name, why=why), may_have_succeeded=True):
             await start_group(run, role)
     await _show_machine(run, role)
+    return say("hyperv-created", name=name, uuid=uuid)
 
 
 async def _plan(run: Run, command: CreateMachine) -> Plan:

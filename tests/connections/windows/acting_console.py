@@ -1,0 +1,128 @@
+"""A console with its database, controller and workers, which runs action tests on a lab."""
+
+import asyncio
+from contextlib import contextmanager
+from functools import partial
+from threading import Event, Thread
+from time import monotonic
+
+from django.contrib.auth.models import User
+from django.test import Client
+from django.utils import timezone
+
+from clustermgr.backends.windows.acting.executor import Acting
+from clustermgr.backends.windows.backend import Windows
+from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.connections.models import ActionTestRun
+from clustermgr.connections.services import action_tests
+from clustermgr.connections.worker import action_test_worker
+from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
+from clusters.contract.backend import Question
+from clusters.incidents.worker import IncidentWorker
+from clusters.ledger import lease, processes, snapshots
+from clusters.ledger.journal_store import JournalStore
+from clusters.operations import services
+from clusters.operations.controller import Controller
+from tests.backends.windows.acting.controlled_lab import QUICK, TICK_SECONDS
+from tests.backends.windows.acting.direct import direct_sessions
+from tests.backends.windows.connecting import PATIENCE_SECONDS, StoredPassword
+from tests.winlab.lab import USER
+from vms.domain.items import StoredFile, UnclusteredMachine, VirtualMachine
+
+PAGE = "/clusters/hv/self-test/"
+PROCESS = processes.own_name()
+
+
+class ActingConsole:
+    def __init__(self, lab, loop):
+        self.lab, self._loop = lab, loop
+        self.cluster = services.add_cluster("hv", "Hyper-V cluster", "windows")
+        self.user, self.client = User.objects.create_superuser("root"), Client()
+        self.client.force_login(self.user)
+        self._worker, self._incidents = action_test_worker(PROCESS), IncidentWorker(PROCESS)
+        self._connect()
+
+    @property
+    def state(self):
+        return snapshots.current(self.cluster.pk).state
+
+    @property
+    def test(self):
+        return action_tests.RUNS.read(ActionTestRun.objects.first())
+
+    def post(self, **fields):
+        return self.client.post(f"{PAGE}actions/", fields)
+
+    def page(self):
+        return self.client.get(PAGE).text
+
+    def contents(self):
+        """Return the machines and files that the lab really has."""
+        kinds = (VirtualMachine, UnclusteredMachine, StoredFile)
+        items = [item for kind in kinds for item in self.lab.engine.state().all(kind)]
+        return {(item.id, getattr(item, "owner", ""), getattr(item, "power", "")) for item in items}
+
+    def until(self, condition, *, continues=True):
+        """Run the lab and the console. Without `continues`, the test takes no further step."""
+        deadline = monotonic() + PATIENCE_SECONDS
+        while not condition():
+            assert monotonic() < deadline, self.test
+            if continues and self._worker.step():
+                continue
+            self._await(self._controller.step())
+            self._incidents.evaluate(timezone.now())
+            self._changed.wait(2 * TICK_SECONDS)
+            self._changed.clear()
+            self.lab.advance(30)
+
+    def finish(self):
+        self.until(lambda: self.test.has_ended)
+        return self.test
+
+    def read_everything(self):
+        self._await(self._backend.ask(Question("reach")))
+        self._await(self._controller.step())
+
+    def restart(self):
+        self.close()
+        self._connect()
+
+    def close(self):
+        self._await(self._backend.close())
+
+    def _connect(self):
+        state = self.state
+
+        async def last_seen():
+            return state
+
+        nodes = {name: {"host": "127.0.0.1"} for name in self.lab.nodes}
+        account = StoredPassword(self.lab.password).account({"user": USER, "endpoint": "WsfcConsole", "nodes": nodes})
+        acting = Acting(WINDOWS_HANDLERS, COMMANDS, JournalStore(self.cluster.pk), True)
+        self._backend = Windows(account, partial(HyperVMirror, lists_files=True), last_seen, QUICK, acting)
+        self._changed = Event()
+        self._backend.watch(self._changed.set)
+        lease.revoke(self.cluster.pk)
+        term = lease.acquire(self.cluster.pk, PROCESS, timezone.now())
+        self._controller = Controller(self.cluster.pk, self._backend, term)
+        self._await(self._controller.step())
+        self.read_everything()
+
+    def _await(self, work):
+        return asyncio.run_coroutine_threadsafe(work, self._loop).result()
+
+
+@contextmanager
+def acting_console(lab):
+    loop = asyncio.new_event_loop()
+    thread = Thread(target=loop.run_forever, daemon=True)
+    thread.start()
+    with direct_sessions(lab, lambda *call: None):
+        console = ActingConsole(lab, loop)
+        try:
+            yield console
+        finally:
+            console.close()
+            loop.call_soon_threadsafe(loop.stop)
+            thread.join()
+            loop.close()

@@ -1,0 +1,87 @@
+"""The policy of the action test."""
+
+from dataclasses import replace
+
+import pytest
+
+from clustermgr.connections.domain.action_test import STEPS, ActionStep, ActionTest, StepKind, StepResult, StepVerdict
+from clustermgr.connections.domain.step_commands import next_command
+from clustermgr.connections.domain.step_results import after_operation, proofs, remains, stop, with_result
+from clusters.domain.commands import Command
+from clusters.domain.incidents.problems import role_problems
+from clusters.domain.items import ClusterInfo, Role, key_of
+from clusters.domain.messages import NOTHING, say
+from clusters.domain.operations import Status
+from clusters.domain.state import State
+from clusters.domain.states import Priority, RoleState, RoleType
+from vms.domain.hardware import NetworkAdapter, VirtualDisk
+from vms.domain.items import Power, VirtualMachine
+
+NAME = "selftest-0123456789ab"
+FOLDER = f"C:\\ClusterStorage\\Volume1\\{NAME}"
+DISK = VirtualDisk("disk", NAME, path=f"{FOLDER}\\{NAME}.vhdx")
+MACHINE = VirtualMachine("role", NAME, "role", "own", Power.RUNNING, disks=(DISK,))
+TEST = ActionTest(NAME, "volume", FOLDER, uuid="own", may_exist=True)
+
+
+def state_with(item):
+    return State().with_changes([(key_of(item), item)])
+
+
+def test_a_cancellation_at_each_step_only_removes_the_machine():
+    for place in range(1, STEPS.index(ActionStep(StepKind.DELETE))):
+        test, machine, sent = stop(replace(TEST, waiting=STEPS[place:]), say("action-test-cancelled")), MACHINE, []
+        while not test.has_ended:
+            wanted = next_command(test, state_with(machine))
+            if isinstance(wanted, StepResult):
+                test = with_result(test, wanted)
+            else:
+                sent.append(wanted.name)
+                test, machine = after_operation(test, Status.SUCCEEDED, NOTHING), replace(machine, power=Power.OFF)
+        assert (sent, remains(test)) == (["turn-off-vm", "delete-vm"], NOTHING)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"uuid": "another"},
+        {"uuid": ""},
+        {"name": "shop"},
+        {"disks": (DISK, DISK)},
+        {"disks": (replace(DISK, path="C:\\ClusterStorage\\Volume1\\shop\\data.vhdx"),)},
+        {"adapters": (NetworkAdapter("adapter", "LAN"),)},
+        {"dvd": "setup.iso"},
+        {"is_hardware_known": False},
+    ],
+)
+def test_no_step_touches_a_machine_that_somebody_may_use(change):
+    state = state_with(replace(MACHINE, **change))
+    assert not any(isinstance(next_command(replace(TEST, waiting=(step,)), state), Command) for step in STEPS[1:])
+
+
+def test_a_name_in_use_is_not_created():
+    assert next_command(ActionTest(NAME), state_with(MACHINE)).code == "name-used-in-cluster"
+
+
+def test_a_machine_that_is_off_proves_no_migration():
+    test = replace(TEST, waiting=(ActionStep(StepKind.LIVE_MIGRATE, MACHINE.offline_action),))
+    assert next_command(test, state_with(replace(MACHINE, power=Power.OFF))).code == "not-running"
+
+
+@pytest.mark.parametrize("status", [Status.SUCCEEDED, Status.FAILED])
+def test_a_shutdown_without_a_guest_proves_nothing(status):
+    test = replace(TEST, waiting=tuple(step for step in STEPS if step.needs_guest))
+    results = after_operation(test, status, NOTHING).results
+    assert (results[0].verdict, proofs(results)) == (StepVerdict.INCONCLUSIVE, {})
+
+
+def test_a_deletion_that_keeps_files_names_them():
+    test = replace(TEST, waiting=(ActionStep(StepKind.DELETE),))
+    ended = after_operation(test, Status.SUCCEEDED, say("hyperv-files-kept", files="kept.vhdx"))
+    assert "kept.vhdx" in dict(remains(ended).params)["why"]
+
+
+@pytest.mark.parametrize(("name", "count"), [(NAME, 0), ("selftest-web", 1)])
+def test_only_a_test_machine_fails_without_an_incident(name, count):
+    role = Role("role", name, RoleType.VIRTUAL_MACHINE, state=RoleState.FAILED, priority=Priority.LOW)
+    assert len(list(role_problems(role, state_with(ClusterInfo("self", "hv", has_quorum=True))))) == count
