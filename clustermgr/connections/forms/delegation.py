@@ -39,4 +39,5 @@ class DelegationForm(forms.Form):
         password = self.cleaned_data["password"]
         changes = {"delegation": self.cleaned_data["method"], "credential": PASSWORD}
         windows_probes.with_members(drafts.of_cluster(cluster).with_key(PASSWORD, password).with_options(**changes))
+        cluster.refresh_from_db()  # it may have been made read-only during the logon
         registration.change(cluster, {**cluster.options, **changes}, {PASSWORD: password}, by)
