@@ -1,6 +1,6 @@
 """Spreads the first reads of nodes over time, for all clusters of the process.
 
-After a start, hundreds are due at once. Together they would delay all responses, so that healthy nodes seem to hang,
+After a start, hundreds are due together. They would delay all responses, so that healthy nodes seem to hang,
 and their clusters are read again from other nodes.
 """
 
