@@ -70,7 +70,7 @@ class Observer:
 
     @property
     def is_notified(self) -> bool:
-        return self._watch is not None and self._watch.is_live
+        return self._watch is not None and self._watch.is_live and not self._reader.delivery.is_unreliable
 
     @property
     def failure(self) -> Message:
@@ -192,15 +192,22 @@ class Observer:
 
     def _notified(self, table: Table) -> None:
         freshness = self._reader.freshness
+        delivery = self._reader.delivery
         if table.name == "beat":
-            if not self.is_notified:  # changes since the last read were not announced
+            if not (self._watch and self._watch.is_live):  # changes since the last read were not announced
+                delivery.begin()
                 freshness.announce(Part.CLUSTER)
                 self._reader.lanes.resume(Read(Part.CLUSTER))
                 self._wake()
                 if address := self._reader.choice.current:
                     self._begin(self._reader.prepare_for_changes(address))
-            freshness.beat()
+            if delivery.beat():
+                self._plan(Part.CLUSTER)
+                self._wake()
+            if not delivery.is_unreliable:
+                freshness.beat()
             return
+        delivery.hear(table.rows())
         needed = self.interpreter.names.needed_after(table.rows())
         if needed.has_node_changed:
             self._reader.hold_back_groups()

@@ -8,6 +8,7 @@ from contextlib import nullcontext, suppress
 from datetime import UTC, datetime
 from itertools import count
 
+from clustermgr.backends.windows.observing.delivery import Delivery
 from clustermgr.backends.windows.observing.first_reads import first_read_turn
 from clustermgr.backends.windows.observing.freshness import Freshness
 from clustermgr.backends.windows.observing.interpreter import Interpreter, Missed
@@ -45,6 +46,7 @@ class Reader:
         self.lanes = Lanes(self._carry_out, lambda: self.choice.current is not None)
         self.freshness = Freshness()
         self.status = SourceStatus(settings)
+        self.delivery = Delivery()
         self.requests = Requests()
         self.running_nodes: frozenset[str] = frozenset()  # in small letters; others are not read
         self.reports_first_failure = False
@@ -165,6 +167,7 @@ class Reader:
         read = reply.read
         took_s = time.monotonic() - began
         self._interpreter.add(reply)
+        self.delivery.compare(reply, began)
         self.requests.answer(read, reply.order, reply)
         self._failures.pop(_source(read), None)
         if not read.node:
