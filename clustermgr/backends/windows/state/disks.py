@@ -46,6 +46,7 @@ class Disks:
     def __init__(self, facts: Facts) -> None:
         self._facts = facts
         self._groups: dict[str, None] = {}
+        self._lists_volumes = False  # a shared volume has been among the resources
 
     def note(self, identity: str) -> bool:
         """Note that a group has changed, and return whether it has or had disks."""
@@ -80,6 +81,19 @@ class Disks:
             draft.replace_all(UnclusteredDisk, _unclustered(facts))
 
     def _members(self) -> Iterator[tuple[Group | None, Member]]:
+        """Where the resources never include a shared volume, its row of the table `volumes` takes their place."""
+        listed = list(self._listed_members())
+        yield from listed
+        self._lists_volumes |= any(member.row.is_on("IsClusterSharedVolume") for _group, member in listed)
+        if self._lists_volumes:
+            return
+        known = {"", *(member.id for _group, member in listed)}
+        for identity, row in {row.guid("Id"): row for row in self._facts.rows("volumes")}.items():
+            if identity not in known:
+                as_resource = Record({**row.places, "IsClusterSharedVolume": len(row.values)}, [*row.values, True])
+                yield None, Member(identity, as_resource, NO_RECORD)
+
+    def _listed_members(self) -> Iterator[tuple[Group | None, Member]]:
         groups = self._facts.groups
         yield from ((None, member) for member in groups.loose_disks)
         for group in map(groups.by_id.__getitem__, self._groups):
