@@ -76,6 +76,8 @@ def _of_node(node: Node, own: list[tuple[VirtualMachine, Reading]], traffic: Tra
     cpu = min(round(processors / node.cpus), 100) if processors is not None and node.cpus else None
     storage = (None, None) if traffic.disks is None else _total(list(traffic.disks.values()))
     network = (None, None) if traffic.adapters is None else _total(list(traffic.adapters.values()))
+    if not traffic.adapters and any(adapter.switch for machine, _use in own for adapter in machine.adapters):
+        network = None, None  # no counter was recognized
     return Reading(cpu, _sum(use.memory_mb for _machine, use in own), *storage, None, *network)
 
 

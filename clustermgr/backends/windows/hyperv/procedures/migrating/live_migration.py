@@ -4,6 +4,7 @@ from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Declined
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.hyperv.moves import UNDER_WAY as STAGES
 from clustermgr.backends.windows.hyperv.procedures.migrating.calls import (
     UNDER_WAY,
     WRONG_STATE,
@@ -69,10 +70,13 @@ class Migration:
         self._of_stage = Read(Part.MOVES, groups=(group_name,))
         self._standstill = Standstill()
         self._statuses: set[str] = set()
+        self._is_late = False
 
     def reads(self, state: State) -> list[Read]:
         """Return the read for the stage, but not for the hundreds of migrations that may wait."""
-        return [self._of_stage] if existing(state, Role, self._before.id).status == "live-migrating" else []
+        status = existing(state, Role, self._before.id).status
+        is_unreported = self._is_late and not self._statuses and status != "queued"
+        return [self._of_stage] if status == "live-migrating" or is_unreported else []
 
     def end(self, view: View) -> str:
         """Report the progress, and return how the migration has ended, or ""."""
@@ -87,7 +91,8 @@ class Migration:
         if is_ours:
             self._statuses.add(role.status)
             self._report(view, role)
-        is_working = is_served and (is_ours or role.state is RoleState.PENDING)
+        self._is_late |= view.is_late
+        is_working = is_served and (is_ours or self._has_only_a_stage(view) or role.state is RoleState.PENDING)
         if not self._standstill.is_reached(view, is_working=is_working):
             return ""
         return LEFT_THE_QUEUE if self._statuses == {"queued"} else STAYED
@@ -100,6 +105,10 @@ class Migration:
             await send_cancellation(self._run, role)
         except Declined as refusal:
             self.not_cancelled = self.not_cancelled if refusal.win32 == WRONG_STATE else refusal.message
+
+    def _has_only_a_stage(self, view: View) -> bool:
+        """Return whether the migration is in progress, although the status of its resource has never said so."""
+        return not self._statuses and any(row.code("MigrationState") in STAGES for row in view.records("moves"))
 
     def _report(self, view: View, role: Role) -> None:
         if role.status == "queued":

@@ -28,9 +28,11 @@ async def confirm_no_restart(run: Run, plan: MovePlan, logs: MigrationLogs) -> N
     restarted = await has_restarted(run, plan)
     if restarted is False or is_completed(events := await logs.events()):
         return
-    if restarted is None:
+    lost = lost_node(run.state, plan.before.owner)
+    # Without any sign of a failure, a short uptime may only mean that Hyper-V counts it for each host.
+    if restarted is None or not (lost or has_errors(events)):
         raise Unknown(with_events(say("hyperv-migration-unconfirmed", node=plan.target), events))
-    why = lost_node(run.state, plan.before.owner) or cause_of(events) or say("hyperv-migration-reason-in-logs")
+    why = lost or cause_of(events) or say("hyperv-migration-reason-in-logs")
     raise Failed(with_events(restart_message(plan, why), events))
 
 
