@@ -9,6 +9,9 @@ from clusters.contract.access_checks import AccessFinding, AccessVerdict, Option
 LISTEN_SECONDS = 60
 """The shortest time for which a self-test waits for notifications, unless the user chooses another."""
 
+ASSUMED = "assumed-"
+"""The prefix of checks that are assumptions of the backend."""
+
 Progress = Callable[[int], object]
 """Receives the percentage that is done."""
 
@@ -19,6 +22,11 @@ class SelfTestSection:
 
     node: str
     findings: tuple[AccessFinding, ...]
+
+    @property
+    def has_assumptions(self) -> bool:
+        """Whether the section only says what follows from the others."""
+        return any(finding.check.startswith(ASSUMED) for finding in self.findings)
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from clusters.domain.versions.profiles import find_profile
 from tests.winlab.control import Control
+from tests.winlab.disagreeing.switches import SWITCHES, disagree
 from tests.winlab.lab import READER, USER, Lab
 from tests.winlab.mixed import mix
 from tests.winlab.server.addresses import HTTP_PORT, HTTPS_PORT
@@ -21,6 +22,7 @@ from tests.winlab.versions import BUILDS
 def main() -> None:
     parser = _parser()
     arguments = parser.parse_args()
+    arguments.german |= "language" in arguments.disagree
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     sys.stdout.reconfigure(line_buffering=True)
     with suppress(KeyboardInterrupt), ExitStack() as stack:
@@ -31,6 +33,7 @@ def main() -> None:
         for lab in labs:
             if arguments.mixed:
                 mix(lab)
+            disagree(lab, *arguments.disagree)
             lab.follow_real_time(arguments.speed)
         print(_as_json(labs) if arguments.json else _as_text(labs))
         _obey(Control(labs))
@@ -47,6 +50,14 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--machines", type=int, default=12)
     parser.add_argument("--german", action="store_true", help="Windows has German names and texts")
     parser.add_argument("--mixed", action="store_true", help="also replicas, a storage pool and other types of roles")
+    parser.add_argument(
+        "--disagree",
+        nargs="+",
+        default=[],
+        choices=SWITCHES,
+        metavar="NAME",
+        help="make assumptions false: %(choices)s",
+    )
     parser.add_argument("--speed", type=_positive, default=1, help="seconds of the cluster in each real second")
     parser.add_argument("--json", action="store_true", help="print names, passwords and options as one line")
     return parser

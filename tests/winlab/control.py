@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TypeVar
 
 from tests.winlab import mixed
+from tests.winlab.disagreeing import switches
 from tests.winlab.lab import Lab
 from tests.winlab.node import LabNode
 from tests.winlab.reads import READS
@@ -41,6 +42,7 @@ replication VM MODE HEALTH  {", ".join(mixed.MODES)}; {", ".join(mixed.HEALTH)}
 pool NAME STATE      add or change a storage pool: {", ".join(mixed.POOL_STATES)}
 password TEXT        change the password
 cau add-role         Cluster-Aware Updating: add-role, remove-role, start or stop a run
+disagree NAME...     make assumptions false: {", ".join(switches.SWITCHES)}
 flood NUMBER         send so many notifications
 status               the state, sessions and logons of each node, as JSON
 use NAME             the following lines are for this cluster
@@ -104,7 +106,9 @@ def _change_cluster(lab: Lab, line: str) -> list[str]:
             mixed.put_pool(lab, name, _find(mixed.POOL_STATES, state, "state"))
         case "cau", _:
             _control_cau(lab, " ".join(words).lower())
-        case "replication" | "pool", _:
+        case "disagree", [_, *_]:
+            switches.disagree(lab, *words)
+        case "replication" | "pool" | "disagree", _:
             raise ValueError(f"this is not the form of {verb}; see help")
         case _:
             return lab.run(line)

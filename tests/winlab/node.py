@@ -10,6 +10,7 @@ from clustermgr.backends.simulator.engine.records import Service
 from clusters.domain.items import Node
 from tests.winlab import module
 from tests.winlab.calls import respond
+from tests.winlab.disagreeing.distortions import Distortion
 from tests.winlab.logs.event_log import EventLog
 from tests.winlab.server.certificates import Certificate, certificate
 from tests.winlab.server.output import Step
@@ -49,6 +50,8 @@ class LabNode(Server):
     parts_before_end: int | None = None  # a file that comes in parts ends too early, without an error
     refuses_after_boot_s = 0.0  # real time without logons, after it has got power and again after it has joined
     quota_fault = 0  # the code with which WinRM refuses new sessions
+    distortions: Collection[Distortion] = ()
+    slow_read_s = 12.0  # with the switch "fast-reads"
     clock_offset_s = 0.0
     script_characters = 0  # that it has received, with their parameters
     module_version = module.VERSION
@@ -131,4 +134,7 @@ class LabNode(Server):
 
     def respond(self, session: Session, steps: list[Step]) -> Iterable[Any]:
         self.calls.append(steps)
-        return respond(self, session, steps)
+        output = respond(self, session, steps)
+        for distort in self.distortions:
+            output = distort(self, steps, output)
+        return output

@@ -9,7 +9,8 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.connections.presenters.connection import MARKS, HostRow
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
-from clusters.contract.self_tests import SelfTestSection
+from clusters.contract.self_tests import ASSUMED, SelfTestSection
+from clusters.domain.messages import say
 from clusters.domain.values.legible import legible
 from clusters.presenters.words.sentences import sentence
 
@@ -62,7 +63,7 @@ def result_groups(sections: Iterable[SelfTestSection]) -> tuple[ResultGroup, ...
 
 def summary(sections: Sequence[SelfTestSection]) -> ResultGroup | None:
     """Return all results as one group; None without results."""
-    findings = tuple(finding for section in sections for finding in section.findings)
+    findings = tuple(finding for section in sections if not section.has_assumptions for finding in section.findings)
     return _group(SelfTestSection("", findings)) if findings else None
 
 
@@ -80,16 +81,27 @@ def _group(section: SelfTestSection) -> ResultGroup:
     counts = Counter(finding.verdict for finding in section.findings)
     present = [verdict for verdict in WORST_FIRST if counts[verdict]]
     shape, tone, _word = MARKS[present[0]]
+    name = legible(section.node) or _("Whole cluster")
+    is_open = not section.node or present[0] is not AccessVerdict.WELL
+    if section.has_assumptions:
+        name = _("Assumptions about Windows")
+        is_open = present[0] is AccessVerdict.WARNING
     return ResultGroup(
-        name=legible(section.node) or _("Whole cluster"),
+        name=name,
         shape=shape,
         tone=tone,
         counts=" · ".join(f"{MARKS[verdict][2]}: {counts[verdict]}" for verdict in present),
-        is_open=not section.node or present[0] is not AccessVerdict.WELL,
+        is_open=is_open,
         rows=tuple(map(_row, section.findings)),
     )
 
 
+def _title(check: str) -> str:
+    if check.startswith(ASSUMED):
+        return sentence(say("assumption", claim=check.removeprefix(ASSUMED)))
+    return str(TITLES.get(check, check))
+
+
 def _row(finding: AccessFinding) -> HostRow:
     shape, tone, word = MARKS[finding.verdict]
-    return HostRow(str(TITLES.get(finding.check, finding.check)), shape, tone, str(word), sentence(finding.message))
+    return HostRow(_title(finding.check), shape, tone, str(word), sentence(finding.message))

@@ -5,6 +5,7 @@ import asyncio
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.remoting.account import Account, MarkRefused
 from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymiser
+from clustermgr.backends.windows.selftest.assumption_findings import assumption_section
 from clustermgr.backends.windows.selftest.findings import sections
 from clustermgr.backends.windows.selftest.measurements import Measurements
 from clustermgr.backends.windows.selftest.procedure import Procedure
@@ -24,4 +25,7 @@ async def run_self_test(
 
 def report(measurements: Measurements) -> SelfTestReport:
     results = sections(measurements)
-    return SelfTestReport(results, recording(measurements, results, Anonymiser(measurements.rows("networks"))))
+    return SelfTestReport(
+        (*results, assumption_section(results)),
+        recording(measurements, results, Anonymiser(measurements.rows("networks"))),
+    )

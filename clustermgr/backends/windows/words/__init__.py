@@ -2,6 +2,7 @@
 
 from clustermgr.backends.windows.words import (
     acting,
+    assumptions,
     checks,
     endpoint,
     environment,
@@ -25,6 +26,7 @@ from clusters.presenters.words.sentences import catalogue_plus
 
 TEXTS = catalogue_plus(
     acting.SENTENCES,
+    assumptions.SENTENCES,
     checks.SENTENCES,
     endpoint.SENTENCES,
     environment.SENTENCES,

@@ -1,0 +1,253 @@
+"""The table of what the console assumes about Windows without proof.
+
+The self-test and docs/developers/tested.md are written from it. The lab has a switch with the name of each entry.
+"""
+
+from dataclasses import dataclass
+
+from django.utils.functional import Promise
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+
+@dataclass(frozen=True, slots=True)
+class Assumption:
+    claim: Promise
+    if_false: Promise
+    remedy: Promise
+    confirmed_by: str = ""  # the code of a passed result of the self-test
+    refuted_by: tuple[str, ...] = ()  # codes of its results, and checks that warn or fail
+    why_no_switch: str = ""
+
+
+CHECK_RIGHTS = lazy("Check the rights of the account.")
+REPORT = lazy("Report this, with the recording of the self-test.")
+NO_REMEDY = lazy("You need not do anything.")
+USE_MANAGER = lazy("Use Failover Cluster Manager for this.")
+INSTALL_AGAIN = lazy("Install the current endpoint, or connect without it.")
+
+ASSUMPTIONS = {
+    "second-hop": Assumption(
+        lazy("Migrations need no second hop."),
+        lazy("Live migration fails; quick migration still works."),
+        lazy("Use an endpoint with a service account, or switch on delegation."),
+    ),
+    "subscription": Assumption(
+        lazy("The account may subscribe to changes."),
+        lazy("The console reads every 3 seconds."),
+        CHECK_RIGHTS,
+        confirmed_by="self-test-subscribed",
+        refuted_by=("subscription",),
+    ),
+    "notifications": Assumption(
+        lazy("Notifications arrive from all nodes."),
+        lazy("One change appears up to 2 minutes late. Then the console reads every 3 seconds."),
+        REPORT,
+        refuted_by=("delivery",),
+    ),
+    "prompt-start": Assumption(
+        lazy("Actions begin within 5 seconds."),
+        lazy("The operation fails, although its effect appears later."),
+        lazy("Check the object before you try again."),
+    ),
+    "error-codes": Assumption(
+        lazy("Refusals contain a Win32 code."),
+        lazy("The console recognizes or shows their text."),
+        NO_REMEDY,
+    ),
+    "stored-settings": Assumption(
+        lazy("Windows stores priority and failback hours."),
+        lazy("The change fails, and names the setting."),
+        USE_MANAGER,
+    ),
+    "volume-state": Assumption(
+        lazy("Only read-only accounts are refused the state of volumes."),
+        lazy("The console refuses actions."),
+        lazy("Override this on the page Connection."),
+    ),
+    "logons": Assumption(
+        lazy("Nodes accept the right password, also while starting."),
+        lazy("The console uses other nodes, and retries slowly."),
+        lazy("Check Netlogon and the NTLM policy on the node."),
+    ),
+    "endpoint": Assumption(
+        lazy("The endpoint accepts the account."),
+        lazy("Connecting fails with the cause."),
+        INSTALL_AGAIN,
+        confirmed_by="self-test-logon-to-endpoint",
+        refuted_by=("windows-endpoint-missing",),
+    ),
+    "file-system": Assumption(
+        lazy("Cmdlets in the endpoint can resolve paths."),
+        lazy("Functions of the endpoint call them."),
+        INSTALL_AGAIN,
+    ),
+    "full-language": Assumption(
+        lazy("PowerShell runs in full language mode."),
+        lazy("Connecting fails with the cause."),
+        lazy("Sign the endpoint, and allow the signer in App Control."),
+        confirmed_by="self-test-versions",
+        refuted_by=("windows-language-constrained",),
+    ),
+    "quotas": Assumption(
+        lazy("WinRM allows enough sessions."),
+        lazy("The console names the quota."),
+        lazy("Raise that quota on the node."),
+        refuted_by=("windows-too-many-sessions", "windows-too-many-sessions-of-endpoint"),
+    ),
+    "idle-sessions": Assumption(
+        lazy("Nodes keep idle sessions."),
+        lazy("The console opens new ones."),
+        NO_REMEDY,
+    ),
+    "namespaces": Assumption(
+        lazy("The documented rights suffice."),
+        lazy("The console names the missing data and right."),
+        CHECK_RIGHTS,
+        confirmed_by="self-test-has-rights",
+        refuted_by=("rights",),
+    ),
+    "fast-reads": Assumption(
+        lazy("Reads take a few seconds."),
+        lazy("Changes appear that much later."),
+        lazy("Check the load of the node."),
+        confirmed_by="self-test-read",
+        refuted_by=("self-test-read-slow",),
+    ),
+    "machine-list": Assumption(
+        lazy("One node lists all machines."),
+        lazy("The console asks each node."),
+        lazy("Give each node an address."),
+        confirmed_by="self-test-machines-complete",
+        refuted_by=("machine-list", "self-test-machine-list-absent"),
+    ),
+    "summaries": Assumption(
+        lazy("WMI returns summaries of machines."),
+        lazy("The console uses Get-VM."),
+        INSTALL_AGAIN,
+    ),
+    "machine-rows": Assumption(
+        lazy("Hyper-V reports its machines."),
+        lazy("The console warns, and uses the cluster's states."),
+        CHECK_RIGHTS,
+        confirmed_by="self-test-machines-complete",
+    ),
+    "event-ids": Assumption(
+        lazy("Events have the published IDs."),
+        lazy("Changes lack their causes."),
+        REPORT,
+    ),
+    "migration-status": Assumption(
+        lazy("Resources report live migrations."),
+        lazy("No progress appears. Queued migrations can count as failed."),
+        REPORT,
+        confirmed_by="self-test-migration-seen",
+        refuted_by=("migration-status",),
+    ),
+    "uptime": Assumption(
+        lazy("Uptime continues through a migration."),
+        lazy("Events confirm the migration; otherwise its result is unknown."),
+        lazy("Check the uptime inside the guest."),
+    ),
+    "counters": Assumption(
+        lazy("Counters are named after disks and adapters."),
+        lazy("Storage and network use are unknown."),
+        REPORT,
+        confirmed_by="self-test-counters-found",
+        refuted_by=("counters",),
+    ),
+    "listed-volumes": Assumption(
+        lazy("Shared volumes are listed as resources."),
+        lazy("The console reads them separately."),
+        NO_REMEDY,
+    ),
+    "newer-columns": Assumption(
+        lazy("Newer versions report drain errors and failback."),
+        lazy("The console follows the roles."),
+        NO_REMEDY,
+    ),
+    "language": Assumption(
+        lazy("Windows is in English."),
+        lazy("The console uses numbers and types."),
+        NO_REMEDY,
+    ),
+    "role-names": Assumption(
+        lazy("Virtual Machine Manager is not used."),
+        lazy("The console accepts its names, and keeps its mark."),
+        NO_REMEDY,
+    ),
+    "domain": Assumption(
+        lazy("Nodes belong to a domain."),
+        lazy("The connection tests warn."),
+        lazy("Use the same local account on each node."),
+    ),
+    "edition": Assumption(
+        lazy("Nodes do not run Azure Local."),
+        lazy("The console refuses patching."),
+        lazy("Use the updates of Azure Local."),
+    ),
+    "update-task": Assumption(
+        lazy("The update task starts remotely."),
+        lazy("Patching fails with Windows' error."),
+        lazy("Install the updates on the node itself."),
+    ),
+    "lasting-pause": Assumption(
+        lazy("Nodes stay paused after a restart."),
+        lazy("Patching stops before the next round."),
+        lazy("Drain the node, and patch it again."),
+    ),
+    "updating": Assumption(
+        lazy("Cluster-Aware Updating answers remotely."),
+        lazy("Each patching run pauses once."),
+        lazy("Check that no updates are being installed, then continue."),
+    ),
+    "reports": Assumption(
+        lazy("Screens, logs and validation work remotely."),
+        lazy("Only that request fails."),
+        USE_MANAGER,
+    ),
+    "kerberos": Assumption(
+        lazy("Kerberos works with Active Directory."),
+        lazy("Connecting fails with the cause."),
+        lazy("Use an endpoint with a service account, or NTLM."),
+        why_no_switch="needs a domain controller",
+    ),
+    "scripts": Assumption(
+        lazy("Scripts and signatures work in PowerShell 5.1."),
+        lazy("Calls fail with Windows' error."),
+        REPORT,
+        why_no_switch="needs Windows",
+    ),
+    "meanings": Assumption(
+        lazy("Numbers and orders mean what is published."),
+        lazy("Details can be wrong, unnoticed."),
+        lazy("Compare the details with Failover Cluster Manager."),
+        why_no_switch="such replies look correct",
+    ),
+}
+
+
+def _claim(name: str) -> str:
+    return str(ASSUMPTIONS[name].claim) if name in ASSUMPTIONS else name
+
+
+def _otherwise(name: str) -> str:
+    """A stored result can name an assumption that the table no longer has."""
+    found = ASSUMPTIONS.get(name)
+    return f"{found.if_false} {found.remedy}" if found else ""
+
+
+SENTENCES = Sentences(
+    {
+        "assumption": lazy("Assumed: %(claim)s"),
+        "assumption-confirmed": lazy("The replies of this cluster confirm this."),
+        "assumption-false": lazy("Not true on this cluster. %(otherwise)s"),
+        "assumption-open": lazy("If this is not true: %(otherwise)s"),
+    },
+    {
+        ("assumption", "claim"): _claim,
+        ("assumption-false", "otherwise"): _otherwise,
+        ("assumption-open", "otherwise"): _otherwise,
+    },
+)

@@ -1,0 +1,1 @@
+"""Makes the opposite of an open assumption true."""

@@ -1,0 +1,113 @@
+"""For each open assumption of the product's table, under its name: what makes the opposite true in a lab."""
+
+from collections.abc import Callable
+from typing import Any
+
+from tests.winlab.disagreeing import distortions
+from tests.winlab.disagreeing.distortions import Distortion, blank, rows_changed
+from tests.winlab.environment import manage_with_vmm
+from tests.winlab.lab import Lab
+from tests.winlab.server.server import ENDPOINT
+
+Switch = Callable[[Lab], object]
+WRONG_STATE = 5023
+
+
+def disagree(lab: Lab, *names: str) -> None:
+    """Make these assumptions false, until the lab ends. Raises ValueError."""
+    if unknown := [name for name in names if name not in SWITCHES]:
+        raise ValueError(f"there is no switch {unknown[0]}; there are {', '.join(SWITCHES)}")
+    with lab.present():
+        for name in names:
+            SWITCHES[name](lab)
+
+
+def _set(**faults: Any) -> Switch:
+    return lambda lab: lab.set(**faults)
+
+
+def _adding(fault: str, *values: object) -> Switch:
+    """Keeps what other switches have put into the list."""
+
+    def switch(lab: Lab) -> None:
+        for node in lab.nodes.values():
+            setattr(node, fault, (*getattr(node, fault), *values))
+
+    return switch
+
+
+def _distorting(*changes: Distortion) -> Switch:
+    return _adding("distortions", *changes)
+
+
+def _refuse_without_codes(lab: Lab) -> None:
+    lab.commands.omits_codes = True
+    lab.commands.refused = {**lab.commands.refused, "Move-ClusterGroup": WRONG_STATE}
+
+
+def _ignore_settings(lab: Lab) -> None:
+    lab.commands.ignored = (*lab.commands.ignored, "Priority", "FailbackWindowStart", "FailbackWindowEnd")
+
+
+def _refuse_logons(lab: Lab) -> None:
+    """The second node always refuses, and each node for a minute after its start."""
+    lab.set(refuses_after_boot_s=60)
+    for node in list(lab.nodes.values())[1:2]:
+        node.refuses_logons = True
+
+
+def _end_sessions(lab: Lab) -> None:
+    """Acts once, on the sessions that are open now."""
+    for node in lab.nodes.values():
+        node.lose_sessions()
+
+
+def _speak_german(lab: Lab) -> None:
+    if not lab.is_german:
+        raise ValueError("the language cannot change in a running lab; start it with --disagree language")
+
+
+def _only_own(node: Any, row: dict[str, Any]) -> dict[str, Any] | None:
+    return {} if row["HostComputerSystemName"].lower() == node.name.lower() else None
+
+
+SWITCHES: dict[str, Switch] = {
+    "second-hop": _adding("needs_second_hop", "Move-ClusterVirtualMachineRole"),
+    "subscription": _adding("failing", "Watch-WsfcCluster"),
+    "notifications": _set(loses_events=True),
+    "prompt-start": lambda lab: _distorting(distortions.late_moves())(lab),
+    "error-codes": _refuse_without_codes,
+    "stored-settings": _ignore_settings,
+    "endpoint": _adding("denied_endpoints", ENDPOINT),
+    "logons": _refuse_logons,
+    "file-system": _set(hides_file_system=True),
+    "full-language": _set(is_constrained=True),
+    "quotas": _set(quota_fault=0x803381E4),
+    "idle-sessions": _end_sessions,
+    "namespaces": _adding("denied_namespaces", "root/cimv2"),
+    "summaries": _set(has_summaries=False),
+    "machine-rows": _adding("empty", "machines"),
+    "role-names": manage_with_vmm,
+    "domain": _set(is_in_workgroup=True),
+    "edition": _set(is_azure_local=True),
+    "fast-reads": _distorting(distortions.slow_reads),
+    "machine-list": _distorting(rows_changed("machines", _only_own)),
+    "event-ids": _distorting(rows_changed("log", lambda _node, row: {"Id": row["Id"] + 30_000})),
+    "migration-status": _distorting(*(blank(table, "ResourceSpecificData1") for table in ("resources", "moves"))),
+    "uptime": lambda lab: _distorting(distortions.uptime_per_host())(lab),
+    "counters": _distorting(
+        *(rows_changed(table, lambda _node, row: {"Name": row["Name"][::-1]}) for table in ("diskload", "networkload"))
+    ),
+    "listed-volumes": _distorting(
+        rows_changed("resources", lambda _node, row: None if row["IsClusterSharedVolume"] else {})
+    ),
+    "newer-columns": _distorting(
+        blank("nodes", "DrainErrorCode", "NodeFailbackStatus"), blank("rules", "SoftAntiAffinity")
+    ),
+    "language": _speak_german,
+    "update-task": _adding("failing", "Start-ScheduledTask"),
+    "lasting-pause": _distorting(distortions.resuming_after_restart),
+    "updating": _adding("failing", "Get-CauRun", "Get-CauReport", "Set-CauClusterRole"),
+    "volume-state": _distorting(distortions.denied("Get-ClusterSharedVolumeState")),
+    "reports": _adding("failing", "Get-WsfcScreen", "Get-WsfcClusterLog", "Test-WsfcCluster"),
+}
