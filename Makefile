@@ -11,7 +11,7 @@ NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
 unexport PYTHONDONTWRITEBYTECODE  # each of the many programs would compile all modules again
 
-.PHONY: help run install test check bench full libraries pictures lab winlab
+.PHONY: help run install test check bench full libraries pictures recorder lab winlab
 
 help: ## list what can be made
 	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -62,6 +62,9 @@ libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne
 
 pictures: .venv/.development $(NOVNC) ## take the pictures of the README and the tour again; needs Chromium
 	$(BIN)/python -m tests.pictures
+
+recorder: .venv/.development ## write Export-ClusterRecording.ps1 again, after a change of the module or the self-test
+	$(BIN)/python -m clustermgr.backends.windows.recorder.script clients/powershell/Export-ClusterRecording.ps1
 
 lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or VERB=stop (docs/developers/tests.md)
 	@tests/lab/lab $(VERB)

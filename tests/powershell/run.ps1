@@ -7,7 +7,7 @@ $ErrorActionPreference = 'Stop'
 $passed = 0
 $failed = 0
 
-$folders = 'clustermgr/backends/windows/powershell', 'clients/powershell/ClusterConsole'
+$folders = 'clustermgr/backends/windows/powershell', 'clients/powershell', 'clients/powershell/ClusterConsole'
 foreach ($file in $folders | ForEach-Object { [System.IO.Directory]::GetFiles("$PSScriptRoot/../../$_") }) {
     $findings = & "$PSScriptRoot/check51.ps1" $file
     if ($LASTEXITCODE) { $failed++; Write-Output 'FAILED Windows PowerShell 5.1' $findings } else { $passed++ }

@@ -9,6 +9,7 @@ from clusters.domain.placement.needs import Lack, LacksOf
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.recorded import is_recorded
 from clusters.domain.versions.windows_versions import is_windows
 from vms.domain.file_places import FilePlace, file_places
 from vms.domain.hardware import Firmware
@@ -21,8 +22,8 @@ NOT_ALLOWED = "not-allowed"
 
 
 def is_real(state: State) -> bool:
-    """Return whether a hypervisor is read, so that what is not in the state may still exist."""
-    return Trait.WINDOWS in state.cluster.traits or Trait.MACHINE_FILES in state.cluster.traits
+    """Return whether a hypervisor is read or was recorded, so that what is not in the state may still exist."""
+    return Trait.WINDOWS in state.cluster.traits or Trait.MACHINE_FILES in state.cluster.traits or is_recorded(state)
 
 
 class MachineNeeds:

@@ -1,4 +1,4 @@
-"""Adds a simulated cluster from a file: a copy that was downloaded, or any scenario."""
+"""Adds a simulated cluster from a file: the recording of a real cluster, a downloaded copy, or any scenario."""
 
 from asgiref.sync import async_to_sync
 from django.conf import settings

@@ -1,11 +1,13 @@
 """The second and last step of the wizard for a cluster from a file."""
 
+from django.conf import settings
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_safe
 
 from clustermgr.connections.views.adding import superuser_view
 from clustermgr.connections.views.wizard_steps import KIND, WizardStep
@@ -51,3 +53,12 @@ def page(request: UserRequest) -> HttpResponse:
     response = render(request, "rehearsals/copies/file.html", context, status=422 if form.errors else 200)
     give_ticket(response, address)
     return response
+
+
+@require_safe
+@superuser_view
+def script(request: UserRequest) -> HttpResponse:
+    """Download the script that records a Windows cluster."""
+    text = import_string(settings.BACKEND_RECORDER)().replace("\n", "\r\n")
+    headers = {"Content-Disposition": 'attachment; filename="Export-ClusterRecording.ps1"'}
+    return HttpResponse(text, "text/plain; charset=utf-8", headers=headers)

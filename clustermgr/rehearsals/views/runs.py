@@ -14,8 +14,10 @@ from clustermgr.rehearsals.presenters.rows import rehearsal_lines
 from clustermgr.rehearsals.services import nights as rehearsal_nights
 from clustermgr.rehearsals.services import runs as rehearsal_runs
 from clustermgr.rehearsals.words.outcomes import outcome_sentence
+from clusters.domain.verdicts.recorded import remarks_on_recording
 from clusters.models import Cluster, Copy
 from clusters.operations.services import Refused
+from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page
 from clusters.views.sheets import sheet_response
 from clusters.views.visit import Visit
@@ -39,6 +41,7 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         "is_changed": bool(done),
         "report": present_rehearsals(compared, cluster.slug, done) if compared else None,
         "warnings": list(rehearsal_page.warnings(cluster, nightly, timezone.now())),
+        "recording_notes": [sentence(remark) for remark in remarks_on_recording(visit.snapshot.state.cluster)],
         "nightly": nightly,
         "original": _original(visit),
         **_progress(visit),

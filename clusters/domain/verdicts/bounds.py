@@ -44,6 +44,8 @@ def bounds(judge: Judge, at_once: bool) -> Bounds:
     """Return the bounds of a cluster after the outages that it has suffered."""
     roles = _RoleBounds(judge.failover)
     found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
+    if missing := judge.completeness.missing:
+        found.append(Bounds(len(judge.storage.serving), 0, missing, (), frozenset()))
     if judge.counts_votes:
         found.append(_of_votes(judge, at_once, min(one.hoped for one in found)))
     found.sort(key=lambda one: one.hoped)

@@ -12,6 +12,7 @@ from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.recorded import completeness
 from clusters.domain.verdicts.storage import Storage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
@@ -44,6 +45,7 @@ class Judge:
         self.clones = clones.places_of_clones(state, self.failover.capacity)
         self.away = frozenset[str]()
         self.drained = frozenset[str]()
+        self.completeness = completeness(state)
         self._at_present = votes.at_present(state)
         self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
 
@@ -68,6 +70,7 @@ class Judge:
             return counted
         has_witness = not any(earlier.witness for earlier in self.votes.outages)
         return join((
+            self.completeness,
             counted,
             *(self.storage.without_nodes(self.away, before, has_witness) if self.away != before else ()),
             *map(self.storage.without_volume, outage.volumes),

@@ -26,6 +26,7 @@ from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.storage_pools import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.file_shares import FileShare
+from clusters.domain.verdicts.recorded import remarks_on_recording
 from clusters.domain.versions.profiles import PROFILES
 
 OF_MACHINES = {
@@ -149,6 +150,7 @@ RESOURCE = each_of(_resource_id)
 RULES: Rules = {
     ClusterInfo: {
         "id": kept, "profile": kept, "current_host": NODE, "properties": _properties, "empty_sites": SITE,
+        "remarks": lambda names, info, _: tuple(note for note in remarks_on_recording(info) if not note.params),
     },
     Node: {**like_id(NODE), "hardware": labelled("hardware"), "site": SITE},
     Network: {**like_id(NETWORK), "subnet": lambda names, item, _: f"{_network_address(names, item.id, 0)}/24"},

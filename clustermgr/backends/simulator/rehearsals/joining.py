@@ -8,6 +8,7 @@ from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.results import Obstacle, Outcome
 from clusters.domain.forecast import Forecast
 from clusters.domain.messages import say
+from clusters.domain.verdicts.recorded import INCOMPLETE
 from clusters.domain.verdicts.verdict import Limit, Verdict
 
 
@@ -21,6 +22,9 @@ def joined_trial(trial: Trial, verdict: Verdict, plan: Forecast | None, running:
         return Trial(Outcome(case, results.Verdict.STOPS, lost=running), lacks_quorum=True)
     if outcome.verdict is results.Verdict.STOPS and not lacks_quorum:
         return _without_result(outcome, verdict)
+    is_incomplete = any(fact.message == INCOMPLETE for fact in verdict.missing)
+    if is_incomplete and case.drill is RehearsalKind.VOLUME and not outcome.lost_groups:
+        return _without_result(outcome, verdict)  # the missing facts may hide a group on this volume
     if plan:
         trial = _as_planned(trial, verdict, plan)
     if verdict.reasons and trial.outcome.verdict is not results.Verdict.BLOCKED:

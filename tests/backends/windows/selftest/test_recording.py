@@ -7,13 +7,13 @@ import re
 import pytest
 
 from clustermgr.backends.windows.reads import Reply
+from clustermgr.backends.windows.recorder.replay import replies_in, state_after
 from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymiser
 from clustermgr.backends.windows.selftest.anonymising.pseudonyms import PUBLIC_GUIDS
 from clustermgr.backends.windows.selftest.findings import sections
 from clustermgr.backends.windows.selftest.recording import recording
 from clusters.domain import codec
 from clusters.domain.items import Role
-from tests.backends.windows.selftest.replay import replies_in, state_after
 from tests.backends.windows.selftest.running import measure
 from tests.winlab.lab import USER, Lab
 

@@ -1,25 +1,27 @@
 """The console understands every recording in tests/backends/windows/recordings."""
 
 import json
+from pathlib import Path
 
 import pytest
 
 from clustermgr.backends.windows.history.records import parse_records
 from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.recorder.replay import replies_in, state_after
 from clustermgr.backends.windows.selftest.recording import FORMAT
 from clustermgr.backends.windows.tables import rows_of
 from clusters.domain import codec
 from clusters.domain.items import Disk, Network, Node, Role
 from clusters.domain.states import RoleState
-from tests.backends.windows.selftest.replay import FOLDER, replies_in, state_after
 from vms.domain.items import VirtualMachine
 
+FOLDER = Path(__file__).parent.parent / "recordings"
 NO_ROLES = (3, 4, 5)  # GroupType: temporary, shared volume, storage pool
 
 
 @pytest.fixture(scope="module", params=sorted(FOLDER.glob("*.json")), ids=lambda path: path.stem)
 def replies(request):
-    recording = json.loads(request.param.read_text(encoding="utf-8"))
+    recording = json.loads(request.param.read_text(encoding="utf-8-sig"))
     assert recording["format"] == FORMAT
     return replies_in(recording)
 

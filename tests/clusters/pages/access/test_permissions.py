@@ -73,6 +73,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
 SUPERUSER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "add": (),
     "add-file": (),
+    "add-file-script": (),
     "add-step": ("name",),
     "approval-level": ("ams",),
     "approval-general-level": (),

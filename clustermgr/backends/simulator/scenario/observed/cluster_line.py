@@ -71,7 +71,7 @@ CLUSTER = VerbLayout(
     "cluster",
     Shape(
         ClusterInfo, notations={"current_host": A_NODE},
-        without=("speed", "alive", "hint", "remarks", "traits", "read_only_properties", "updating"),
+        without=("speed", "alive", "hint", "traits", "read_only_properties", "updating"),
     ),
     title="id",
     implied=["profile", "properties"],

@@ -11,6 +11,7 @@ from clustermgr.backends.simulator.scenario.observed.layouts import Scene, Value
 from clustermgr.backends.simulator.scenario.observed.notations import TEXT, TITLE, time_text
 from clustermgr.backends.simulator.scenario.observed.texts import NONE, escaped, quoted
 from clusters.domain.state import State
+from clusters.domain.verdicts.recorded import remarks_on_recording
 from clusters.domain.versions.profiles import PROFILES
 from clusters.domain.versions.properties import normalized
 
@@ -41,6 +42,7 @@ def _cluster(scene: Scene, zone: tzinfo) -> Iterator[str]:
     changed = {name: text for name, text in sorted(info.properties) if usual.get(name) != text}
     checked = {name: text for name, text in changed.items() if name in usual and _is_accepted(scene, name, text)}
     values = layout.shape.values(info) | {"properties": tuple((usual | changed).items())}
+    values["remarks"] = remarks_on_recording(info)
     name, *others = _words(layout, values, scene)
     yield " ".join([
         layout.verb, cluster_line.OBSERVED, name, f"profile={info.profile}", f"at={time_text(scene.at)}",

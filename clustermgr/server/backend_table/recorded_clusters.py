@@ -1,0 +1,27 @@
+"""Turns the recording of a Windows cluster into the set-up of a simulated one."""
+
+from zoneinfo import ZoneInfo
+
+from clustermgr.backends.windows.recorder.replay import recorded_state
+from clustermgr.server.backend_table.setups import write_setup
+from clusters.contract.backend import Refused
+from clusters.domain.messages import say
+from clusters.domain.text.text_files import encoding_of
+from clusters.forms.time_zones import own_zone
+
+BEGINNING_BYTES = 1024
+SCRIPT_START = "<#"  # the script is easily chosen instead of its file
+
+
+def is_recording(raw: bytes) -> bool:
+    """Return whether the file is meant as a recording. No scenario begins like JSON or like the script."""
+    beginning = raw[:BEGINNING_BYTES].decode(encoding_of(raw), "replace")
+    return beginning.lstrip("\ufeff \t\r\n").startswith(("{", "[", SCRIPT_START))
+
+
+def recorded_setup(text: str) -> str:
+    """Return the set-up in the time zone of the console, because a recording has none. Raises Refused."""
+    if text.startswith(SCRIPT_START):
+        raise Refused(say("windows-recording-other-file"))
+    state, at = recorded_state(text)
+    return write_setup(state, at, ZoneInfo(own_zone()), state.cluster.name)
