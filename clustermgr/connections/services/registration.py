@@ -67,7 +67,7 @@ def add(plan: Registration, by: User | None = None) -> Cluster:
 def change(cluster: Cluster, options: Mapping[str, Any], keys: Mapping[str, Secret], by: User | None = None) -> None:
     """Change the connection, and delete keys that the options no longer name. Raises keyring.UnreadableSecret."""
     names = {name for name in {*cluster.options, *options} if cluster.options.get(name) != options.get(name)}
-    before, after = (f"delegation: {delegation_of(each) or 'off'}" for each in (cluster.options, options))
+    before, after = (f"delegation: {delegation_of(version) or 'off'}" for version in (cluster.options, options))
     with transaction.atomic():
         if before != after:  # of other options, the audit log has only the names
             record_change(cluster, "changed", {"before": [before], "after": [after]})

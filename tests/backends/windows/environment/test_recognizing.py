@@ -56,7 +56,7 @@ async def test_constrained_language_is_named_with_its_remedy(endpoint, is_truste
     with Lab.sized(nodes=1, machines=1) as lab:
         lab.set(is_constrained=True, trusts_endpoint=is_trusted)
         found = (await findings(lab, endpoint=endpoint))["N1"]
-    failed = [(each.check, each.message.code) for each in found if each.verdict.value == "failed"]
+    failed = [(result.check, result.message.code) for result in found if result.verdict.value == "failed"]
     assert failed == ([] if endpoint and is_trusted else [("check-powershell", "windows-language-constrained")])
 
 
@@ -107,9 +107,9 @@ async def test_dialogs_warn_about_disks_on_a_share():
         state, machine = console.state, console.find(VirtualMachine, "VM-0001")
     on_share = replace(machine, disks=(replace(machine.disks[0], path=r"\\files\vms\a.vhdx"),))
     for name in ("move-storage", "delete-machine", "delete-checkpoint"):
-        for each in (machine, on_share):
-            effects = ACTIONS[name].effects(state.with_changes([(key_of(each), each)]), key_of(each))
-            assert ("disks-on-share" in [effect.code for effect in effects]) is (each is on_share)
+        for variant in (machine, on_share):
+            effects = ACTIONS[name].effects(state.with_changes([(key_of(variant), variant)]), key_of(variant))
+            assert ("disks-on-share" in [effect.code for effect in effects]) is (variant is on_share)
 
 
 def test_the_endpoint_takes_local_groups_but_no_local_service_account(tmp_path):
