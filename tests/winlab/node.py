@@ -1,6 +1,5 @@
 """One node of the lab: its server, its logs, and its faults."""
 
-import time
 from collections import defaultdict, deque
 from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
@@ -95,7 +94,7 @@ class LabNode(Server):
         if is_powered and not self.is_powered:  # only now do clients learn that their connections are gone
             self.drop_connections()
         if (is_powered and not self.is_powered) or (service is Service.MEMBER and not self.is_member):
-            self.refuses_until = time.monotonic() + self.refuses_after_boot_s
+            self.refuses_next_s = self.refuses_after_boot_s
         if is_powered != self.is_powered:
             self.lose_sessions()
             self.updates.lose_power(engine)

@@ -56,6 +56,8 @@ class Logon:
             if scheme == "CredSSP" and self.context.get_extra_info("auth_stage") == "Authentication failure":
                 self.context = None
                 self.server.count("refused_logons")
+        if self.user and self.server.refuses_next_s:
+            self.server.refuses_until, self.server.refuses_next_s = time.monotonic() + self.server.refuses_next_s, 0
         if self.user and (self.server.refuses_logons or time.monotonic() < self.server.refuses_until):
             answer, self.user = b"", ""
         return answer

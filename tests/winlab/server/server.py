@@ -47,6 +47,7 @@ class Server:
     trickle_s = 0.0  # before each 100 bytes of an answer
     max_shells, max_commands = 30, 100
     refuses_logons = False  # also with the right password
+    refuses_next_s = 0.0  # likewise, for this time from the next logon
     refuses_until = 0.0  # likewise, until this value of time.monotonic()
     allows_unencrypted = False
     offers_credssp = False

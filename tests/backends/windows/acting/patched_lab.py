@@ -42,5 +42,6 @@ class PatchedLab:
         if needs_check(self.run):
             await self.console.backend.ask(Question("updating"))
         for request in requests(self.run):
-            if request.token not in self._keys:
+            is_busy = any(other.subject == request.command.subject for other in self.console.store.open.values())
+            if request.token not in self._keys and not is_busy:  # the console refuses a second operation on a node
                 self._keys[request.token] = await self.console.begin(request.command)

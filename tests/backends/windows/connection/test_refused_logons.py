@@ -6,6 +6,7 @@ from functools import partial
 import pytest
 
 from clustermgr.backends.windows import refusing_nodes
+from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.remoting.errors import Lost
 from clustermgr.backends.windows.remoting.session import short_session
 from clusters.contract.backend import LOGON_SOURCE
@@ -52,7 +53,7 @@ async def test_a_node_that_refuses_is_named_and_tried_again(monkeypatch):
     [
         pytest.param(0.5, "restarts", marks=pytest.mark.simulation),
         pytest.param(0.5, "runs_command", marks=pytest.mark.thorough),
-        pytest.param(60, "restarts", marks=[pytest.mark.storm, pytest.mark.timeout(600)]),
+        pytest.param(60, "restarts", marks=[pytest.mark.storm, pytest.mark.timeout(1200)]),
     ],
 )
 async def test_a_patching_run_ends_although_each_node_refuses_after_its_restart(monkeypatch, boot_s, how):
@@ -63,6 +64,8 @@ async def test_a_patching_run_ends_although_each_node_refuses_after_its_restart(
     second.password = lab.password
     account = partial(StoredPassword(lab.password).account, shared={})
     timing = {"retry_s": max(0.2, boot_s / 60), "longest_check_s": max(0.1, boot_s / 20), "patience_s": 2}
+    # Windows does not announce that a node reaches its volumes again.
+    timing["intervals_s"] = {part: s * max(boot_s, 5) / 60 for part, s in Timing().intervals_s.items()}
     async with (
         controlled(lab, over_network=True, account=account, **timing) as console,
         controlled(second, over_network=True, account=account) as other,
