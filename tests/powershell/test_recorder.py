@@ -16,7 +16,7 @@ from clustermgr.server.backend_table.setups import engine_from_setup
 from clusters.domain.items import Role
 from tests.powershell import test_runner
 
-pytestmark = test_runner.pytestmark
+pytestmark = [*test_runner.pytestmark, pytest.mark.thorough]
 SWITCHES = [
     "LAN", "lan", "PAYROLL INVOICES", "payroll invoices", "Åkesson 給与", 'a"b\\c\n\t$(exit) {0}', "203.0.113.77",
     "2001:db8:77::5", "at 12:30:45", "20481234", "anna@fabrikam.example", "{5C0FFEE1-1234-4ABC-8DEF-0123456789AB}",
@@ -80,7 +80,6 @@ def assert_addresses_stay_in_their_networks(tables):
     assert all(network.subnet_of(ip_network("10.128.0.0/9")) for network in networks.values())
 
 
-@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("case", "warning", "gap"),
     [

@@ -30,6 +30,8 @@ from clustermgr.backends.windows.hyperv import procedures as machine_procedures
 from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
 from clustermgr.backends.windows.hyperv.screens.opening import HyperVScreens
 from clustermgr.backends.windows.options import parse_options
+from clustermgr.backends.windows.recorder.replay import recorded_state
+from clustermgr.backends.windows.recorder.script import script_text
 from clustermgr.backends.windows.remoting.account import Account, SharedLogons
 from clustermgr.backends.windows.remoting.transport import COPY_DIFFERENCE, GUARD_DIFFERENCE
 from clustermgr.backends.windows.selftest.run import run_self_test
@@ -50,7 +52,7 @@ from clusters.ledger.journal_store import JournalStore
 from clusters.models import Cluster
 from vms.domain import commands as machine_commands
 
-__all__ = ["Endpoint", "create_pacemaker", "create_windows", "write_endpoint"]
+__all__ = ["Endpoint", "create_pacemaker", "create_windows", "recorded_state", "script_text", "write_endpoint"]
 
 WINDOWS_LOGONS: SharedLogons = WeakValueDictionary()
 WINDOWS_HANDLERS = {**procedures.HANDLERS, **machine_procedures.HANDLERS}

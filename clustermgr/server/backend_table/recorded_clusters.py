@@ -2,7 +2,9 @@
 
 from zoneinfo import ZoneInfo
 
-from clustermgr.backends.windows.recorder.replay import recorded_state
+from django.conf import settings
+from django.utils.module_loading import import_string
+
 from clustermgr.server.backend_table.setups import write_setup
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
@@ -23,5 +25,5 @@ def recorded_setup(text: str) -> str:
     """Return the set-up in the time zone of the console, because a recording has none. Raises Refused."""
     if text.startswith(SCRIPT_START):
         raise Refused(say("windows-recording-other-file"))
-    state, at = recorded_state(text)
+    state, at = import_string(settings.BACKEND_RECORDED_STATE)(text)
     return write_setup(state, at, ZoneInfo(own_zone()), state.cluster.name)
