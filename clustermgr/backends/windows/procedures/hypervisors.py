@@ -50,7 +50,7 @@ async def inventories(run: Run, nodes: Collection[str], *, are_outside: bool = F
         parts = {node: _inventory(run, settings.get(node), answer, asked_at) for node, answer in states.items()}
         found = {node: inventory for node, inventory in parts.items() if inventory}
         if not are_outside:
-            found = {node: one for node, one in found.items() if one.machines or not _runs_machines(run.state, node)}
+            found = {node: one for node, one in found.items() if one.machines or not runs_machines(run.state, node)}
         if len(found) == len(nodes) or len(settings) < len(responding):
             break
     return found
@@ -101,8 +101,8 @@ def _inventory(run: Run, settings: TableAnswer | None, states: TableAnswer, aske
     return Inventory(asked_at, machines, hardware, settings.records("drives"))
 
 
-def _runs_machines(state: State, node: str) -> bool:
-    """Return whether the cluster contradicts a Hyper-V that lists no machine."""
+def runs_machines(state: State, node: str) -> bool:
+    """Return whether the cluster says that a machine runs on the node."""
     resources = (resource for role in state.roles_on(node) for resource in state.resources_of(role.id))
     is_online = any(found.type == "virtual-machine" and found.state is ResourceState.ONLINE for found in resources)
     return is_online and is_serving(state, node)

@@ -12,7 +12,7 @@ from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import Placed, exact, last_seen, placed, user_of
-from clustermgr.backends.windows.procedures.hypervisors import ask, has_tables, inventories
+from clustermgr.backends.windows.procedures.hypervisors import ask, has_tables, inventories, runs_machines
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.records import Record, safe_text
 from clusters.domain.items import Disk, Role
@@ -102,6 +102,8 @@ async def _read_others(
         answers = await inventories(run, nodes)
     except Failed as failed:
         raise Unproven(failed.message) from failed
+    # Running machines without a single disk are too unlikely to prove that a file is free.
+    answers = {node: answer for node, answer in answers.items() if answer.drives or not runs_machines(run.state, node)}
     skipped = {own.uuid} if own else set()
     present = [m for node, a in answers.items() for m in placed(a.hardware, a.drives, node) if m.uuid not in skipped]
     skipped |= {machine.uuid for machine in present}

@@ -69,6 +69,15 @@ async def test_a_file_stays_if_the_console_cannot_tell(lines, failing, why):
     assert DB_DISK in all_files(lab.engine.facts)
 
 
+async def test_a_parent_stays_if_the_node_of_its_child_lists_no_disks():
+    lab = lab_with_child()
+    lab.nodes["N2"].empty = {"drives"}
+    async with controlled(lab) as console:
+        task = await console.carry_out(deletion(console))
+    assert codes(task.message) == ["hyperv-files-kept-in-doubt", "hyperv-machines-unread"]
+    assert DB_DISK in all_files(lab.engine.facts)
+
+
 async def test_a_node_whose_cluster_service_is_stopped_is_asked_too():
     lab = lab_with()
     lab.run("stop-node N3\nsettle")
