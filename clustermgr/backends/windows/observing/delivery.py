@@ -26,7 +26,7 @@ class Delivery:
         return self._owed > 0
 
     def begin(self) -> None:
-        """Note a new subscription. Nobody has listened to earlier changes."""
+        """Note a new subscription. Earlier changes need no notification."""
         self._since = monotonic()
         self._positions, self._heard_at, self._awaited = {}, {}, {}
 
