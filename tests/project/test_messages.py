@@ -59,7 +59,8 @@ def test_the_extensions_add_every_file_of_sentences() -> None:
 
 
 def test_every_text_is_used() -> None:
-    assert not CATALOGUE.keys() - message_uses().keys()
+    only_in_stored_data = {"windows-read-incomplete"}
+    assert CATALOGUE.keys() - message_uses().keys() == only_in_stored_data
 
 
 def test_a_text_uses_only_parameters_that_every_place_gives() -> None:

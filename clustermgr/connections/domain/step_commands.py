@@ -1,5 +1,7 @@
 """Decides what the next step of an action test sends to the cluster."""
 
+from collections.abc import Callable, Mapping
+
 from clustermgr.connections.domain.action_test import (
     MIGRATIONS,
     REMOVALS,
@@ -21,7 +23,7 @@ from vms.domain.items import Power, VirtualMachine
 
 MEMORY_MB = 128
 DISK_MB = 1024
-COMMANDS = {
+COMMANDS: Mapping[StepKind, Callable[[str], Command]] = {
     StepKind.START: StartRole,
     StepKind.LIVE_MIGRATE: commands.LiveMigrate,
     StepKind.QUICK_MIGRATE: commands.QuickMigrate,
