@@ -57,7 +57,7 @@ class WizardPages:
     def enter_cluster(self, slug: str, node: Node) -> None:
         """Enter kind, name and nodes. An invalid address is refused."""
         if self.page.locator("#start-actions").is_hidden():
-            self.page.get_by_role("button", name="Actions").click()
+            self.page.locator("[popovertarget=start-actions]").click()
         self.page.locator("main a[href='/clusters/add/']").click()
         self.check("1-kind")
         self.next_page()
