@@ -5,6 +5,7 @@ from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
+from clusters.domain.text.role_names import managed_machine
 from clusters.domain.values.legible import legible
 
 MAX_SHOWN = 200  # characters of a text that was not found
@@ -21,15 +22,16 @@ class Finder:
     def lookup(self, kind: str, text: str) -> Item | Message:
         """Return the object, or why there is none.
 
-        An exact id comes first. Otherwise, letter case and surrounding spaces do not matter. A role is also found by
-        the name of its virtual machine, unless another role has that name.
+        An exact id comes first. Otherwise, letter case and surrounding spaces do not matter. A role of Virtual
+        Machine Manager is also found by the name of its machine, unless another role has that name.
         """
         if item := self._state.get(Key(kind, text)):
             return item
         found = self._index(kind).get(_simplified(text), [])
         if not found and kind == Role.kind:
             machines = self._index("vm").get(_simplified(text), [])
-            found = [role for machine in machines if (role := self._state.find(Role, machine.id))]
+            roles = (self._state.find(Role, machine.id) for machine in machines)
+            found = [role for role in roles if role and _simplified(managed_machine(role.name)) == _simplified(text)]
         if len(found) == 1:
             return found[0]
         name = legible(text[:MAX_SHOWN])

@@ -33,10 +33,17 @@ def _matching(state: State, name: str) -> list[str]:
         pattern = wanted.replace("[", "[[]").replace("?", "[?]")
         return sorted(role.id for role in roles if fnmatchcase(role.name.casefold(), pattern))
     named = [role.id for role in roles if wanted in (role.name.casefold(), role.id.casefold())]
-    return named[:1] or _of_machine(state, wanted)
+    if named:
+        return named[:1]
+    managed = [role.id for role in roles if managed_machine(role.name).casefold() == wanted]
+    return managed if wanted and len(managed) == 1 else []
 
 
-def _of_machine(state: State, name: str) -> list[str]:
-    """Return the role of the only virtual machine with this name."""
-    found = [machine.id for machine in state.kinds.get("vm", {}).values() if machine.name.casefold() == name]
-    return found if len(found) == 1 else []
+def managed_machine(role_name: str) -> str:
+    """Return "web01" for the role that Virtual Machine Manager names "SCVMM web01 Resources", otherwise "".
+
+    No other role is found by the name of its machine. Hyper-V allows that name twice, so a repeated deletion would
+    reach the second machine.
+    """
+    prefix, _space, rest = role_name.partition(" ")
+    return rest.rpartition(" ")[0] if prefix == "SCVMM" else ""

@@ -17,6 +17,7 @@ from clusters.domain.commands import PatchNode, StartUpdating
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.operations import Phase
 from clusters.domain.requests.out_of_service import against_command
+from clusters.domain.state import State
 from clusters.domain.text.role_names import find_roles
 from clusters.presenters.words.names import machine_text, names_of
 from tests.backends.windows.acting.controlled_lab import controlled
@@ -117,3 +118,9 @@ def test_the_endpoint_takes_local_groups_but_no_local_service_account(tmp_path):
     assert "'Readers' = @{ RoleCapabilities" in (tmp_path / "WsfcConsole.pssc").read_text()
     with pytest.raises(Refused, match="endpoint-account-is-local"):
         write_endpoint(tmp_path, Endpoint(r".\Readers", account=r".\wsfc"))
+
+
+@pytest.mark.parametrize("role_name", ["web01-new", "SCVMM web01 Resources (1)"])
+def test_a_second_machine_with_the_name_does_not_answer_for_a_deleted_role(role_name):
+    state = State.of([Role("second", role_name), VirtualMachine("second", "web01", "second")])
+    assert Finder(state).lookup("role", "web01").code == "object-not-found"
