@@ -74,6 +74,13 @@ def request_cleared(
     return _refused_by_token(cluster, refused, user, reason, batch)
 
 
+def reuses_a_token(cluster: Cluster, requests: Sequence[CommandRequest]) -> bool:
+    """Return whether another command is stored under one of the tokens. The new one would pass for a repetition."""
+    commands = {request.token: request.command for request in requests}
+    stored = Operation.objects.filter(cluster=cluster, token__in=commands).values_list("token", "command")
+    return any(codec.decode(command) != commands[token] for token, command in stored)
+
+
 def _within_limits(cluster: Cluster, requests: Sequence[CommandRequest], user: User) -> Sequence[CommandRequest]:
     """Return the requests; those that the user's permissions do not include as refused. Raises Denied if all are."""
     audience = permissions.audience(user)

@@ -117,6 +117,8 @@ def _request(request: UserRequest, visit: Visit, edit: Edit) -> HttpResponse:
         CommandRequest(f"{token}-{number}", command, edit.refusals.get((command.name, command.subject), NOTHING))
         for number, command in enumerate(edit.commands)
     ]
+    if batches.reuses_a_token(visit.cluster, requests):
+        return _show_with_new_token(request, visit, edit)
     batch = token if len(requests) > 1 else ""
     by_token = batches.request_each(visit.cluster, requests, visit.user, edit.posted.get("reason", ""), batch)
     refused = list(by_token.values())
@@ -128,3 +130,11 @@ def _request(request: UserRequest, visit: Visit, edit: Edit) -> HttpResponse:
     rest = edit.rest([one.command for one in requests if one.token in by_token])
     summary = outcomes.summary(visit.cluster, label, len(requests) - len(refused), refused)
     return _show(request, visit, rest, " ".join((summary, _("Only the refused changes remain in this dialog."))))
+
+
+def _show_with_new_token(request: UserRequest, visit: Visit, edit: Edit) -> HttpResponse:
+    """The answer to an earlier request of this form was lost, and the user has changed more since."""
+    posted = request.POST.copy()
+    posted["token"] = uuid4().hex
+    error = _("Your earlier changes were requested already, but not the later ones. Check the list, and apply again.")
+    return _show(request, visit, Edit(edit.state, edit.keys, visit.rights, posted), error, 422)

@@ -287,3 +287,26 @@ def test_the_warnings_are_for_the_changes_of_the_role_and_the_machine_together(c
     commands = [SetRole("dc-02", (("anti_affinity", "dc"),)), SetMachine("dc-02", (("memory_mb", "65536"),))]
     (role,) = changed_items(commands, state_of(cluster))
     assert (role.anti_affinity, role.memory_mb) == (("dc",), 65536)
+
+
+@pytest.mark.slow
+def test_a_change_after_a_lost_answer_is_not_taken_for_a_repetition(alice, machine):
+    first = shown(alice) | {"tags": ["new"]}
+    assert [apply(alice, first).status_code for _ in range(2)] == [204, 204]
+    answer = apply(alice, first | {"notes": ["Later"]})
+    kept = Fields(answer.text).values
+    assert (answer.status_code, kept["notes"][0].strip(), Operation.objects.count()) == (422, "Later", 1)
+    assert kept["token"] != first["token"]
+
+
+@pytest.mark.slow
+def test_a_limit_of_static_memory_is_not_dropped_silently(alice, machine):
+    answer = apply(alice, shown(alice) | {"maximum": ["64"]})
+    assert (answer.status_code, "Switch on dynamic memory" in answer.text) == (422, True)
+
+
+@pytest.mark.slow
+def test_a_short_boot_order_for_the_next_start_is_no_change(alice, cluster, machine):
+    sample_cluster.store(cluster, instead=(replace(machine, pending=(("boot_order", "network,disk"),)),))
+    apply(alice, shown(alice) | {"notes": ["New"]})
+    assert requested().values == (("notes", "New"),)

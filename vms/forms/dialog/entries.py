@@ -9,6 +9,7 @@ from functools import cached_property
 
 from django import forms
 from django.http import QueryDict
+from django.utils.translation import gettext as _
 
 from clusters.presenters.actions.conflicts import CHOSEN, SEEN, STORED
 from vms.forms.hyperv_options import MAC, SERVICE
@@ -41,7 +42,13 @@ class Entries:
             return {}
         emptied = (name for name, text in self.entered.items() if not text and name.startswith(NEVER_EMPTY))
         required = dict.fromkeys(emptied, str(forms.Field.default_error_messages["required"]))
-        return required | {name: str(errors[0]) for name, errors in self.form.errors.items()}
+        return required | self._without_effect() | {name: str(errors[0]) for name, errors in self.form.errors.items()}
+
+    def _without_effect(self) -> dict[str, str]:
+        if "dynamic" in self.entered or self.stored["dynamic"] == "on":
+            return {}
+        limits = self.entered.keys() & {"minimum", "maximum"}
+        return dict.fromkeys(sorted(limits), _("Switch on dynamic memory, or undo this change."))
 
     def _value(self, name: str, text: str) -> object:
         if isinstance(self.shown.fields[name], forms.BooleanField):

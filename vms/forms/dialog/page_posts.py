@@ -30,6 +30,8 @@ def as_from_dialog(shown: MachineSettingsForm, posted: QueryDict) -> QueryDict:
             continue  # read after the form was opened
         if name.startswith(NEVER_EMPTY) and not posted.get(name):
             continue
+        if name in ("minimum", "maximum") and not posted.get("dynamic"):
+            continue  # that form ignores them for static memory
         text = field_text(field, seen.get(name, shown[name].initial))
         if name in options or name.startswith((SWITCH, VLAN)):
             text = posted.get(SEEN + name, text)

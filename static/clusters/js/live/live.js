@@ -314,6 +314,7 @@
   const ACTIONS = '#actions .action, .menu [role="menuitem"], [data-act], [hx-post]';
   const refuseAction = (event) => {
     if (!body.matches('.stale, .actions-off')) return;
+    if (event.target.closest?.('[data-close], [data-discard], [data-keep-editing]')) return;
     const action =
       event.type === 'submit'
         ? event.target.matches('form[method="post" i]') && !event.target.closest('#person')
