@@ -41,7 +41,7 @@ def monitored_services(call: Call, vm_id: str) -> list[Any]:
 
 @translates("", "Get-SmbShare")
 def shares(call: Call, scope_name: str) -> list[Any]:
-    rows = host_tables(call.lab.view, call.node.id, 0, 0, "")["shares"]
+    rows = host_tables(call.lab.view, call.node.id, 0, 0, {})["shares"]
     return [net_object(CIM, properties=row._asdict()) for row in rows if row.ScopeName.lower() == scope_name.lower()]
 
 
