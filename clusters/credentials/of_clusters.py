@@ -84,7 +84,9 @@ def missing(name: str) -> Message:
 @sensitive_variables()
 def mark_refused(cluster: Cluster, name: str, password: str) -> None:
     """Record that a node has refused this password, in every cluster that has stored it for the same account."""
-    change_refusals(cluster, name, password, lambda found: found.refused("", timezone.now().timestamp()))
+    # The node is not known. So for a local account, no logon shows that the next test would be accepted.
+    scope = "" if _account(cluster) else "unknown node"
+    change_refusals(cluster, name, password, lambda found: found.refused("", timezone.now().timestamp(), scope))
 
 
 def decrypt_refused(cluster: Cluster, name: str) -> str:
@@ -114,7 +116,7 @@ def change_refusals(
         after = change(before)
         Credential.objects.filter(pk__in=rows).update(
             refused_at=datetime.fromtimestamp(after.last_at, UTC) if after.in_a_row else None,
-            refusals=asdict(after) if after.in_a_row or after.nodes else None,
+            refusals=asdict(after) if after.in_a_row or after.nodes or after.scopes else None,
         )
     return before if rows else None
 
@@ -132,7 +134,8 @@ def _with_password(candidates: QuerySet[Credential], cluster: Cluster, password:
 def _refusals_in(stored: Credential) -> RefusedLogons:
     if found := stored.refusals:
         nodes = {node: (count, at) for node, (count, at) in found["nodes"].items()}
-        return RefusedLogons(found["in_a_row"], found["last_at"], nodes, found["is_trial"])
+        scopes = {scope: (count, at) for scope, (count, at) in found.get("scopes", {}).items()}
+        return RefusedLogons(found["in_a_row"], found["last_at"], nodes, found["is_trial"], scopes)
     # Released versions stored only the time.
     return RefusedLogons(last_at=stored.refused_at.timestamp()).blamed() if stored.refused_at else RefusedLogons()
 
@@ -206,7 +209,7 @@ def keys_in_use() -> frozenset[str]:
 
 
 def _usable(stored: Credential) -> str:
-    if stored.refused_at:
+    if stored.refused_at or _refusals_in(stored).scopes:
         raise UnreadableSecret(say("password-blocked"))
     return _decrypt(stored)
 

@@ -209,6 +209,7 @@ class AccessForm(StepForm):
         self.draft = self._answered(self.cleaned_data)
         account = self.cleaned_data["user"]
         password = passwords.password_of(self.draft)
+        passwords.adopt_stored_refusal(self.draft, password)
         logons.allow_again(account, password, self.cleaned_data["again"])
         try:
             return windows_probes.with_members(self.draft)

@@ -84,6 +84,7 @@ class WindowsSteps:
         account = draft.options["user"]
         password = windows_options.password(self._typed["password_file"], account)
         if self._typed["retry_password"]:
+            passwords.adopt_stored_refusal(draft, password)
             logons.allow_again(account, password, logons.refusal(account, password))
         return draft.with_key(PASSWORD, password)
 

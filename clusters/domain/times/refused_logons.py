@@ -20,16 +20,32 @@ TRIAL_SECONDS = 30.0  # longer than a logon
 @dataclass(frozen=True, slots=True)
 class RefusedLogons:
     """The refusals of one password. `in_a_row`: since any node accepted it. `nodes`: by address, how often that node
-    has refused it in a row, and when last. `is_trial`: the last one is counted in advance, and has no answer yet."""
+    has refused it in a row, and when last. `is_trial`: the last one is counted in advance, and has no answer yet.
+
+    A scope is where the account is certainly the same: a DNS domain, else a cluster, or one node for a local account.
+    `scopes` counts like `nodes`, so that a logon of another account with the same name does not end a pause.
+    """
 
     in_a_row: int = 0
     last_at: float = 0.0
     nodes: Mapping[str, tuple[int, float]] = field(default_factory=dict)
     is_trial: bool = False
+    scopes: Mapping[str, tuple[int, float]] = field(default_factory=dict)
 
     @property
     def blames_password(self) -> bool:
         return self.in_a_row >= MAX_IN_A_ROW
+
+    @property
+    def blamed_at(self) -> float:
+        """When the password last counted as wrong in any scope, or 0."""
+        counts = (self.in_a_row, self.last_at), *self.scopes.values()
+        return max((at for count, at in counts if count >= MAX_IN_A_ROW), default=0.0)
+
+    def within(self, scope: str) -> "RefusedLogons":
+        """Return them as they count for a logon in this scope."""
+        count, at = self.scopes.get(scope, (0, 0.0))
+        return replace(self, in_a_row=max(self.in_a_row, count), last_at=max(self.last_at, at))
 
     def is_in_doubt(self, node: str) -> bool:
         return bool(self.in_a_row) or node in self.nodes
@@ -37,33 +53,44 @@ class RefusedLogons:
     def awaits_answer(self, now: float) -> bool:
         return self.is_trial and abs(now - self.last_at) < TRIAL_SECONDS
 
-    def due_at(self, node: str, *, is_local: bool) -> float:
-        """Return when this node may get the password. Each node has its own counter for a local account."""
+    def due_at(self, node: str) -> float:
+        """Return when this node may get the password."""
         for_all = self.last_at + _pause_s(self.in_a_row) if self.blames_password else 0.0
         if node not in self.nodes:
             return for_all
         count, at = self.nodes[node]
         if self.in_a_row:  # the next try goes to the node that has refused least often
             for_all = max(for_all, self.last_at) + BOOT_SECONDS * min(count, 10)
-        own_s = _pause_s(count) if is_local else _doubled(NODE_PAUSE_SECONDS, count - 1, MAX_NODE_PAUSE_SECONDS)
+        own_s = _doubled(NODE_PAUSE_SECONDS, count - 1, MAX_NODE_PAUSE_SECONDS)
         return max(for_all, at + own_s)
 
-    def refused(self, node: str, now: float) -> "RefusedLogons":
-        """Return them with one more. `node` is "" if it is not known."""
-        own = {node: (self.nodes.get(node, (0, now))[0] + 1, now)} if node else {}
-        return RefusedLogons(self.in_a_row + 1, now, {**self.nodes, **own})
+    def refused(self, node: str, now: float, scope: str = "") -> "RefusedLogons":
+        """Return them with one more. `node` and `scope` are "" if they are not known."""
+        nodes = _counted(self.nodes, node, now)
+        return RefusedLogons(self.in_a_row + 1, now, nodes, scopes=_counted(self.scopes, scope, now))
 
-    def blamed(self) -> "RefusedLogons":
+    def refused_together(self, node: str, now: float, scope: str) -> "RefusedLogons":
+        """Return them with a refusal that counts as one with those that it overlaps."""
+        after = self.refused(node, now, scope)
+        return replace(after, in_a_row=self.in_a_row or 1, scopes={**after.scopes, **self.scopes})
+
+    def blamed(self, scope: str = "") -> "RefusedLogons":
         """Return them after the domain itself has refused the password: no other node needs to be asked."""
-        return replace(self, in_a_row=max(self.in_a_row, MAX_IN_A_ROW))
+        own = {scope: (max(self.within(scope).in_a_row, MAX_IN_A_ROW), self.last_at)} if scope else {}
+        return replace(self, in_a_row=max(self.in_a_row, MAX_IN_A_ROW), scopes={**self.scopes, **own})
 
-    def accepted(self, node: str) -> "RefusedLogons":
-        return RefusedLogons(nodes={other: own for other, own in self.nodes.items() if other != node})
+    def accepted(self, node: str, scope: str = "") -> "RefusedLogons":
+        return RefusedLogons(
+            nodes={other: own for other, own in self.nodes.items() if other != node},
+            scopes={other: own for other, own in self.scopes.items() if other != scope},
+        )
+
+
+def _counted(counts: Mapping[str, tuple[int, float]], name: str, now: float) -> Mapping[str, tuple[int, float]]:
+    return {**counts, name: (counts.get(name, (0, now))[0] + 1, now)} if name else counts
 
 
 def _pause_s(in_a_row: int) -> float:
-    if in_a_row < MAX_IN_A_ROW:
-        return BOOT_SECONDS
     return _doubled(PAUSE_SECONDS, in_a_row - MAX_IN_A_ROW, MAX_PAUSE_SECONDS)
 
 

@@ -100,3 +100,10 @@ def test_errors_about_a_password_do_not_speak_of_ssh_keys(stored, keys_file):
     assert credentials.first_error(stored).code == "password-damaged"
     keys_file.unlink()
     assert credentials.first_error(stored).code == "password-key-lost"
+
+
+def test_tests_do_not_get_a_password_that_only_another_scope_has_accepted(stored):
+    credentials.change_refusals(stored, PASSWORD, SECRET, lambda found: found.refused("n2", 1e9, "n2"))
+    for node, error in (("n1", "password-blocked"), ("n2", "")):
+        credentials.change_refusals(stored, PASSWORD, SECRET, lambda found, node=node: found.accepted(node, node))
+        assert credentials.first_error(stored).code == error

@@ -9,7 +9,7 @@ from clustermgr.connections.services.windows.passwords import password_error
 from clusters.credentials import of_clusters as credentials
 from clusters.domain.items import Node
 from clusters.models import Cluster
-from tests.connections.windows.wizard import next_step, text
+from tests.connections.windows.wizard import fields, next_step, text
 from tests.fixtures.ledger import LedgerWriter
 from tests.winlab.lab import READER, USER
 
@@ -163,3 +163,15 @@ def test_the_administration_cannot_send_the_stored_password_elsewhere(superuser,
     grants = {f"grants-{name}_FORMS": 0 for name in ("TOTAL", "INITIAL")}
     assert superuser.post(f"/admin/clusters/cluster/{stored.pk}/change/", answers | grants).status_code == 302
     assert password_error(drafts.of_cluster(Cluster.objects.get())).code == error
+
+
+@pytest.mark.slow
+def test_a_password_that_counts_as_wrong_is_sent_again_only_on_request(wizard, windows, stored):
+    for _ in range(2):
+        credentials.mark_refused(stored, "password", windows.password)
+    wizard.change("access")
+    refused = wizard.access(session="endpoint")
+    assert "already refused this password" in text(refused)
+    assert windows.total("logons") == 0
+    assert next_step(wizard.access(session="endpoint", **fields(refused, "again"))) == "tests"
+    assert not credentials.first_error(save(wizard))

@@ -17,7 +17,7 @@ from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.remoting.errors import LogonRefused, RemotingError, WrongPassword
 from clustermgr.backends.windows.remoting.refusal_record import RefusalRecord, RefusalStore
 from clusters.domain.messages import say
-from clusters.domain.text.domain_accounts import domain_account
+from clusters.domain.text.domain_accounts import dns_domain, domain_account
 from clusters.domain.times.refused_logons import RefusedLogons
 
 OVERDUE_SECONDS = 2.0  # a logon on a node that hangs does not hold up the others for longer
@@ -43,6 +43,7 @@ class Logon:
     """One logon in progress. If it was counted as refused in advance, `before` are the refusals without it."""
 
     settings: Settings
+    scope: str
     began: float
     before: RefusedLogons | None = None
     answer: LogonAnswer = LogonAnswer.NONE
@@ -61,6 +62,7 @@ class Logons:
         self._is_test = store is None
         self._accepted_at = -math.inf
         self._begun: list[Logon] = []
+        self._refused_together = 0
         self._changed = threading.Condition()
         self._responding: dict[Address, tuple[float, Settings, LogOn]] = {}
         self._asking = threading.RLock()
@@ -87,7 +89,7 @@ class Logons:
         finally:
             self._end(logon, _place(address))
         if logon.answer is not LogonAnswer.ACCEPTED:
-            self._ask_another_node(settings)
+            self._ask_another_node(logon.scope)
             raise self.error(address.name)
 
     def error(self, node: str) -> RemotingError:
@@ -97,35 +99,40 @@ class Logons:
 
     def _begin(self, address: Address, settings: Settings) -> Logon:
         asked_about = 0.0
+        scope = _scope(address, settings)
         while True:
             with self._changed:
                 while not self._may_begin(settings):
                     self._changed.wait(0.1)
                 refusals = self._record.read()
-                is_in_doubt = refusals.is_in_doubt(_place(address))
+                own = refusals.within(scope)
+                is_in_doubt = own.is_in_doubt(_place(address))
                 if refusals.awaits_answer(time.time()):
                     self._changed.wait(0.2)
                     continue
                 self._known = refusals
-                if not refusals.in_a_row or asked_about == refusals.last_at:
+                if not own.in_a_row or asked_about == own.last_at:
                     if not _is_due(refusals, address, settings):
                         raise self.error(address.name)
-                    if not is_in_doubt or self._count_in_advance(refusals, _place(address)):
-                        self._begun.append(Logon(settings, time.monotonic(), refusals if is_in_doubt else None))
+                    if not is_in_doubt or self._count_in_advance(refusals, _place(address), scope):
+                        self._refused_together = 0
+                        self._begun.append(Logon(settings, scope, time.monotonic(), refusals if is_in_doubt else None))
                         return self._begun[-1]
                     continue
-            asked_about = refusals.last_at
-            self._ask_another_node(settings)
+            asked_about = own.last_at
+            self._ask_another_node(scope)
 
-    def _count_in_advance(self, expected: RefusedLogons, node: str) -> bool:
+    def _count_in_advance(self, expected: RefusedLogons, node: str, scope: str) -> bool:
         """Return whether this process has got the try. It stays counted if the process ends before the answer."""
-        counted = replace(expected.refused(node, time.time()), is_trial=True)
+        counted = replace(expected.refused(node, time.time(), scope), is_trial=True)
         return self._record.change(lambda found: counted if found == expected else found) == expected
 
     def _end(self, logon: Logon, node: str) -> None:
         with self._changed:
             if logon.answer is LogonAnswer.ACCEPTED:
                 self._accepted_at = time.monotonic()
+            elif logon.answer is not LogonAnswer.NONE:
+                self._refused_together += 1
             change = partial(self._after, logon, node, time.time())
             if change(self._record.latest) != self._record.latest:
                 self._record.change(change)
@@ -136,27 +143,31 @@ class Logons:
     def _after(self, logon: Logon, node: str, now: float, found: RefusedLogons) -> RefusedLogons:
         if logon.answer is LogonAnswer.ACCEPTED:
             # A slow logon that began before a refusal says nothing about the time after it.
-            return found.accepted(node) if logon.before else found
+            return found.accepted(node, logon.scope) if logon.before else found
         if logon.answer is LogonAnswer.NONE:
             return logon.before if logon.before and found.is_trial else found
         was_accepted = self._accepted_at > -math.inf
-        refusals = replace(found, is_trial=False) if logon.before else found.refused(node, now)
-        if logon.answer is LogonAnswer.REFUSED_BY_DOMAIN or (self._is_test and not was_accepted):
-            return refusals.blamed()
-        # Nodes that start together refuse together. Another node must still be asked.
-        return replace(refusals, in_a_row=found.in_a_row or 1) if was_accepted else refusals
+        # Nodes that start together refuse together. Another node must still be asked, unless that is one too many.
+        count = found.refused_together if was_accepted else found.refused
+        refusals = replace(found, is_trial=False) if logon.before else count(node, now, logon.scope)
+        ends_test = self._is_test and (not was_accepted or _is_local(logon.settings))
+        if logon.answer is LogonAnswer.REFUSED_BY_DOMAIN or ends_test or self._refused_together >= MAX_LOGONS:
+            return refusals.blamed(logon.scope)
+        return refusals
 
-    def _ask_another_node(self, refusing: Settings) -> None:
-        """Log on to the node that most likely accepts a right password: one that responds, best of another cluster."""
+    def _ask_another_node(self, scope: str) -> None:
+        """Log on to the node that most likely accepts a right password: one that responds, best in the same scope."""
         with self._asking:
             refusals = self._record.latest
-            if self._is_asking or not refusals.in_a_row:  # that logon passes here, too
+            if self._is_asking or not refusals.within(scope).in_a_row:  # that logon passes here, too
                 return
             recently = time.monotonic() - RESPONDING_SECONDS
             ranked = {
-                (settings.nodes != refusing.nodes, at): partial(log_on, address, settings, self)
+                (_scope(address, settings) == scope, at): partial(log_on, address, settings, self)
                 for address, (at, settings, log_on) in self._responding.copy().items()
-                if at > recently and _is_due(refusals, address, settings)
+                if at > recently
+                and _is_due(refusals, address, settings)
+                and (refusals.in_a_row or _scope(address, settings) == scope)
             }
             if ranked:
                 self._is_asking = True
@@ -177,9 +188,19 @@ class Logons:
 
 
 def _is_due(refusals: RefusedLogons, address: Address, settings: Settings) -> bool:
+    return time.time() >= refusals.within(_scope(address, settings)).due_at(_place(address))
+
+
+def _scope(address: Address, settings: Settings) -> str:
+    """Return a name for the nodes on which the account is certainly the same as on this one."""
+    if _is_local(settings):
+        return _place(address)
+    return dns_domain(settings.user) or min(map(_place, settings.nodes))
+
+
+def _is_local(settings: Settings) -> bool:
     domain = domain_account(settings.user).partition("\\")[0]
-    is_local = domain in ("", "localhost", "workgroup") or settings.address(domain) is not None
-    return time.time() >= refusals.due_at(_place(address), is_local=is_local)
+    return domain in ("", "localhost", "workgroup") or settings.address(domain) is not None
 
 
 def _place(address: Address) -> str:

@@ -65,6 +65,10 @@ ACCOUNT = {
         "token filter restricts a local account. To avoid a lockout, the console waits at least an hour. To try "
         "sooner, enter the password again."
     ),
+    "windows-refuses-after-restart": lazy(
+        "%(node)s has restarted, but the console cannot sign in there. Correct this before you restart another node. "
+        "%(why)s"
+    ),
     "windows-logon-refused": lazy(
         "%(name)s refused the logon of %(user)s, so data from there may be outdated. This is usual for a few minutes "
         "after a restart, and the console tries again. If it lasts, check the trust in the domain "

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 
+from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
@@ -44,6 +45,17 @@ def attempt(account: str, password: Password) -> Iterator[None]:
 def refusal(account: str, password: Password) -> int | None:
     """Return the number of the refusal of this password, if one is remembered. Each refusal has another number."""
     return _refusals(account, password).values_list("pk", flat=True).first()
+
+
+def adopt_refusal(account: str, password: Password, refused_at: float) -> None:
+    """Remember a refusal that a backend has met. A second row keeps it from returning after `allow_again`."""
+    now = timezone.now()
+    refused = {"tries": 1, "last_at": now}
+    WrongTries.objects.filter(kind=KIND, last_at__lt=now - KEEP_FOR).delete()
+    adopted = _digest(f"{account} {refused_at}", password)
+    with transaction.atomic():
+        if WrongTries.objects.get_or_create(kind=KIND, digest=adopted, defaults=refused)[1]:
+            WrongTries.objects.update_or_create(kind=KIND, digest=_digest(account, password), defaults=refused)
 
 
 def allow_again(account: str, password: Password, number: int | None) -> None:

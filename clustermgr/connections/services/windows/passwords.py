@@ -51,6 +51,15 @@ def without_password(draft: WizardDraft) -> WizardDraft:
     return replace(draft, sealed={})
 
 
+def adopt_stored_refusal(draft: WizardDraft, password: Password) -> None:
+    """Treat a typed password as refused if it counts as wrong in a cluster with the same account."""
+    stored = draft.cluster()
+    is_same_account = stored and str(stored.options.get("user")).casefold() == str(draft.options["user"]).casefold()
+    cluster = stored if stored and is_same_account else Cluster(options=dict(draft.options))
+    if blamed_at := credentials.refusals(cluster, PASSWORD, password.text).blamed_at:
+        logons.adopt_refusal(draft.options["user"], password, blamed_at)
+
+
 @contextmanager
 def logging_on(draft: WizardDraft) -> Iterator[Secrets]:
     """Provide the password for logons, and stop its use if they raise PasswordRefused. Raises Refused."""
@@ -59,6 +68,8 @@ def logging_on(draft: WizardDraft) -> Iterator[Secrets]:
     cluster = draft.cluster()
     if PASSWORD not in draft.sealed:  # a stored password has its own mark, which saving it removes
         logons.allow_again(account, password, logons.refusal(account, password))
+    else:
+        adopt_stored_refusal(draft, password)
     with logons.attempt(account, password):
         name = str(draft.options.get("credential") or PASSWORD)
         try:

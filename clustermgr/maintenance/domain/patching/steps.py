@@ -33,6 +33,10 @@ MAY_RESTART = WITHOUT_RESULT | {"windows-result-unread", "windows-node-still-run
 """After these messages, a node that installs Windows updates may still restart at any moment."""
 NEVER_SENT = "windows-never-sent"
 """The message of an operation that a restart of the console has ended before its first call."""
+REFUSES_LOGONS = "windows-refuses-after-restart"
+"""The message of a restart after which the node is in service, but does not let the console in."""
+MAY_REFUSE_LOGONS = frozenset({REFUSES_LOGONS, "windows-node-still-running"})
+"""An operation that has missed the outage needs a logon to learn of the restart."""
 BLOCKED_WITHIN = timedelta(minutes=15)
 """If no waiting node can begin for longer, they count as failed, or the run asks a person."""
 MAX_FAILED_SHARE = Fraction(1, 3)
@@ -101,8 +105,11 @@ def _is_at_work(run: Run, results: Results) -> bool:
 
 def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
     run = _without_pending_restarts(run, results, now)
-    for work in run.nodes:
-        run = run.with_node(_continue(run, work, state, results, now))
+    for number, work in enumerate(run.nodes):
+        after = _continue(run, work, state, results, now)
+        run = run.with_node(after)
+        if work.stage in IN_WORK and after.stage in ENDED and after.has_left:
+            run = _paused_if_refusing(run, number, results)
     failed = [work for work in run.nodes if work.has_failed]
     too_many = len(failed) >= len(run.nodes) * MAX_FAILED_SHARE and len(failed) > run.accepted_failures
     if run.unattended and not run.paused and too_many:
@@ -115,6 +122,16 @@ def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
         return run
     run = _begin_next(run, state, now)
     return run if run.paused else _check_progress(run, now)
+
+
+def _paused_if_refusing(run: Run, number: int, results: Results) -> Run:
+    """Pause after a node that refuses logons, also if unattended: the next may be the last one that accepts them."""
+    if run.paused or run.stopping or run.has_ended:
+        return run
+    for token, result in results.items():
+        if token.startswith(f"{number}-{PatchingStage.RESTARTING}-") and result.message.code in MAY_REFUSE_LOGONS:
+            return replace(run, paused=True, message=result.message)
+    return run
 
 
 def requests(run: Run) -> Iterator[Request]:
@@ -234,8 +251,8 @@ def _restart(run: Run, work: NodeWork, node: Node, result: RequestResult | None,
         return work
     if run.restarts and not result and not work.has_left and not node.paused:
         return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
-    if run.restarts and result and result.succeeded:  # the restart may be too short to be seen
-        work = replace(work, has_left=True)
+    if run.restarts and result and (result.succeeded or result.message.code == REFUSES_LOGONS):
+        work = replace(work, has_left=True)  # the restart may be too short to be seen
     if result and not result.is_open and not result.succeeded and not work.has_left:
         return _ask(run, work, result.message, now)
     if is_up and (work.has_left or (not run.restarts and waited >= LEAVES_WITHIN)):

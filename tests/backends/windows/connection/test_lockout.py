@@ -1,7 +1,7 @@
 """How often a password reaches a domain that counts wrong ones as Active Directory does."""
 
 import time
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from types import SimpleNamespace
 
 import pytest
@@ -98,3 +98,32 @@ def test_a_responding_node_is_asked_before_the_next_one_that_starts(site):
     assert not logons.is_refused
     assert [logons.is_refused_by(address) for address in site.settings.nodes] == [True, True, True, False]
     assert 3 * 6 <= len(site.refused_at) <= 3 * 12
+
+
+@pytest.mark.parametrize("users", [("svc@ad.one.test", "svc@ad.two.test"), ("AD\\svc", "AD\\svc")])
+def test_another_domain_with_the_same_short_name_does_not_prove_the_password(site, users):
+    site.settings = parse_options({"user": users[0], "nodes": NODES})
+    other = parse_options({"user": users[1], "nodes": {"M1": {}}})
+    site.refusing, logons = NODES, site.process()
+    logons.note_response(other.nodes[0], other, site.log_on)
+    site.run(4, logons)
+    assert (site.highest_count(HOUR), len(site.refused_at), site.accepting) == (2, 4, {"M1"})
+
+
+@pytest.mark.parametrize("overlapping", [3, 4])
+def test_overlapping_refusals_stay_below_a_threshold_of_five(site, monkeypatch, overlapping):
+    monkeypatch.setattr(module, "TRUSTED_OVERDUE_SECONDS", -1)
+    logons = site.process()
+    site.log_on(site.settings.nodes[0], site.settings, logons)
+    site.refusing = NODES
+    with suppress(RemotingError), ExitStack() as begun:
+        for address in site.settings.nodes[:overlapping]:
+            begun.enter_context(logons.attempt(address, site.settings)).answer = LogonAnswer.REFUSED_BY_NODE
+    site.run(1, logons)
+    assert overlapping + len(site.refused_at) == 4
+
+
+def test_any_refusal_of_a_local_account_ends_a_test(site):
+    site.settings, site.refusing = parse_options({"user": "admin", "nodes": NODES}), {"N2"}
+    site.run(1, logons := Logons("admin", "p"))
+    assert (logons.is_refused, len(site.refused_at)) == (True, 1)

@@ -2,14 +2,20 @@
 
 import asyncio
 from functools import partial
+from types import SimpleNamespace
 
 import pytest
 
 from clustermgr.backends.windows import refusing_nodes
+from clustermgr.backends.windows.acting.endings import Failed, Unread
 from clustermgr.backends.windows.observing.timing import Timing
+from clustermgr.backends.windows.procedures.nodes.shutdowns import _wait_for_logon
 from clustermgr.backends.windows.remoting.errors import Lost
 from clustermgr.backends.windows.remoting.session import short_session
+from clustermgr.maintenance.domain.patching.steps import REFUSES_LOGONS
 from clusters.contract.backend import LOGON_SOURCE
+from clusters.domain.items import Node
+from clusters.domain.messages import say
 from clusters.domain.times import refused_logons
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.acting import controlled_lab
@@ -81,6 +87,18 @@ async def test_a_patching_run_ends_although_each_node_refuses_after_its_restart(
     assert patching.run.has_ended
     assert all(node.refused_logons for node in lab.nodes.values())
     assert not any(map(errors, other.observations))
+
+
+@pytest.mark.parametrize("code", ["windows-logon-refused", "windows-password-refused"])
+async def test_a_restart_fails_if_the_node_keeps_refusing(code):
+    async def query(call):
+        raise Unread(say(code, user="console", name="N1"))
+
+    run = SimpleNamespace(query=query, pause=asyncio.sleep, timing=Timing(join_s=0.1, longest_check_s=0.01))
+    with pytest.raises(Failed) as failed:
+        await _wait_for_logon(run, Node("N1", "N1"))
+    assert failed.value.message.code == REFUSES_LOGONS
+    assert all(part in sentence(failed.value.message) for part in ("N1 has restarted", "refused the"))
 
 
 async def test_a_quota_of_the_endpoint_is_named(winlab):

@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clustermgr.backends.windows.acting.checks import View
-from clustermgr.backends.windows.acting.endings import Cancelled, Failed, Unknown
+from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.history.records import MAX_RECORDS, OPERATIONAL, parse_records
@@ -24,6 +24,7 @@ from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 
 JOINS = (1061, 1062)  # events: the node has formed the cluster, or joined it
+REFUSALS = ("windows-logon-refused", "windows-password-refused")
 SLOWER = 10  # than other calls, a shutdown shows that it has begun: other services stop first
 Position = tuple[int, bool]
 """The number of the newest event in a log, and whether the node has joined in the part that was read."""
@@ -49,17 +50,25 @@ async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
 
 
 async def _wait_for_logon(run: Run, node: Node) -> None:
-    """Wait while the node refuses logons. Otherwise a patching run could restart the last node that accepts them."""
+    """Wait while the node refuses logons. Raises Failed if that lasts, which pauses a patching run."""
     end = time.monotonic() + run.timing.join_s
     other_failures = 0  # the first may be that of a session from before the restart
+    refusal = NOTHING
     while other_failures < 2 and time.monotonic() < end:
         try:
             await run.query(Call((Read(Part.LOG, log=OPERATIONAL).step,), node=node.id))
+        except Declined:  # after a logon
+            return
         except Failed as failed:
-            other_failures += failed.message.code != "windows-logon-refused"
+            if failed.message.code in REFUSALS:
+                refusal = failed.message
+            elif not refusal:
+                other_failures += 1
             await run.pause(run.timing.longest_check_s)
         else:
             return
+    if refusal:
+        raise Failed(say("windows-refuses-after-restart", node=node.id, why=to_parameter([refusal])))
 
 
 async def _needs_drain(run: Run, command: ShutDownNode) -> bool:
