@@ -1,6 +1,6 @@
 """Decides what the next step of an action test sends to the cluster."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 
 from clustermgr.connections.domain.action_test import (
     MIGRATIONS,
@@ -23,7 +23,7 @@ from vms.domain.items import Power, VirtualMachine
 
 MEMORY_MB = 128
 DISK_MB = 1024
-COMMANDS: Mapping[StepKind, Callable[[str], Command]] = {
+COMMANDS: Mapping[StepKind, type] = {
     StepKind.START: StartRole,
     StepKind.LIVE_MIGRATE: commands.LiveMigrate,
     StepKind.QUICK_MIGRATE: commands.QuickMigrate,
@@ -91,7 +91,8 @@ def _on_machine(step: ActionStep, machine: VirtualMachine) -> Command | Message:
     if step.kind in MIGRATIONS and machine.offline_action != step.offline_action:
         return say("action-test-other-offline-action")
     if step.kind in COMMANDS:
-        return COMMANDS[step.kind](machine.id)
+        command: Command = COMMANDS[step.kind](machine.id)
+        return command
     if step.offline_action is not None:
         return commands.SetOfflineAction(machine.id, step.offline_action)
     if step.kind is StepKind.CHANGE:
