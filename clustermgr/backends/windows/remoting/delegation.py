@@ -3,18 +3,16 @@
 import base64
 import logging
 import re
-from typing import Any, cast
+from typing import Any
 from urllib.parse import urlsplit
 
 import requests
 import spnego
-from pypsrp.negotiate import HTTPNegotiateAuth
 from spnego.exceptions import SpnegoError
 
 from clustermgr.backends.windows.remoting.causes import shortened
 from clustermgr.backends.windows.remoting.errors import Lost
 from clusters.contract.delegation import CREDSSP
-from clusters.contract.member_checks import KERBEROS
 from clusters.domain.messages import say
 
 OFFER = re.compile(r"\bCredSSP\b *([A-Za-z0-9+/=]*)", re.IGNORECASE)
@@ -24,52 +22,43 @@ MAX_ROUNDS = 12
 log = logging.getLogger(__name__)
 
 
-class DelegatingLogon(HTTPNegotiateAuth):
-    """Logs on without delegation to a node that does not offer CredSSP, so that it can still be read."""
+def offers_credssp(response: requests.Response) -> bool:
+    return _token(response) is not None
 
-    _uses_credssp = False
 
-    def delegate_by(self, method: str) -> None:
-        """`method` is "" for no delegation."""
-        self.delegate = method == KERBEROS
-        self._uses_credssp = method == CREDSSP
-
-    def handle_401(self, response: requests.Response, **options: Any) -> requests.Response:
-        """Return the response to the request after the logon. Its status is 401 if the node has refused that."""
-        if self._uses_credssp and _token(response) is not None:
-            return self._with_credssp(response, {name: value for name, value in options.items() if name[0] != "_"})
-        return cast(requests.Response, super().handle_401(response, **options))  # type: ignore[no-untyped-call]
-
-    def _with_credssp(self, response: requests.Response, options: dict[str, Any]) -> requests.Response:
-        host = urlsplit(response.url).hostname or ""
-        proof = spnego.client(self.username, self.password, hostname=host, protocol=self.auth_provider)
-        context = spnego.client(
-            self.username,
-            self.password,
-            protocol=CREDSSP,
-            credssp_negotiate_context=proof,
-            credssp_min_protocol=MIN_VERSION,
-        )
-        token = None
-        is_proof_sent = False
-        for _ in range(MAX_ROUNDS):
-            try:
-                answer = context.step(token)
-            except (SpnegoError, OSError, ValueError, TypeError) as error:
-                if is_proof_sent:  # the node may have counted a wrong password
-                    log.warning("CredSSP was refused by %r: %s", host, shortened(error))
-                    return response
-                response.close()
-                raise Lost(say("windows-credssp-failed", node=host, reason=shortened(error))) from error
-            response = _sent_again(response, answer or b"", options)
-            is_proof_sent = proof.complete
-            token = _token(response)
-            if context.complete or not token or response.status_code != requests.codes.unauthorized:
-                break
-        if not is_proof_sent:
+def log_on_with_credssp(
+    response: requests.Response, user: str | None, password: str | None, protocol: str, options: dict[str, Any]
+) -> requests.Response:
+    """Send the refused request again with a logon, and return its response. Raises Lost."""
+    host = urlsplit(response.url).hostname or ""
+    proof = spnego.client(user, password, hostname=host, protocol=protocol)
+    context = spnego.client(
+        user,
+        password,
+        protocol=CREDSSP,
+        credssp_negotiate_context=proof,
+        credssp_min_protocol=MIN_VERSION,
+    )
+    token = None
+    is_proof_sent = False
+    for _ in range(MAX_ROUNDS):
+        try:
+            answer = context.step(token)
+        except (SpnegoError, OSError, ValueError, TypeError) as error:
+            if is_proof_sent:  # the node may have counted a wrong password
+                log.warning("CredSSP was refused by %r: %s", host, shortened(error))
+                return response
             response.close()
-            raise Lost(say("windows-credssp-failed", node=host, reason=f"HTTP {response.status_code}"))
-        return response
+            raise Lost(say("windows-credssp-failed", node=host, reason=shortened(error))) from error
+        response = _sent_again(response, answer or b"", options)
+        is_proof_sent = proof.complete
+        token = _token(response)
+        if context.complete or not token or response.status_code != requests.codes.unauthorized:
+            break
+    if not is_proof_sent:
+        response.close()
+        raise Lost(say("windows-credssp-failed", node=host, reason=f"HTTP {response.status_code}"))
+    return response
 
 
 def _token(response: requests.Response) -> bytes | None:

@@ -5,7 +5,7 @@ This is all that the console uses of the inner parts of pypsrp. They are checked
 
 import math
 import time
-from typing import Any
+from typing import Any, cast
 from uuid import uuid4
 
 import requests
@@ -18,9 +18,11 @@ from clustermgr.backends.windows.options import Address, Authentication, Setting
 from clustermgr.backends.windows.remoting.account import kerberos_name
 from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
 from clustermgr.backends.windows.remoting.certificates import CONNECT_SECONDS, unverified_context, verifying_context
-from clustermgr.backends.windows.remoting.delegation import DelegatingLogon
+from clustermgr.backends.windows.remoting.delegation import log_on_with_credssp, offers_credssp
 from clustermgr.backends.windows.remoting.errors import Lost
 from clustermgr.backends.windows.remoting.logons import LogonAnswer, Logons
+from clusters.contract.delegation import CREDSSP
+from clusters.contract.member_checks import KERBEROS
 from clusters.domain.libraries import difference_of, require
 from clusters.domain.messages import say
 
@@ -118,6 +120,24 @@ class Transport(WSMan):
             return super().invoke(action, *arguments, **options)
         finally:
             self.owed_since, self.took_s = math.inf, time.monotonic() - began
+
+
+class DelegatingLogon(HTTPNegotiateAuth):
+    """Logs on without delegation to a node that does not offer CredSSP, so that it can still be read."""
+
+    _uses_credssp = False
+
+    def delegate_by(self, method: str) -> None:
+        """`method` is "" for no delegation."""
+        self.delegate = method == KERBEROS
+        self._uses_credssp = method == CREDSSP
+
+    def handle_401(self, response: requests.Response, **options: Any) -> requests.Response:
+        """Return the response to the request after the logon. Its status is 401 if the node has refused that."""
+        if self._uses_credssp and offers_credssp(response):
+            sending = {name: value for name, value in options.items() if name[0] != "_"}
+            return log_on_with_credssp(response, self.username, self.password, self.auth_provider, sending)
+        return cast(requests.Response, super().handle_401(response, **options))  # type: ignore[no-untyped-call]
 
 
 class GuardedLogon(DelegatingLogon):
