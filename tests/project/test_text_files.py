@@ -28,7 +28,8 @@ NOT_SAVED_BY_PEOPLE = frozenset(
     clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files
     clustermgr.server.upgrades.version
     clustermgr.backends.windows.endpoint.files clustermgr.backends.windows.endpoint.roles
-    clustermgr.backends.windows.remoting.runspace clusters.ledger.processes clusters.presenters.documents.library
+    clustermgr.backends.windows.module_code clustermgr.backends.windows.recorder.script
+    clusters.ledger.processes clusters.presenters.documents.library
     clustermgr.server.backups.sqlite clusters.presenters.documents.terms clustermgr.rehearsals.services.low_priority
     """.split()
 )

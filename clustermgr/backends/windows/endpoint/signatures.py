@@ -5,6 +5,7 @@ from pathlib import Path
 
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
+from clusters.domain.text.text_files import NotText, text_of
 
 SIGNATURE = "\n# SIG # Begin signature block"
 
@@ -16,7 +17,10 @@ def signed_files(folder: Path, texts: Mapping[str, str]) -> set[str]:
         path = folder / name
         if not path.is_file():
             continue
-        code, signature, _ = path.read_text(encoding="utf-8-sig", errors="replace").partition(SIGNATURE)
+        try:
+            code, signature, _ = text_of(path.read_bytes()).replace("\r\n", "\n").partition(SIGNATURE)
+        except NotText:
+            continue  # a damaged file has no valid signature
         if not signature:
             continue
         if code.rstrip() != text.rstrip():
