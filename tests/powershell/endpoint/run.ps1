@@ -106,7 +106,7 @@ foreach ($command in $calls.commands) {
 }
 
 $always = 'Clear-Host', 'Exit-PSSession', 'Get-Command', 'Get-FormatData', 'Get-Help', 'Measure-Object', 'Out-Default', 'Select-Object'
-$reads = @($calls.reads | ForEach-Object { foreach ($step in $_.steps[0]) { $step[0] } } | Sort-Object -Unique)
+$reads = @($calls.reads | ForEach-Object { foreach ($pipeline in $_.steps) { foreach ($step in $pipeline) { $step[0] } } } | Sort-Object -Unique)
 $changes = @($names | ForEach-Object { if ($Renamed[$_]) { $Renamed[$_] } else { $_ } }) + @($calls.operator_reads + $calls.screens | ForEach-Object { foreach ($step in $_.steps[0]) { $step[0] } })
 Test 'what a reader sees' (($always + $reads | Sort-Object) -join ' ') { (Invoke-Pipeline $reader @(, @('Get-Command')) | ForEach-Object { $_.Name } | Sort-Object) -join ' ' }
 foreach ($role in $operator, $strict, $both) {
