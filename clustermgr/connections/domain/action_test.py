@@ -80,6 +80,7 @@ class ActionTest:
     stopped: Message = NOTHING  # why only the removal continues
     obstacle: Message = NOTHING  # why the next step cannot begin
     blocked_at: datetime | None = None  # wall time
+    is_unfinished: bool = False  # the machine may or may not have become a role, so only a discard removes the rest
 
     @property
     def total(self) -> int:

@@ -20,6 +20,7 @@ from vms.domain import admission, commands
 from vms.domain import windows_paths as paths
 from vms.domain.hardware import Firmware
 from vms.domain.items import Power, VirtualMachine
+from vms.domain.windows_settings import all_machines
 
 MEMORY_MB = 128
 DISK_MB = 1024
@@ -67,7 +68,7 @@ def next_command(test: ActionTest, state: State) -> Command | StepResult | Messa
         is_taken = test.machine in dict(named_like_tests(state))
         return say("name-used-in-cluster", name=test.machine) if is_taken else creation(test)
     if step.kind is StepKind.DISCARD:
-        return commands.DiscardMachine(test.machine, test.volume)
+        return _discard(test, state)
     if machine is None:
         return say("action-test-machine-missing")
     return against_touching(test, machine) or _on_machine(step, machine)
@@ -78,11 +79,20 @@ def _is_needed(test: ActionTest, machine: VirtualMachine | None) -> bool:
     if machine and machine.power in NOT_NEEDED_IN.get(kind, ()):
         return False
     if kind is StepKind.DISCARD:
-        return test.may_exist and not test.uuid
+        return test.may_exist and (test.is_unfinished or not test.uuid)
+    if kind in REMOVALS and test.is_unfinished:
+        return machine is not None
     if kind in REMOVALS:
         was_sent = any(result.step.kind is StepKind.DELETE for result in test.results)
         return test.may_exist and bool(test.uuid) and bool(machine or (kind is StepKind.DELETE and not was_sent))
     return not (kind is StepKind.START and test.stopped)
+
+
+def _discard(test: ActionTest, state: State) -> Command | Message:
+    """The command reads the nodes again. It deletes no role, and nothing outside the marked folder."""
+    if test.uuid and any(one.name == test.machine and one.uuid != test.uuid for one in all_machines(state)):
+        return say("name-used-in-cluster", name=test.machine)
+    return commands.DiscardMachine(test.machine, test.volume)
 
 
 def _on_machine(step: ActionStep, machine: VirtualMachine) -> Command | Message:

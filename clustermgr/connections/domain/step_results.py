@@ -41,11 +41,13 @@ def after_operation(test: ActionTest, status: Status, message: Message) -> Actio
     if status is Status.CANCELLED:
         test = stop(test, say("action-test-cancelled"))
     if step.kind is StepKind.CREATE:
-        test = replace(test, uuid=dict(message.params).get("uuid", ""), may_exist=True)
+        params = dict(message.params)
+        unfinished = params.get("unfinished", "")
+        test = replace(test, uuid=params.get("uuid", unfinished), may_exist=True, is_unfinished=bool(unfinished))
     elif step.kind is StepKind.DELETE and "files" in dict(message.params):  # those that it has kept
         verdict = StepVerdict.FAILED
     elif step.kind in (StepKind.DELETE, StepKind.DISCARD) and verdict is StepVerdict.PASSED:
-        test = replace(test, may_exist=False)
+        test = replace(test, may_exist=test.is_unfinished and step.kind is StepKind.DELETE)
     return with_result(test, _result(step, verdict, message))
 
 
@@ -93,6 +95,15 @@ def proofs(results: Iterable[StepResult]) -> dict[StepKind, bool]:
     for result in results:
         if result.verdict in (StepVerdict.PASSED, StepVerdict.FAILED):
             found[result.step.kind] = found.get(result.step.kind, True) and result.verdict is StepVerdict.PASSED
+    return found
+
+
+def command_proofs(results: Iterable[StepResult]) -> dict[StepKind, bool]:
+    """Return `proofs` with CHANGE for both steps that change settings. It has passed only if both have."""
+    found = proofs(results)
+    settings = {found.pop(kind, None) for kind in (StepKind.CHANGE, StepKind.RESIZE)}
+    if False in settings or all(settings):
+        found[StepKind.CHANGE] = all(settings)
     return found
 
 

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from clustermgr.connections.domain.action_test import StepKind
 from clustermgr.connections.domain.step_commands import COMMANDS
-from clustermgr.connections.domain.step_results import proofs
+from clustermgr.connections.domain.step_results import command_proofs
 from clustermgr.connections.services import action_tests
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
@@ -15,13 +15,14 @@ from clusters.domain.observing.identities import has_trait
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
-from vms.domain.commands import CreateMachine, SetOfflineAction
+from vms.domain.commands import CreateMachine, SetMachine, SetOfflineAction
 from vms.domain.items import VirtualMachine
 
 PROVES: dict[StepKind, type] = {
     **COMMANDS,
     StepKind.CREATE: CreateMachine,
     StepKind.SET_OFFLINE_ACTION: SetOfflineAction,
+    StepKind.CHANGE: SetMachine,
 }
 
 
@@ -34,7 +35,7 @@ def proof_notes(cluster: Cluster, state: State, keys: Sequence[Key]) -> dict[typ
         PROVES[kind]: _note(kind, has_passed)
         % {"date": row.requested_at.astimezone(ZoneInfo(cluster.time_zone)).date()}
         for row in reversed(action_tests.recent(cluster))
-        for kind, has_passed in proofs(action_tests.RUNS.read(row).results).items()
+        for kind, has_passed in command_proofs(action_tests.RUNS.read(row).results).items()
         if kind in PROVES
     }
 
@@ -42,6 +43,8 @@ def proof_notes(cluster: Cluster, state: State, keys: Sequence[Key]) -> dict[typ
 def _note(kind: StepKind, has_passed: bool) -> str:
     if not has_passed:
         return _("Failed the action test on %(date)s")
+    if kind is StepKind.CHANGE:
+        return _("Passed the action test on %(date)s, for memory and disk size")
     if kind is StepKind.MOVE:
         return _("Passed the action test on %(date)s, without a guest shutdown")
     return _("Passed the action test on %(date)s")

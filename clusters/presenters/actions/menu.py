@@ -163,7 +163,8 @@ def _folded(lines: Sequence[Line], state: State, slug: str, keys: Sequence[Key],
     for submenu in dict.fromkeys(line.submenu for line in lines if line.submenu and line.submenu is not IN_TABS):
         inside = [line.item for line in lines if line.submenu == submenu]
         if submenu is PROPERTIES and keys[0].kind in WITH_PROPERTIES:
-            item = _properties_item(state, slug, keys, list_filter)
+            first = min((line for line in lines if line.submenu is PROPERTIES), key=lambda line: line.place)
+            item = replace(_properties_item(state, slug, keys, list_filter), note=first.item.note)
         else:
             item = inside[0] if len(inside) == 1 else _submenu_item(submenu, inside, slug, keys, list_filter)
         folded.append(Line(submenu.group, submenu.place, None, item))

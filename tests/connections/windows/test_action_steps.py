@@ -6,7 +6,14 @@ import pytest
 
 from clustermgr.connections.domain.action_test import STEPS, ActionStep, ActionTest, StepKind, StepResult, StepVerdict
 from clustermgr.connections.domain.step_commands import next_command
-from clustermgr.connections.domain.step_results import after_operation, proofs, remains, stop, with_result
+from clustermgr.connections.domain.step_results import (
+    after_operation,
+    command_proofs,
+    proofs,
+    remains,
+    stop,
+    with_result,
+)
 from clusters.domain.commands import Command
 from clusters.domain.incidents.problems import role_problems
 from clusters.domain.items import ClusterInfo, Role, key_of
@@ -57,6 +64,19 @@ def test_a_cancellation_at_each_step_only_removes_the_machine():
 def test_no_step_touches_a_machine_that_somebody_may_use(change):
     state = state_with(replace(MACHINE, **change))
     assert not any(isinstance(next_command(replace(TEST, waiting=(step,)), state), Command) for step in STEPS[1:])
+
+
+def test_an_unfinished_creation_does_not_discard_another_machine_of_its_name():
+    test = replace(TEST, waiting=(ActionStep(StepKind.DISCARD),), is_unfinished=True)
+    assert isinstance(next_command(test, State()), Command)
+    assert next_command(test, state_with(replace(MACHINE, uuid="another"))).code == "name-used-in-cluster"
+
+
+@pytest.mark.parametrize(("resize", "proof"), [("passed", True), ("failed", False), ("not-tested", None)])
+def test_settings_are_proven_by_both_changes(resize, proof):
+    verdicts = {StepKind.CHANGE: StepVerdict.PASSED, StepKind.RESIZE: StepVerdict(resize)}
+    results = [StepResult(ActionStep(kind), verdict) for kind, verdict in verdicts.items()]
+    assert command_proofs(results).get(StepKind.CHANGE) is proof
 
 
 def test_a_name_in_use_is_not_created():

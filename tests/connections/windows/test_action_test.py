@@ -7,6 +7,8 @@ from django.contrib.auth.models import User
 from django.utils import timezone
 
 from clustermgr.approvals.services import topics
+from clustermgr.backends.windows.acting.endings import Unknown
+from clustermgr.backends.windows.hyperv.procedures import creating, membership
 from clustermgr.connections.domain import step_results
 from clustermgr.connections.domain.action_test import MIGRATIONS, StepKind, StepVerdict
 from clustermgr.connections.domain.own_machine import own_machine
@@ -15,6 +17,7 @@ from clustermgr.connections.models import ActionTestRun
 from clustermgr.server.backups import rules
 from clusters.domain.actions.definition import Tier
 from clusters.domain.keys import Key
+from clusters.domain.messages import say
 from clusters.domain.operations import OPEN
 from clusters.models import Approval, ApprovalRule, AuditEntry, Incident, Operation
 from clusters.operations import services
@@ -50,9 +53,9 @@ def settle(console):
     console.until(lambda: not Operation.objects.filter(status__in=OPEN).exists(), continues=False)
 
 
-def notes(console):
+def notes(console, submenu="moves"):
     machine = next(machine for machine in console.state.all(VirtualMachine) if machine.name == "web1")
-    menu = action_menu(console.cluster, [Key("role", machine.id)], Tier.OPERATOR, "", submenu="moves")
+    menu = action_menu(console.cluster, [Key("role", machine.id)], Tier.OPERATOR, "", submenu=submenu)
     return {item.name: item.note for group in menu.groups for item in group.items}
 
 
@@ -78,6 +81,7 @@ def test_an_approved_test_proves_all_but_the_shutdown_of_a_guest(console):
     assert_no_trace(console)
     assert notes(console)["live-migrate"].startswith("Passed")
     assert notes(console)["move-machine"].endswith("without a guest shutdown")
+    assert notes(console, "")["properties"].endswith("for memory and disk size")
     assert AuditEntry.objects.filter(event="run-started").count() == 1
     assert AuditEntry.objects.get(event="run-ended").details["result"] == "succeeded"
 
@@ -119,6 +123,20 @@ def test_a_failed_creation_leaves_nothing(console, refused):
     console.lab.commands.refused = {refused: 5}
     create(console)
     assert console.finish().results[0].verdict is StepVerdict.FAILED
+    assert_no_trace(console)
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("has_arrived", [True, False])
+def test_a_lost_answer_about_the_new_role_leaves_nothing(console, monkeypatch, has_arrived):
+    async def without_answer(*arguments):
+        if has_arrived:
+            await membership.add_to_cluster(*arguments)
+        raise Unknown(say("windows-call-without-effect"))
+
+    monkeypatch.setattr(creating, "add_to_cluster", without_answer)
+    create(console)
+    assert console.finish().results[0].verdict is StepVerdict.INCONCLUSIVE
     assert_no_trace(console)
 
 

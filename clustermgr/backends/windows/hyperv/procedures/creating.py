@@ -5,7 +5,7 @@ If a step fails, what exists stays. The same command continues with the disk, an
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import astuple
+from dataclasses import astuple, replace
 from functools import partial
 from typing import Any
 
@@ -39,7 +39,7 @@ async def create_machine(run: Run, command: CreateMachine) -> Message:
         async with run.cancellable():
             uuid = await _prepare(run, command, plan)
         run.report(say("creation-add"), 0.85)
-        with _ending_as(partial(_left_machine, folder), may_have_succeeded=True):
+        with _naming_unfinished(uuid), _ending_as(partial(_left_machine, folder), may_have_succeeded=True):
             role = await add_to_cluster(run, uuid, plan.node)
     except Ended:
         await _show(run, folder)
@@ -113,6 +113,16 @@ def _ending_as(with_reason: Callable[[str], Message], *, may_have_succeeded: boo
             raise
         message = with_reason(to_parameter([ended.message]))
         raise (Cancelled if isinstance(ended, Cancelled) else Failed)(message) from ended
+
+
+@contextmanager
+def _naming_unfinished(uuid: str) -> Iterator[None]:
+    """Add the id of the machine to an ending, as `unfinished`. It may be a role, and its folder still has the mark."""
+    try:
+        yield
+    except Ended as ended:
+        ended.message = replace(ended.message, params=tuple(sorted((*ended.message.params, ("unfinished", uuid)))))
+        raise
 
 
 async def _show(run: Run, folder: paths.MachineFolder) -> None:
