@@ -25,7 +25,7 @@ OVERDUE_SECONDS = 2.0  # a logon on a node that hangs does not hold up the other
 # For so long after an accepted logon, the next one waits only this time.
 TRUSTED_SECONDS = 10
 TRUSTED_OVERDUE_SECONDS = 0.5
-MAX_LOGONS = 4  # at the same time, including overdue ones
+MAX_LOGONS = 4  # at the same time: of all clusters, and of one cluster including its overdue ones
 RESPONDING_SECONDS = 15  # after a response, a node cannot have restarted yet
 
 LogOn = Callable[[Address, Settings, "Logons"], None]
@@ -176,10 +176,12 @@ class Logons:
                 self._is_asking = False
 
     def _may_begin(self, cluster: Settings) -> bool:
-        """While the password is known to be right, one cluster does not wait for the logons of others."""
+        """While the password is known to be right, a cluster whose logons hang does not hold up the others."""
         if self._record.latest.in_a_row:
             return not self._begun
         now = time.monotonic()
+        if sum(now - logon.began <= OVERDUE_SECONDS for logon in self._begun) >= MAX_LOGONS:
+            return False
         is_trusted = now - self._accepted_at < TRUSTED_SECONDS
         begun = [logon.began for logon in self._begun if logon.settings is cluster or not is_trusted]
         overdue_s = TRUSTED_OVERDUE_SECONDS if is_trusted else OVERDUE_SECONDS

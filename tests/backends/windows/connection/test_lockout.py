@@ -1,6 +1,7 @@
 """How often a password reaches a domain that counts wrong ones as Active Directory does."""
 
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from types import SimpleNamespace
 
@@ -127,3 +128,21 @@ def test_any_refusal_of_a_local_account_ends_a_test(site):
     site.settings, site.refusing = parse_options({"user": "admin", "nodes": NODES}), {"N2"}
     site.run(1, logons := Logons("admin", "p"))
     assert (logons.is_refused, len(site.refused_at)) == (True, 1)
+
+
+def test_many_clusters_that_log_on_together_send_a_changed_password_at_most_four_times(site, monkeypatch):
+    monkeypatch.setattr(module.time, "monotonic", lambda: site.now)
+    logons, sent = site.process(), []
+    site.log_on(site.settings.nodes[0], site.settings, logons)
+
+    def log_on(number):
+        settings = parse_options({"user": "CORP\\console", "nodes": {f"C{number}": {}}})
+        with suppress(RemotingError), logons.attempt(settings.nodes[0], settings) as logon:
+            sent.append(number)
+            with logons._changed:  # lets the other clusters begin
+                logons._changed.wait(0.1)
+            logon.answer = LogonAnswer.REFUSED_BY_NODE
+
+    with ThreadPoolExecutor(20) as threads:
+        list(threads.map(log_on, range(20)))
+    assert 2 <= len(sent) <= 4
