@@ -7,6 +7,7 @@ from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
 from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.cluster import core_group, update_cluster
 from clustermgr.backends.windows.state.disks import Disks, witness_resource
+from clustermgr.backends.windows.state.editions import edition_remarks
 from clustermgr.backends.windows.state.facts import TABLES, Facts
 from clustermgr.backends.windows.state.groups import CORE, POOL, UPDATING, Differences, Group, Member
 from clustermgr.backends.windows.state.networks import update_networks
@@ -183,7 +184,8 @@ class ClusterMirror:
         facts = self.facts
         before = {node.id: node.state for node in facts.draft.all(Node)}
         served = set(filter(facts.is_in_service, before))
-        facts.draft.replace_all(Node, [node_of(facts, identity, self._usage) for identity in facts.nodes])
+        edition = edition_remarks(facts)
+        facts.draft.replace_all(Node, [node_of(facts, identity, self._usage, edition) for identity in facts.nodes])
         if not is_first or self._was_stopped:  # otherwise the observer is reading everything
             self._plan_for_nodes(served, is_renamed=is_first or facts.nodes_named == answer.order)
         return {node.id for node in facts.draft.all(Node) if before.get(node.id) is not node.state}

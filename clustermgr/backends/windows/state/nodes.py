@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from clustermgr.backends.windows.state.editions import edition_remarks
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import MAX_INT, MAX_TEXT, UNLIMITED, Record, safe_text
 from clusters.domain.bookings import nodes_in_use
@@ -45,7 +44,7 @@ class Usage:
         return None if self._unknown[node] else min(self._memory_mb[node], MAX_INT)
 
 
-def node_of(facts: Facts, identity: str, usage: Usage) -> Node:
+def node_of(facts: Facts, identity: str, usage: Usage, edition: tuple[Message, ...]) -> Node:
     """Return the node. `usage` is that before the roles of the same reply, which a drain may have moved already."""
     row = facts.nodes[identity]
     name = row.text("Name") or identity
@@ -56,7 +55,6 @@ def node_of(facts: Facts, identity: str, usage: Usage) -> Node:
     reported = STATES.get(row.code("State"))
     drain = DRAINS.get(row.code("NodeDrainStatus"), DrainState.NONE)
     begins = drain is not old.drain and (old.drain is DrainState.NONE or drain is DrainState.DRAINING)
-    edition = edition_remarks(facts.of_host(identity, "system") or (), row, old.remarks)
     node = updated(
         old, name=name, state=state, until=None,
         paused=reported is NodeState.PAUSED if reported in (NodeState.UP, NodeState.PAUSED) else old.paused,

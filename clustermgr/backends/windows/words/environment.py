@@ -14,6 +14,11 @@ ENVIRONMENT = {
         "This cluster runs Azure Local, which supports only its own updates. The console therefore starts neither "
         "Windows Update nor Cluster-Aware Updating. Use Azure Update Manager or Start-SolutionUpdate."
     ),
+    "windows-may-be-azure-local": lazy(
+        "The console starts no updates, because this cluster may run Azure Local, which supports only its own. No "
+        "node has reported its edition, and Azure Local uses the same kind of storage. Install the current endpoint. "
+        "Without an endpoint, give the account Remote Enable for the WMI namespace root\\cimv2."
+    ),
     "check-edition-name": lazy("Edition: %(edition)s"),
     "check-edition-unknown": lazy(
         "A node does not report its edition, so the console may not recognize Azure Local, where Windows Update must "

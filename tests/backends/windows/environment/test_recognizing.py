@@ -7,8 +7,7 @@ import pytest
 from clustermgr.backends.windows.checks.access import WindowsAccess
 from clustermgr.backends.windows.checks.environment import environment
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
-from clustermgr.backends.windows.state.editions import AZURE_LOCAL, edition_remarks
-from clustermgr.backends.windows.state.records import Record
+from clustermgr.backends.windows.state.editions import AZURE_LOCAL
 from clustermgr.connections.presenters.windows_findings import results
 from clusters.api.reading.finding import Finder
 from clusters.contract.backend import Refused
@@ -71,15 +70,6 @@ async def test_azure_local_gets_no_windows_update():
         for command in (PatchNode(node), StartUpdating()):
             with pytest.raises(Refused, match=AZURE_LOCAL.code):
                 await console.backend.submit("key", command)
-
-
-@pytest.mark.parametrize(
-    ("sku", "build", "was", "is_now"),
-    [(None, 25398, False, True), (8, 25398, True, False), (None, 26100, True, True), (None, 26100, False, False)],
-)
-def test_an_unread_edition_follows_from_the_build_and_the_last_state(sku, build, was, is_now):
-    row = Record({"OperatingSystemSKU": 0, "BuildNumber": 1}, [sku, build])
-    assert bool(edition_remarks([row], row, [AZURE_LOCAL] * was)) is is_now
 
 
 @pytest.mark.slow
