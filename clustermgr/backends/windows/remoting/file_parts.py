@@ -19,6 +19,7 @@ from clusters.domain.messages import say
 
 PART_BYTES = 1024 * 1024
 SILENCE_SECONDS = 30 * 60  # nothing comes until Windows has written its files
+PAUSE_SECONDS = 120  # between two parts; the logs of other nodes wait meanwhile
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +56,7 @@ async def receive_files(
 
     try:
         async with short_session(address, account) as session:
-            await session.stream(step, received=take, silence_s=silence_s)
+            await session.stream(step, received=take, silence_s=silence_s, pause_s=PAUSE_SECONDS)
         answer.check_end()
     except Malformed as error:
         raise Unexpected(say("windows-reply-unreadable", node=address.name, reason=shortened(error))) from error

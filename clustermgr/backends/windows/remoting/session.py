@@ -109,9 +109,12 @@ class Session:
 
         await self._do(partial(self._runspace.run, steps, silence_s, forward), None)
 
-    async def stream(self, *steps: Step, received: Callable[[Any], Awaitable[None]], silence_s: float) -> None:
+    async def stream(
+        self, *steps: Step, received: Callable[[Any], Awaitable[None]], silence_s: float, pause_s: float
+    ) -> None:
         """Run a pipeline with much output. The node waits while `received` runs.
 
+        The first output may take `silence_s`, and each further one `pause_s`.
         The session ends if `received` fails, or if this call is cancelled.
         """
         loop = asyncio.get_running_loop()
@@ -125,8 +128,10 @@ class Session:
 
         running = asyncio.create_task(self._request(partial(self._runspace.run, steps, silence_s, forward), None))
         running.add_done_callback(lambda _: outputs.put_nowait([]))
+        limit_s = silence_s + 2 * POLL_SECONDS
         try:
-            while output := await self._in_time(outputs.get(), silence_s + 2 * POLL_SECONDS):
+            while output := await self._in_time(outputs.get(), limit_s):
+                limit_s = pause_s
                 await received(output[0])
                 taken.release()
         except BaseException:

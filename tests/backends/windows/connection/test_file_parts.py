@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.windows.remoting.errors import CallRefused, Unexpected
+from clustermgr.backends.windows.remoting import file_parts
+from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, Unexpected
 from clustermgr.backends.windows.remoting.file_parts import PART_BYTES, receive_files
 from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.connection.test_sessions import options, table
@@ -102,3 +103,15 @@ async def test_an_account_that_may_only_read_gets_no_files(winlab):
     lab = winlab(nodes=2, machines=1)
     with pytest.raises(CallRefused):
         await files_from(lab.options(user=next(iter(lab.readers))), lab.password)
+
+
+@pytest.mark.simulation
+async def test_a_node_that_hangs_after_a_part_is_given_up(winlab, monkeypatch):
+    monkeypatch.setattr(file_parts, "PAUSE_SECONDS", 0)
+    lab = winlab(nodes=2, machines=1)
+    node, parts = lab.nodes["N1"], asyncio.Queue()
+    node.hanging = {"report"}
+    with pytest.raises(Lost, match="windows-no-response"):
+        await files_from(lab.options(), lab.password, parts.put)
+    assert parts.qsize() == 1
+    await until(lambda: not node.sessions and not node.temporary_folders)
