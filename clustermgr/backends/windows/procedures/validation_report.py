@@ -5,13 +5,13 @@ import gzip
 from pathlib import PureWindowsPath
 
 from clustermgr.backends.windows.acting.calls import Call, step
-from clustermgr.backends.windows.acting.endings import Cancelled, Failed
+from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.remoting.file_parts import FilePart
 from clusters.domain.commands import CreateWindowsReport
 from clusters.domain.items import Role
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 
@@ -20,6 +20,7 @@ CATEGORIES = ("Cluster Configuration", "Inventory", "Network", "System Configura
 OF_HYPER_V = "Hyper-V Configuration"
 SUFFIXES = (".htm", ".html", ".mht")  # the last until Windows Server 2012 R2
 MAX_MB = 50
+UNEXPLAINED = ("windows-refused-unknown", "windows-refused-unknown-code", "windows-refused-call")
 SILENCE_SECONDS = 4 * 3600  # Windows sends nothing until all tests have ended
 
 
@@ -42,7 +43,13 @@ async def create_report(run: Run, command: CreateWindowsReport) -> Message:
         await asyncio.wait([receiving])
     if receiving.cancelled():
         raise Cancelled(say("report-cancelled"))
-    receiving.result()
+    try:
+        receiving.result()
+    except Declined as error:
+        # The error for an unknown category is not documented, and a guessed translation could select storage tests.
+        if error.message.code in UNEXPLAINED or "Argument" in error.error_id:
+            raise Failed(say("report-refused", why=to_parameter([error.message]))) from error
+        raise
     if not report.suffix:
         raise Failed(say("report-not-written"))
     await run.save_report(report.suffix, b"".join(report.packed))

@@ -21,7 +21,14 @@ REPORT = {
     "report-arriving": lazy("The console is receiving the report."),
     "report-is-ready": lazy("Download the report on the page Validate cluster. It contains the results of the tests."),
     "report-cancelled": lazy("No report was saved."),
-    "report-not-written": lazy("Windows ended its tests without a report. Use Failover Cluster Manager."),
+    "report-refused": lazy(
+        "%(why)s If Windows is in another language, it may not know the English names of the test categories. Use "
+        "Failover Cluster Manager, without the storage tests."
+    ),
+    "report-not-written": lazy(
+        "Windows ended its tests without a report. If Windows is in another language, it may not know the English "
+        "names of the test categories. Use Failover Cluster Manager, without the storage tests."
+    ),
     "report-too-large": lazy(
         "The report is larger than %(most)s MB, so the console does not keep it. Use Failover Cluster Manager."
     ),

@@ -9,6 +9,8 @@ from clustermgr.backends.windows.procedures import validation_report
 from clusters.domain.commands import CLUSTER, CreateWindowsReport
 from clusters.domain.limits import Refusals
 from clusters.domain.operations import Phase
+from clusters.domain.text.original_texts import original_texts
+from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.connecting import PATIENCE_SECONDS
 from tests.winlab import binding
@@ -84,6 +86,8 @@ async def test_a_refusal_of_windows_is_not_repeated_on_other_nodes():
         console.lab.set(failing={FUNCTION})
         task = await console.carry_out(COMMAND)
     assert (task.phase, len(calls(console.lab)), saved(console)) == (Phase.FAILED, 1, [])
+    assert "English names of the test categories" in sentence(task.message)
+    assert any(original_texts(task.message))
 
 
 async def test_a_cancellation_stops_the_tests_and_leaves_no_files():

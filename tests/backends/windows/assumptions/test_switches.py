@@ -46,7 +46,7 @@ EXPECTED = {
     "update-task": {"drain": WORKS, "patch": "windows-refused-unknown"},
     "lasting-pause": {"drain": WORKS, "patch": "windows-updates-need-drain"},
     "updating": {},
-    "reports": {"report": "windows-refused-unknown"},
+    "reports": {"report": "report-refused"},
 }
 """By switches: the steps that they concern, each with a code in the console's error."""
 COMBINED = sorted(SWITCHES.keys() - NEED_THE_NETWORK - {"volume-state"})
