@@ -21,6 +21,8 @@ MAIN_SOURCE = "engine"
 STILL_READING = "windows-still-reading"
 DATA_MISSING = "data-missing"
 """The error codes of a source that does respond: its first answer takes long, or its answers lack data."""
+VITAL = ("vital", "yes")
+"""A parameter in the error of a further source: the console needs the missing data, so an incident opens."""
 
 
 @dataclass(frozen=True, slots=True)

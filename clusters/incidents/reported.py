@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from django.conf import settings
 from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
-from clusters.contract.backend import LOGON_SOURCE, STILL_READING
+from clusters.contract.backend import LOGON_SOURCE, STILL_READING, VITAL
 from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
@@ -33,6 +33,7 @@ FAILURE_STANDS = timedelta(days=1)
 """A failed operation is no longer a problem after this time, when a later operation on its object succeeds, or when an
 incident of its object has ended since then: the object is healthy again."""
 NO_RESPONSE_AFTER = timedelta(seconds=settings.STALE_AFTER_SECONDS)
+DATA_MISSING_AFTER = timedelta(minutes=1)  # reads also fail for a moment while a node starts or stops
 REPORTERS: Table[str, Callable[[int], Iterable[ObjectProblem]]] = Table()
 """Functions that return further problems for the id of a cluster, by the kind of change after which they are asked."""
 
@@ -44,16 +45,18 @@ class Reports:
         self._cluster_id = cluster_id
         self._main: Source | None = None  # the source of the whole cluster
         self._logon: Source | None = None
+        self._lacking: list[Source] = []
         self._failed: tuple[FailedOperation, ...] = ()
         self._reported: dict[str, tuple[ObjectProblem, ...]] = {}  # by the keys of REPORTERS
 
     def read(self, changed: Collection[str], snapshot: Snapshot, now: datetime) -> None:
         """Read what may have changed. `changed` are kinds of objects, and `now` is wall time."""
         if SOURCE in changed or draining_nodes(snapshot.state):
-            sources = Source.objects.select_related("cluster")
-            found = {row.name: row for row in sources.filter(cluster=self._cluster_id, name__in=(MAIN, LOGON_SOURCE))}
+            sources = Source.objects.select_related("cluster").filter(cluster=self._cluster_id)
+            found = {row.name: row for row in sources.filter(Q(name=MAIN) | Q(failing_since__isnull=False))}
             self._main = found.get(MAIN)
             self._logon = found.get(LOGON_SOURCE)
+            self._lacking = [row for _name, row in sorted(found.items()) if _lacks_vital_data(row)]
         if "operation" in changed:
             self._failed = tuple(_failed_operations(self._cluster_id, snapshot, now))
         for kind, report in REPORTERS.items():
@@ -66,7 +69,8 @@ class Reports:
 
     def may_change(self, snapshot: Snapshot) -> bool:
         """Return whether a problem may begin although nothing changes."""
-        return bool(draining_nodes(snapshot.state)) or (self._main is not None and self._main.failing_since is not None)
+        is_failing = self._main is not None and self._main.failing_since is not None
+        return is_failing or bool(self._lacking or draining_nodes(snapshot.state))
 
     def problems(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> Iterator[ObjectProblem]:
         """Return the problems at `now` (wall time)."""
@@ -85,6 +89,8 @@ class Reports:
             rule = RULES[RuleCode.LOGON_REFUSED]
             reason = codec.decode(logon.error)
             yield ObjectProblem(rule.code.value, Key("cluster", "self"), logon.cluster.name, rule.level, reason)
+        if snapshot.state.cluster.has_quorum is not False:
+            yield from self._missing_data(now)
         if draining_nodes(snapshot.state):
             minutes = thresholds.get(RuleCode.DRAIN_STUCK, RULES[RuleCode.DRAIN_STUCK].only_after_min)
             progress = _drain_progress(self._cluster_id, snapshot)
@@ -94,6 +100,20 @@ class Reports:
         yield from failed_requests(self._failed)
         for problems in self._reported.values():
             yield from problems
+
+    def _missing_data(self, now: datetime) -> Iterator[ObjectProblem]:
+        """Return one problem for all sources. The time in which the whole cluster does not respond does not count."""
+        until = (self._main.failing_since if self._main else None) or now
+        for source in self._lacking:
+            if source.failing_since and until - source.failing_since >= DATA_MISSING_AFTER:
+                rule = RULES[RuleCode.DATA_MISSING]
+                reason = codec.decode(source.error)
+                yield ObjectProblem(rule.code.value, Key("cluster", "self"), source.cluster.name, rule.level, reason)
+                return
+
+
+def _lacks_vital_data(source: Source) -> bool:
+    return bool(source.error) and VITAL in codec.decode_as(Message, source.error).params
 
 
 def _drain_progress(cluster_id: int, snapshot: Snapshot) -> Mapping[str, datetime]:

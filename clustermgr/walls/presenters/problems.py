@@ -55,6 +55,7 @@ WORDS: Mapping[str, Promise] = {
     RuleCode.VOLUME_FULL: lazy("Nearly full"),
     RuleCode.NETWORK_FAILED: lazy("Interrupted"),
     RuleCode.NO_RESPONSE: lazy("No response"),
+    RuleCode.DATA_MISSING: lazy("Data missing"),
     RuleCode.LOGON_REFUSED: lazy("Logon refused"),
     RuleCode.DRIFT: lazy("Changed outside the cluster"),
     RuleCode.OPERATION_FAILED: lazy("An operation failed"),

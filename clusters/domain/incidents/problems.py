@@ -37,6 +37,7 @@ REPORTED = frozenset(
     {
         RuleCode.NO_RESPONSE,
         RuleCode.LOGON_REFUSED,
+        RuleCode.DATA_MISSING,
         RuleCode.OPERATION_FAILED,
         RuleCode.PATCHING_WAITS,
         RuleCode.REHEARSAL_WORSE,

@@ -28,6 +28,7 @@ class RuleCode(StrEnum):
     NETWORK_FAILED = "network-failed"
     NO_RESPONSE = "no-response"
     LOGON_REFUSED = "logon-refused"
+    DATA_MISSING = "data-missing"
     DRIFT = "drift"
     OPERATION_FAILED = "operation-failed"
     PATCHING_WAITS = "patching-waits"
@@ -76,6 +77,7 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NO_RESPONSE, _C, only_after_min=2),
         # A node refuses logons for a while after each restart.
         Rule(RuleCode.LOGON_REFUSED, _W, only_after_min=5),
+        Rule(RuleCode.DATA_MISSING, _W, only_after_min=5),
         Rule(RuleCode.DRIFT, _W, only_after_min=60, alerts=False),
         Rule(RuleCode.OPERATION_FAILED, _W),
         # Whoever installs the updates needs some minutes until the run can continue.
@@ -89,7 +91,7 @@ RULES: dict[str, Rule] = {
 STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
-    RuleCode.LOGON_REFUSED,
+    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

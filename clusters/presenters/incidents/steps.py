@@ -75,6 +75,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Nodes without a network between them cannot stay in the cluster."),
     ),
     RuleCode.NO_RESPONSE: (lazy("Check the connection"), lazy("The cluster may be running normally.")),
+    RuleCode.DATA_MISSING: (
+        lazy("Check the connection"),
+        lazy("The console cannot notice problems in data that it lacks."),
+    ),
     RuleCode.LOGON_REFUSED: (
         lazy("Check the connection"),
         lazy("Event 4625 in the Security log of the node gives the reason."),

@@ -58,6 +58,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("The network %(name)s was interrupted"),
     ),
     RuleCode.NO_RESPONSE: (lazy("%(name)s does not respond"), lazy("%(name)s did not respond")),
+    RuleCode.DATA_MISSING: (lazy("Data of %(name)s is missing"), lazy("Data of %(name)s was missing")),
     RuleCode.LOGON_REFUSED: (lazy("A logon to %(name)s was refused"),) * 2,
     RuleCode.DRIFT: (lazy("Settings of %(name)s were changed elsewhere"),) * 2,
     RuleCode.OPERATION_FAILED: (lazy("%(action)s failed: %(name)s"),) * 2,

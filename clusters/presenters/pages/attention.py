@@ -30,6 +30,7 @@ ONLY_INCIDENTS = (
     RuleCode.DRAIN_STUCK,
     RuleCode.OPERATION_FAILED,
     RuleCode.LOGON_REFUSED,
+    RuleCode.DATA_MISSING,
     RuleCode.PATCHING_WAITS,
     RuleCode.REHEARSAL_WORSE,
 )

@@ -10,7 +10,7 @@ from django.db import OperationalError, connection
 from django.test.utils import CaptureQueriesContext
 
 from clustermgr.alerts.models import AlertRule
-from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, STILL_READING, Observation, Source
+from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, STILL_READING, VITAL, Observation, Source
 from clusters.domain.commands import MoveRole, PauseNode, StartRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role, key_of
 from clusters.domain.messages import say
@@ -195,6 +195,21 @@ def test_a_refused_logon_is_an_incident_until_the_node_accepts_one(console: Cons
         sources = (Source(MAIN_SOURCE, after(at)), *more)
         console.books.commit(Observation(after(at), console.state, sources=sources), now=after(at))
         assert console.evaluate(at) == incidents
+
+
+@pytest.mark.parametrize(
+    ("marks", "is_silent", "incidents"),
+    [([VITAL], False, ["data-missing Lab"]), ([], False, []), ([VITAL], True, ["no-response Lab"])],
+)
+def test_vital_data_that_stays_missing_is_one_incident(console: Console, marks, is_silent, incidents) -> None:
+    main = Source(MAIN_SOURCE, None, say("timeout")) if is_silent else Source(MAIN_SOURCE, after(60))
+    lacking = [Source(name, None, say("data-missing", why="[]", **dict(marks))) for name in ("node N1", "storage")]
+    console.books.commit(Observation(after(60), console.state, sources=(main, *lacking)), now=after(60))
+    assert console.evaluate(61) == []
+    assert console.evaluate(121) == incidents
+    whole = Observation(after(130), console.state, sources=(Source(MAIN_SOURCE, after(130)),))
+    console.books.commit(whole, now=after(130))
+    assert console.evaluate(130) == []
 
 
 def test_a_long_first_read_is_no_incident(console: Console) -> None:

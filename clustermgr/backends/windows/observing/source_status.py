@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from clustermgr.backends.windows.gaps.expected import Expected
@@ -10,12 +11,13 @@ from clustermgr.backends.windows.gaps.finding import Gap, gaps_in
 from clustermgr.backends.windows.options import Settings
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.tables import Tables
-from clusters.contract.backend import Source
+from clusters.contract.backend import VITAL, Source
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 
 SOURCES = {Part.STORAGE: "storage", Part.MACHINES: "machines", Part.ROLES: "roles", Part.CLUSTER: "settings"}
 OF_NODES = (Part.HOST, Part.LOCAL_MACHINES, Part.LOAD, Part.LOG)
 """Other reads of a node fail in normal operation, for example when a machine has just moved away."""
+OPTIONAL = (Part.MACHINES, Part.LOAD, Part.LOG)
 
 
 class SourceStatus:
@@ -77,9 +79,19 @@ class SourceStatus:
                 yield Source(name, seen_at)
 
     def _error_of(self, name: str) -> Message:
-        if error := next(filter(None, self._errors[name].values()), NOTHING):
-            return _with_consequence(name, error)
-        return explained((gap for gaps in self._gaps.get(name, {}).values() for gap in gaps), self._settings)
+        """Return the worst: a failed read of optional data must not hide that vital data is missing."""
+        failed = [(part, error) for (part, _log), error in self._errors[name].items() if error]
+        if vital := [error for part, error in failed if part not in OPTIONAL]:
+            return _as_vital(_with_consequence(name, vital[0]))
+        gaps = [(part, gap) for part, found in self._gaps.get(name, {}).items() for gap in found]
+        missing = explained((gap for _part, gap in gaps), self._settings)
+        if any(part not in OPTIONAL and not gap.origin.is_optional for part, gap in gaps):
+            return _as_vital(missing)
+        return _with_consequence(name, failed[0][1]) if failed else missing
+
+
+def _as_vital(error: Message) -> Message:
+    return replace(error, params=tuple(sorted((*error.params, VITAL))))
 
 
 def _source_of(read: Read) -> str | None:

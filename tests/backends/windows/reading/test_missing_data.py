@@ -7,6 +7,8 @@ from clustermgr.backends.windows.observing.source_status import SourceStatus
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.tables import Malformed, Table
+from clusters.contract.backend import VITAL
+from clusters.domain.messages import say
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import until
 from tests.backends.windows.lab_reader import LabReader
@@ -113,3 +115,22 @@ def test_without_hyperv_the_state_comes_from_the_cluster(lab, fault):
 def test_rare_states_are_known(code, health, power):
     seen = Observed().take_snapshot(calm().change("machines", "web 1", EnabledState=code, HealthState=health))
     assert seen.find(VirtualMachine, WEB_1).power == power
+
+
+@pytest.mark.parametrize(
+    ("table", "failed", "vital"),
+    [
+        ("hardware", Part.LOG, ["node N1"]),
+        ("volumes", Part.LOAD, ["storage"]),
+        ("access", Part.LOG, []),
+        ("diskload", Part.LOG, []),
+        ("diskload", Part.HOST, ["node N1"]),
+    ],
+)
+def test_only_vital_data_is_marked_for_an_incident(lab, table, failed, vital):
+    lab.set(failing={table})
+    status = SourceStatus(SETTINGS)
+    for read in OF_CLUSTER + OF_NODE:
+        status.record_reply(read, LabReader(lab).reply_to(read).tables, "N1")
+    status.record(Read(failed, "N1"), say("timeout"))
+    assert [source.name for source in status.sources(None) if VITAL in source.error.params] == vital
