@@ -8,6 +8,7 @@ from typing import Any
 from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Unread
 from clustermgr.backends.windows.acting.own_moves import OwnMoves
+from clustermgr.backends.windows.acting.search_pace import SearchPace
 from clustermgr.backends.windows.history.records import Record, parse_records
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
@@ -37,6 +38,9 @@ class Inspector:
 
     async def search(self) -> Errors:
         return await self._observer.search()
+
+    def pace(self, seen: State, took_s: float) -> SearchPace:
+        return SearchPace(self._observer, self._timing, seen, took_s)
 
     async def group_name(self, group: str) -> str:
         return await self._observer.interpreter.group_name(group)

@@ -129,6 +129,13 @@ class Run:
         self._job.has_looked.set()
         await asyncio.sleep(seconds)
 
+    async def pause_after_search(self, view: View, took_s: float) -> None:
+        """Wait until the next search for a change of a node: longer in a large cluster, while nothing happens."""
+        pace = self._inspector.pace(view.state, took_s)
+        await self.pause(max(self._timing.longest_check_s, took_s))
+        while pace.may_rest():
+            await self._inspector.wait_for_change(self._timing.check_s)
+
     async def receive(self, name: str, call: Call, received: Callable[[FilePart], Awaitable[None]]) -> None:
         """Run a function that returns files, and pass on their parts. Not stored: after a restart it runs again."""
         if self._journal.sent.get(name, 0) >= MAX_TRIES:
@@ -263,10 +270,15 @@ class Run:
         while True:
             began = time.monotonic()
             view = await self._look(check)
-            next_read = time.monotonic() + max(pause_s, time.monotonic() - began)
-            while not (result := check.result(view)) and began < end and time.monotonic() < next_read:
+            took_s = time.monotonic() - began
+            next_read = time.monotonic() + max(pause_s, took_s)
+            pace = self._inspector.pace(view.state, took_s) if check.without_cluster and view.is_late else None
+            while not (result := check.result(view)) and began < end:
+                left_s = next_read - time.monotonic()
+                if left_s <= 0 and not (pace and pace.may_rest()):
+                    break
                 self._job.has_looked.set()
-                await self._inspector.wait_for_change(next_read - time.monotonic())
+                await self._inspector.wait_for_change(left_s if left_s > 0 else self._timing.check_s)
                 view = View(self.state, view.answers, errors=view.errors)
             if result or began >= end:
                 return result

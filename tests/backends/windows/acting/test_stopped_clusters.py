@@ -112,7 +112,7 @@ async def test_a_long_drain_does_not_count_against_the_time_for_a_shutdown():
         return views.pop(0)
 
     run = SimpleNamespace(
-        search=search, pause=lambda seconds: asyncio.sleep(0), timing=timing, report=lambda *progress: None
+        search=search, pause_after_search=lambda *read: asyncio.sleep(0), timing=timing, report=lambda *progress: None
     )
     await _wait_until_gone(run, node, [], None, is_accepted=True)
     assert not views

@@ -148,7 +148,7 @@ async def _wait_until_gone(
             raise Unknown(say("windows-node-still-running", node=node.id))
         else:
             run.report(say("node-shuts-down"))
-        await run.pause(max(run.timing.longest_check_s, time.monotonic() - read_at))  # large clusters read slowly
+        await run.pause_after_search(view, time.monotonic() - read_at)
         read_at = time.monotonic()
 
 

@@ -196,7 +196,7 @@ class _Rounds:
             if read_at - began >= self._limit_s:
                 still_running = Unknown(say("windows-node-still-running", node=node.id))
                 raise still_running if is_member(view, node) else self._not_returned()
-            await run.pause(max(run.timing.longest_check_s, time.monotonic() - read_at))  # large clusters read slowly
+            await run.pause_after_search(view, time.monotonic() - read_at)
 
     def _failure(self, result: int, text: str) -> Message:
         node = self._node.id
