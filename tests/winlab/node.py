@@ -34,7 +34,8 @@ class LabNode(Server):
     empty: Collection[str] = ()  # tables that have no rows, without an error
     denied_namespaces: Collection[str] = ()  # of WMI, such as "root/cimv2"
     has_summaries = True  # Msvm_SummaryInformation can be queried
-    loses_events = False
+    raises_events = True
+    loses_events = False  # and the watch finds no differences either, like that of an older endpoint
     garbles_replies = False
     warns = True
     is_azure_local = is_in_workgroup = False
@@ -102,7 +103,7 @@ class LabNode(Server):
         self.is_reachable = is_powered and self.id not in engine.world.isolated
 
     def notify(self, events: Collection[Row]) -> None:
-        if events and self.subscriptions and self.is_member and not self.loses_events:
+        if events and self.subscriptions and self.is_member and self.raises_events and not self.loses_events:
             for waiting in list(self.subscriptions.values()):
                 waiting.extend(events)
             self.wake()

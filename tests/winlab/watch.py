@@ -10,11 +10,13 @@ from tests.winlab import errors
 from tests.winlab.reads import obstacles
 from tests.winlab.server.output import Pause
 from tests.winlab.tables.columns import ROW, Row, texts_of, time_text
+from tests.winlab.tables.notifications import GROUP, NODE
 
 if TYPE_CHECKING:
     from tests.winlab.node import LabNode
 
 WITHOUT_PROCESS = (Service.OFF, Service.STOPPED)
+States = dict[tuple[int, str], tuple[int, str | None]]
 
 
 def watch(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
@@ -29,6 +31,7 @@ def watch(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
         if "cluster" in node.denied:
             raise errors.wmi_denied(node.lab.is_german)
         node.subscriptions[key] = waiting
+        known, beats = _states(node), 0
     try:
         while True:
             if time.monotonic() >= next_beat:
@@ -36,11 +39,28 @@ def watch(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
                 _require_service(node, starts)
                 next_beat = time.monotonic() + int(parameters.get("HeartbeatSeconds", 10))
                 yield from texts_of("beat", [ROW["beat"](time_text(node.now()))])
+                beats += 1
+                if beats % 2 and node.is_member and not node.loses_events:
+                    before, known = known, _states(node)
+                    yield from _differences(before, known)
             yield Pause(next_beat - time.monotonic(), lambda: bool(waiting))
             if waiting:
                 yield from texts_of("events", [waiting.popleft() for _ in range(len(waiting))])
     finally:
         del node.subscriptions[key]
+
+
+def _states(node: "LabNode") -> States:
+    with node.lab.lock:
+        database = node.lab.database
+        nodes: States = {(NODE, row.Name): (row.State, None) for row in database.tables["nodes"] or ()}
+        groups = (group.row for group in database.groups.values())
+        return nodes | {(GROUP, row.Name): (row.State, row.OwnerNode) for row in groups}
+
+
+def _differences(before: States, after: States) -> Iterator[str]:
+    if changed := [key for key in before | after if before.get(key) != after.get(key)]:
+        yield from texts_of("differences", [ROW["differences"](*key, *after.get(key, (None, None))) for key in changed])
 
 
 def _require_service(node: "LabNode", starts: int) -> None:

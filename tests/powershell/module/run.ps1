@@ -200,6 +200,24 @@ Test 'nothing is left behind' '0 0' { "$(@(Get-Event).Count) $(@(Get-EventSubscr
 $global:Changes = @([Indication]@{ Exception = [System.InvalidOperationException]::new('lost') })
 Test 'subscription that breaks' 'error lost' { Watch-WsfcCluster -HeartbeatSeconds 1 }
 $global:Changes = @()
+$moved = @($Tables['MSCluster_ResourceGroup'])[0]
+$formerOwner = $moved.OwnerNode
+Test-Rows 'watch-differences' {
+    Watch-WsfcCluster -HeartbeatSeconds 1 | Select-Object -First 30 | ForEach-Object { $moved.OwnerNode = 'N3'; $_ } |
+        Where-Object { $_.Contains('"differences"') } | Select-Object -First 1
+}
+$moved.OwnerNode = $formerOwner
+Test 'a group counts as removed once, and only after a complete comparison' '0 Keys 0' {
+    & $module {
+        $known = @{}
+        $null = Compare-WsfcState $known
+        $known[3]['Keys'] = '0 N1'
+        $global:FailClass = 'MSCluster_ResourceGroup'
+        $afterError = @(Compare-WsfcState $known).Count
+        $global:FailClass = ''
+        "$afterError $((Compare-WsfcState $known).EventObjectName) $(@(Compare-WsfcState $known).Count)"
+    }
+}
 Test 'Cluster service that was started again' '1 error WsfcServiceRestarted' {
     $beats = 0
     try { Watch-WsfcCluster -HeartbeatSeconds 1 | ForEach-Object { $beats++; $global:ServiceId++ } } catch { "$beats error $($_.FullyQualifiedErrorId)" }

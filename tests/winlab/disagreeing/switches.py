@@ -74,7 +74,7 @@ def _only_own(node: Any, row: dict[str, Any]) -> dict[str, Any] | None:
 SWITCHES: dict[str, Switch] = {
     "second-hop": _adding("needs_second_hop", "Move-ClusterVirtualMachineRole"),
     "subscription": _adding("failing", "Watch-WsfcCluster"),
-    "notifications": _set(loses_events=True),
+    "notifications": _set(raises_events=False),
     "prompt-start": lambda lab: _distorting(distortions.late_moves())(lab),
     "error-codes": _refuse_without_codes,
     "stored-settings": _ignore_settings,

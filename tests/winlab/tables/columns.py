@@ -24,6 +24,7 @@ COLUMNS = {
     "beat": "Time",
     "events": "EventObjectType EventTypeMajor EventTypeMinor EventObjectName EventObjectPath EventNewState EventNode"
     " EventGroup EventProperty",
+    "differences": "EventObjectType EventObjectName EventNewState EventNode",
     "log": "RecordId Time Id Level Provider Computer Message Names Values Category Keywords",
     "cluster": "Name Value CanChange",
     "nodes": "Id Name State NodeDrainStatus StatusInformation NodeWeight DynamicWeight BuildNumber DrainErrorCode"

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from math import inf
 from time import monotonic
 
+from clustermgr.backends.windows.observing.notifications import NODE
 from clustermgr.backends.windows.reads import Part, Reply
 from clustermgr.backends.windows.tables import Row, rows_of
 
@@ -35,6 +36,12 @@ class Delivery:
             for name in filter(None, (event.get("EventObjectName"), event.get("EventGroup"))):
                 self._heard_at[str(name).casefold()] = monotonic()
                 self._awaited.pop(str(name).casefold(), None)
+
+    def is_unread(self, difference: Row) -> bool:
+        """Return whether the last read differs from what the watch has found by comparing states."""
+        table = "nodes" if difference.get("EventObjectType") == NODE else "groups"
+        known = self._positions.get((table, str(difference.get("EventObjectName")).casefold()))
+        return known is None or known[0] != (difference.get("EventNewState"), difference.get("EventNode"))
 
     def compare(self, reply: Reply, began: float) -> None:
         """Note the changes in a read that began at this time."""

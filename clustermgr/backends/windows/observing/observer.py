@@ -207,8 +207,12 @@ class Observer:
             if not delivery.is_unreliable:
                 freshness.beat()
             return
-        delivery.hear(table.rows())
-        needed = self.interpreter.names.needed_after(table.rows())
+        changes = list(table.rows())
+        if table.name == "differences":
+            changes = list(filter(delivery.is_unread, changes))
+        else:
+            delivery.hear(changes)
+        needed = self.interpreter.names.needed_after(changes)
         if needed.has_node_changed:
             self._reader.hold_back_groups()
         for part in needed.parts | ({Part.GROUPS} if needed.groups else set()):

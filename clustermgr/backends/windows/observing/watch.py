@@ -17,7 +17,7 @@ log = logging.getLogger(__name__)
 
 
 class Watch:
-    """`received` gets the tables "beat" and "events". After the first beat, no change is missed."""
+    """`received` gets the tables "beat", "events" and "differences". After the first beat, no change is missed."""
 
     def __init__(self, address: Address, pool: SessionPool, timing: Timing, received: Callable[[Table], None]) -> None:
         self.address = address

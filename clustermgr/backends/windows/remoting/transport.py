@@ -28,6 +28,7 @@ from clusters.domain.messages import say
 
 RESPONSE_SECONDS = 20  # for one request; a command that cannot be interrupted has this time to stop
 POLL_SECONDS = 1  # a node responds to a request for output after this time, also without output
+ROUNDED_SECONDS = 0.5  # if Windows rounds that time up, the response has at most this much less time to arrive
 DEFAULTS = WSMan("localhost")
 """Never connects. The constructor of WSMan removes and adds the XML namespaces of the whole process, so a request that
 another thread writes at that moment is invalid. It therefore runs only once, and each transport is a copy."""
@@ -113,7 +114,7 @@ class Transport(WSMan):
         self.operation_timeout = RESPONSE_SECONDS
         if is_poll and self.is_open:
             self.operation_timeout = self.poll_s  # type: ignore[assignment]  # WS-Management allows fractions
-            self.owed_since = began + self.poll_s - POLL_SECONDS
+            self.owed_since = began + max(self.poll_s, math.ceil(self.poll_s) - ROUNDED_SECONDS) - POLL_SECONDS
         else:
             self.owed_since = math.inf if is_poll else began  # a new session loads its modules
         try:

@@ -42,7 +42,7 @@ ASSUMPTIONS = {
     ),
     "notifications": Assumption(
         lazy("Notifications arrive from all nodes."),
-        lazy("One change appears up to 2 minutes late. Then the console reads every 3 seconds."),
+        lazy("One change of state appears about 5 seconds late. Then the console reads every 3 seconds."),
         REPORT,
         refuted_by=("delivery",),
     ),

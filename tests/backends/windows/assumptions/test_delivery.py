@@ -42,3 +42,12 @@ def after(steps):
 )
 def test_only_a_change_without_notification_ends_the_trust(steps, is_unreliable):
     assert after(steps).is_unreliable is is_unreliable
+
+
+@pytest.mark.parametrize(
+    ("name", "state", "owner", "is_unread"),
+    [("WEB", 0, "N1", False), ("web", 1, "N1", True), ("web", 0, "N2", True), ("new", 0, "N1", True)],
+)
+def test_a_difference_needs_a_read_unless_one_has_shown_it(name, state, owner, is_unread):
+    difference = {"EventObjectType": 3, "EventObjectName": name, "EventNewState": state, "EventNode": owner}
+    assert after("subscribe event N1").is_unread(difference) is is_unread

@@ -100,7 +100,7 @@ async def test_after_a_change_without_notification_the_cluster_is_read_at_interv
         await console.until(lambda: console.observations[-1].sources[0].pushed)
         await console.read_everything()
         hour.lab.run("stop web01\nsettle")
-        await console.read_everything()
+        await console.until(lambda: console.find(Role, "web01").state is RoleState.OFFLINE)
         await console.until(lambda: not console.observations[-1].sources[0].pushed)
         hour.lab.run("stop web02\nsettle")
         await console.until(lambda: console.find(Role, "web02").state is RoleState.OFFLINE)

@@ -108,6 +108,7 @@ def test_the_busy_cluster_has_rows_in_every_table():
     assert set(COLUMNS) - {part["table"] for part in busy_parts() if part["rows"]} == {
         "problems",
         "beat",
+        "differences",
         "stored",
         "report",
     }
