@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Generic, TypeVar
 
-from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.acting.endings import Failed, NoEffect
 from clustermgr.backends.windows.outage import Errors
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.answers import TableAnswer
@@ -21,8 +21,9 @@ Found = TypeVar("Found", bound=Item)
 class View:
     """The cluster after the reads of a check, all of which began after the last call.
 
-    `is_late`: they began so long after it that Windows has begun whatever it was going to do. `waited_s` is that
-    time. `errors` are those of the nodes, if a check `without_cluster` has found none that returns the cluster.
+    `waited_s` is the time between the two. `is_late`: Windows has usually begun by then, which proves no failure.
+    `is_overdue`: the console waits no longer for a first sign.
+    `errors` are those of the nodes, if a check `without_cluster` has found none that returns the cluster.
     """
 
     state: State
@@ -30,6 +31,13 @@ class View:
     is_late: bool = False
     waited_s: float = 0.0
     errors: Errors = field(default_factory=dict)
+    is_overdue: bool = False
+
+    def expect(self, effect: T) -> T:
+        """Return the effect of a call; a false value means "not yet". Raises NoEffect if it is overdue."""
+        if not effect and self.is_overdue:
+            raise NoEffect
+        return effect
 
     def item(self, kind: type[Found], identity: str) -> Found:
         """Return an item. Raises Failed if it no longer exists."""

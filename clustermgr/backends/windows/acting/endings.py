@@ -2,7 +2,7 @@
 
 from typing import ClassVar
 
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
 
 
@@ -41,3 +41,10 @@ class Unknown(Ended):
     """A call was sent, and the console cannot find out what became of it."""
 
     phase = Phase.UNKNOWN
+
+
+class NoEffect(Unknown):
+    """Windows has accepted a call, and shows neither its effect nor a failure."""
+
+    def __init__(self) -> None:
+        super().__init__(say("windows-no-effect-yet"))

@@ -80,6 +80,10 @@ class Run:
         """Return whether the call with this name has left already."""
         return name in self._journal.sent or name in self._journal.values
 
+    def remembers(self, name: str) -> bool:
+        """Return whether the step with this name has a result."""
+        return name in self._journal.values
+
     def original(self, kind: type[Found], identity: str) -> Found:
         """Return an item as it was at the first call of this method. Raises Failed if there was none."""
         return self.remember(f"{kind.kind} {identity}", lambda: existing(self.state, kind, identity))
@@ -150,8 +154,12 @@ class Run:
 
     async def wait(self, name: str, check: Check[T | None]) -> T:
         """Read until the check has a result, and return that. Raises Unknown if it cannot be read."""
+        return await self.step(name, lambda: self.watch(check))
+
+    async def watch(self, check: Check[T | None]) -> T:
+        """Like `wait`, but not stored."""
         try:
-            return cast(T, await self.step(name, partial(self._until, check)))
+            return cast(T, await self._until(check))
         except Unread as error:
             if self._journal.has_changed_cluster:
                 raise Unknown(say("windows-result-unread", why=to_parameter([error.message]))) from error
@@ -255,8 +263,9 @@ class Run:
         """Return the result of `begun` for a call without an answer. If there is no further try, wait for it."""
         if begun is None and is_last:
             raise Unknown(say("outcome-unknown"))
+        limit_s = max(self._timing.unanswered_s, self._timing.no_effect_s) if is_last else 0
         try:
-            result = begun and await self._until(begun, self._timing.unanswered_s if is_last else 0)
+            result = begun and await self._until(begun, limit_s)
         except Unread as error:
             raise Unknown(say("windows-result-unread", why=to_parameter([error.message]))) from error
         if is_last and not result:
@@ -287,11 +296,12 @@ class Run:
     async def _look(self, check: Check[Any]) -> View:
         waited_s = time.monotonic() - self._called_at
         is_late = waited_s >= self._timing.begin_s
+        is_overdue = is_late and waited_s >= self._timing.no_effect_s
         if check.without_cluster:
             errors = await self._inspector.search()
-            return View(self.state, (), is_late, waited_s, errors)
+            return View(self.state, (), is_late, waited_s, errors, is_overdue)
         answers = await self._inspector.answers(check)
-        return View(self.state, answers, is_late, waited_s)
+        return View(self.state, answers, is_late, waited_s, is_overdue=is_overdue)
 
 
 @asynccontextmanager

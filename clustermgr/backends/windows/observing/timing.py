@@ -37,7 +37,8 @@ class Timing:
     unreachable_s: float = 10.0  # without a sign of life from any node
     start_s: float = 20.0  # for the first reads; then the first observation has what is known
     retry_s: float = 1.0  # after a failure; twice as long after each further one
-    begin_s: float = 5.0  # after a call, Windows has begun to carry it out
+    begin_s: float = 5.0  # after a call, Windows has usually begun to carry it out
+    no_effect_s: float = 120.0  # after a call that shows no effect, its result is unknown
     unanswered_s: float = 30.0  # after a call without an answer, it has either begun or never arrived
     form_s: float = 60.0  # after the start of a node, it has formed a cluster if it can
     join_s: float = 300.0  # after a call, a node has joined or left the cluster

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.actions import conditions, definition
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 
 COMPLETE = (Read(Part.CLUSTER),)
@@ -36,12 +36,12 @@ async def require(run: Run, refusal: Callable[[State], Message] = lambda state: 
 
 
 async def confirm(run: Run, is_reached: Callable[[View], bool]) -> None:
-    """Read the cluster until it shows a changed setting. Raises Failed if Windows has not stored it."""
+    """Read the cluster until it shows a changed setting. Raises Failed without quorum, or NoEffect."""
 
     def has_ended(view: View) -> bool:
-        if not is_reached(view) and view.is_late:
-            raise Failed(unmet(view.state, CLUSTER, conditions.has_quorum) or say("windows-call-without-effect"))
-        return is_reached(view)
+        if not is_reached(view) and view.is_late and (reason := unmet(view.state, CLUSTER, conditions.has_quorum)):
+            raise Failed(reason)
+        return view.expect(is_reached(view))
 
     await run.wait("end", Check(has_ended, reads=COMPLETE))
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
-from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.acting.endings import Failed, NoEffect
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.dependencies import read_dependencies, store_dependencies
@@ -73,7 +73,7 @@ async def move_offline_disk(run: Run, disk: Disk, role: str) -> None:
 async def restore_state(run: Run, disk: Disk) -> None:
     """Bring a disk online in Available Storage if it was online in its role. The goal is reached without that."""
     if disk.state in disk_changes.WORKING:
-        with suppress(Failed):
+        with suppress(Failed, NoEffect):
             await switch(run, f"{disk.id} online", disk.id, own_group(run.state, RoleType.AVAILABLE_STORAGE), ONLINE)
 
 

@@ -7,7 +7,7 @@ from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import refuse, row_of
 from clustermgr.backends.windows.procedures.resource_states import group_of, is_changing, of_group, read_group
-from clustermgr.backends.windows.procedures.role_progress import Standstill
+from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
 from clustermgr.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain.commands import MoveDisk
 from clusters.domain.editing import cluster_changes
@@ -34,7 +34,8 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
         is_usable = present.state in WORKING or disk.state not in WORKING
         if present.owner == target.id and is_usable and not is_working:
             return True
-        if standstill.is_reached(view, is_working=is_working):
+        has_proof = present.owner != disk.owner or not is_usable or bool(lost_node(view.state, target.id))
+        if standstill.is_reached(view, is_working=is_working, has_proof=has_proof):
             stayed = say("windows-disk-not-moved", node=present.owner, target=target.id)
             raise Failed(stayed if is_usable else say("windows-resource-not-started", name=disk.name))
         return False

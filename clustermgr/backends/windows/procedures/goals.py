@@ -36,12 +36,10 @@ async def achieve_removal(run: Run, name: str, call: Call, is_gone: Check[Any]) 
 
 
 async def confirm(run: Run, name: str, goal: Check[Any]) -> None:
-    """Read until the goal of the last call is reached. Raises Failed if Windows had enough time for that."""
+    """Read until the goal of the last call is reached. Raises NoEffect if that takes too long."""
 
     def has_ended(view: View) -> bool:
-        if not (is_reached := bool(goal.result(view))) and view.is_late:
-            raise Failed(say("windows-call-without-effect"))
-        return is_reached
+        return view.expect(bool(goal.result(view)))
 
     await run.wait(f"{name}: end", replace(goal, result=has_ended))
 

@@ -100,12 +100,14 @@ async def switch(
     def has_ended(view: View) -> bool:
         row = _row(view, resource)
         is_working = is_changing(view, row)
-        if _state(row) not in goals and standstill.is_reached(view, is_working=is_working):
+        has_proof = _state(row) != before or not set(_failed_in(view.state, group)) <= set(failed_before)
+        if _state(row) not in goals and standstill.is_reached(view, is_working=is_working, has_proof=has_proof):
             raise Failed(_failed_start(view, row) if ONLINE in goals else say("windows-call-without-effect"))
         return _state(row) in goals and not is_working
 
     standstill = Standstill()
     if (before := await run.step(f"{step}: before", state_before)) not in goals:
+        failed_before = run.remember(f"{step}: failed", lambda: _failed_in(run.state, group))
         cmdlet = "Start-ClusterResource" if ONLINE in goals else "Stop-ClusterResource"
         call = Call(pipeline(WsfcKind.RESOURCE if group else WsfcKind.VOLUME, resource, cmdlet, Wait=0), gate=gate)
         await run.send(step, call, of_group(group, has_begun))
@@ -154,6 +156,10 @@ def _row(view: View, resource: str) -> Record:
 
 def _state(row: Record) -> ResourceState:
     return STATES.get(row.code("State"), ResourceState.UNKNOWN)
+
+
+def _failed_in(state: State, group: str) -> list[str]:
+    return [resource.id for resource in state.resources_of(group) if resource.state is FAILED]
 
 
 def _failed_start(view: View, row: Record) -> Message:

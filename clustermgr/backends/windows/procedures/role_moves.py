@@ -11,7 +11,13 @@ from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import refuse
-from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node, read_machine_of, wait_reason
+from clustermgr.backends.windows.procedures.role_progress import (
+    Standstill,
+    lost_node,
+    read_machine_of,
+    shows_attempt,
+    wait_reason,
+)
 from clustermgr.backends.windows.state.targets import GroupMove
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext, first
@@ -131,7 +137,8 @@ async def wait_for_arrival(run: Run, before: Role, target: str, name: str = "mov
             return True
         waits = wait_reason(role)
         run.report(waits or _stage(role, target), is_waiting=bool(waits))
-        if standstill.is_reached(view, is_working=is_served and (role.state is RoleState.PENDING or bool(waits))):
+        is_working = is_served and (role.state is RoleState.PENDING or bool(waits))
+        if standstill.is_reached(view, is_working=is_working, has_proof=shows_attempt(view.state, before, target)):
             raise Failed(_failure(view.state, role, before.owner, target))
         return False
 

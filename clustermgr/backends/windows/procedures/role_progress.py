@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from contextlib import suppress
 
-from clustermgr.backends.windows.acting.checks import View, read_on
-from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.acting.checks import View, existing, read_on
+from clustermgr.backends.windows.acting.endings import Failed, NoEffect
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.answers import TableAnswer
@@ -25,16 +25,35 @@ class Standstill:
     """
 
     def __init__(self) -> None:
-        self._has_begun = False
+        self.has_begun = False
         self._first_seen: Sequence[TableAnswer] | None = None
 
-    def is_reached(self, view: View, *, is_working: bool) -> bool:
+    def is_reached(self, view: View, *, is_working: bool, has_proof: bool) -> bool:
+        """`has_proof`: the view shows a failure, or work between two reads.
+
+        Raises NoEffect if the cluster has shown neither that nor any work for too long: it may still begin.
+        """
         if is_working:
-            self._has_begun = True
+            self.has_begun = True
             self._first_seen = None
-        elif self._first_seen is None and (self._has_begun or view.is_late):
+        elif self._first_seen is None and (self.has_begun or view.is_overdue or (has_proof and view.is_late)):
             self._first_seen = view.answers
-        return self._first_seen is not None and self._first_seen is not view.answers
+        if self._first_seen is None or self._first_seen is view.answers:
+            return False
+        if self.has_begun or has_proof:
+            return True
+        if view.is_overdue:
+            raise NoEffect
+        self._first_seen = None
+        return False
+
+
+def shows_attempt(state: State, before: Role, *targets: str) -> bool:
+    """Return whether the cluster has worked on the role since `before`, or has lost a node that the work needs."""
+    role = existing(state, Role, before.id)
+    has_changed = (role.owner, role.state) != (before.owner, before.state)
+    has_new_reason = role.information not in (NOTHING, before.information)
+    return has_changed or has_new_reason or bool(lost_node(state, role.owner, *targets))
 
 
 def wait_reason(role: Role) -> Message:

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.procedures.disk_assignment import assign, detac
 from clustermgr.backends.windows.procedures.goals import achieve_removal, leaving, refuse
 from clustermgr.backends.windows.procedures.group_removal import remove_group
 from clustermgr.backends.windows.procedures.resource_states import FAILED, OFFLINE, ensure_stopped
-from clustermgr.backends.windows.procedures.role_progress import Standstill
+from clustermgr.backends.windows.procedures.role_progress import Standstill, shows_attempt
 from clustermgr.backends.windows.procedures.stop_gate import stop_gate
 from clusters.domain.commands import RemoveResource, RemoveRole
 from clusters.domain.editing import role_removal
@@ -71,10 +71,11 @@ async def _stop(run: Run, role: str, gate: Gate | None) -> None:
         is_working = view.item(Role, role).state is RoleState.PENDING
         if not is_working and _is_stopped(view.state, role):
             return True
-        if standstill.is_reached(view, is_working=is_working):
+        if standstill.is_reached(view, is_working=is_working, has_proof=shows_attempt(view.state, before)):
             raise Failed(say("windows-call-without-effect"))
         return False
 
+    before = run.original(Role, role)
     standstill = Standstill()
     await run.send("stop", Call(pipeline(WsfcKind.GROUP, role, "Stop-ClusterGroup", Wait=0), gate=gate))
     await run.wait("stop: end", Check(has_ended, [role]))

@@ -1,11 +1,17 @@
 """Starts and stops roles. A virtual machine is stopped with its offline action (F17)."""
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
-from clustermgr.backends.windows.acting.checks import Check, View
+from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node, read_machine_of, wait_reason
+from clustermgr.backends.windows.procedures.role_progress import (
+    Standstill,
+    lost_node,
+    read_machine_of,
+    shows_attempt,
+    wait_reason,
+)
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say, to_parameter
@@ -36,7 +42,7 @@ async def stop_group(run: Run, group: str, name: str = "stop") -> None:
 
 
 async def _change(run: Run, group: str, goal: RoleState, name: str) -> None:
-    before = run.original(Role, group)
+    before = run.remember(f"{name}: role", lambda: existing(run.state, Role, group))
     standstill = Standstill()
 
     def has_begun(view: View) -> bool:
@@ -50,7 +56,8 @@ async def _change(run: Run, group: str, goal: RoleState, name: str) -> None:
             return True
         waits = wait_reason(role)
         run.report(waits, is_waiting=bool(waits))
-        if standstill.is_reached(view, is_working=role.state is RoleState.PENDING or bool(waits)):
+        is_working = role.state is RoleState.PENDING or bool(waits)
+        if standstill.is_reached(view, is_working=is_working, has_proof=shows_attempt(view.state, before)):
             raise Failed(_failure(view.state, role, goal))
         return False
 

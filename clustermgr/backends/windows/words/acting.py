@@ -23,6 +23,10 @@ SENTENCES = Sentences({
     "windows-procedure-failed": lazy(
         "The console failed during this operation. Its log contains the error. Check the object before you try again."
     ),
+    "windows-no-effect-yet": lazy(
+        "The cluster accepted the request, but shows no result yet. It may still carry it out. Check the object and "
+        "its events before you try again."
+    ),
     "windows-result-unread": lazy(
         "The request was sent, but its result cannot be read. Check the object before you try again. %(why)s"
     ),

@@ -48,7 +48,7 @@ ASSUMPTIONS = {
     ),
     "prompt-start": Assumption(
         lazy("Actions begin within 5 seconds."),
-        lazy("The operation fails, although its effect appears later."),
+        lazy("The console waits 2 minutes; then the result is unknown."),
         lazy("Check the object before you try again."),
     ),
     "error-codes": Assumption(
@@ -140,7 +140,7 @@ ASSUMPTIONS = {
     ),
     "migration-status": Assumption(
         lazy("Resources report live migrations."),
-        lazy("No progress appears. Queued migrations can count as failed."),
+        lazy("No progress appears. Long queues can make results unknown."),
         REPORT,
         confirmed_by="self-test-migration-seen",
         refuted_by=("migration-status",),

@@ -27,7 +27,7 @@ from tests.winlab.lab import USER
 
 QUICK = replace(
     PATIENT, intervals_s=NEVER, share_of_time=1, retry_s=0.02, poll_s=0.1, begin_s=0.05, unanswered_s=0.3, check_s=0.02,
-    longest_check_s=0.05,
+    longest_check_s=0.05, no_effect_s=0.05,
 )  # fmt: skip
 """The lab begins each call before it answers, so short waits are right also on a busy computer."""
 TICK_SECONDS = 0.01  # real time

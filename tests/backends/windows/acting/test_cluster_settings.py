@@ -46,15 +46,15 @@ async def test_a_failure_after_the_first_step_says_that_the_quorum_has_changed()
         assert present_settings(console.state).type == "none"
 
 
-async def test_a_setting_that_windows_ignores_is_a_failure():
+async def test_a_setting_that_windows_ignores_is_no_success():
     async with controlled(Lab.sized(nodes=2, machines=1)) as console:
         console.lab.commands.ignored = {"Set-ClusterParameter", "Set-ClusterQuorum", "SameSubnetDelay"}
-        for command in (
-            SetMigrationNetworks((console.id(Network, "Management"),)),
-            SetWitness("none"),
-            SetCluster((("SameSubnetDelay", "500"), ("SameSubnetThreshold", "30"))),
+        for command, phase in (
+            (SetMigrationNetworks((console.id(Network, "Management"),)), Phase.UNKNOWN),
+            (SetWitness("none"), Phase.UNKNOWN),
+            (SetCluster((("SameSubnetDelay", "500"), ("SameSubnetThreshold", "30"))), Phase.FAILED),
         ):
-            assert (await console.carry_out(command)).phase is Phase.FAILED, command
+            assert (await console.carry_out(command)).phase is phase, command
         assert dict(console.state.cluster.properties)["SameSubnetThreshold"] == "30"
 
 

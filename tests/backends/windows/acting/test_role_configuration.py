@@ -155,7 +155,7 @@ async def test_a_failure_says_what_remains(cmdlet, command, remains):
         assert remains in (await failure(console, command))[1]
 
 
-async def test_a_call_without_effect_is_a_failure():
+async def test_a_call_without_effect_has_an_unknown_result():
     ignored = {
         "Set-ClusterOwnerNode": set_role("FS", preferred_owners=["N2"]),
         "Set-ClusterResourceDependency": set_resource(SERVER, commands.SetDependencies, depends_on=[]),
@@ -164,12 +164,13 @@ async def test_a_call_without_effect_is_a_failure():
         "Suspend-ClusterResource": mode("CSV1", "redirected", "on"),
         "Remove-ClusterResource": of(commands.RemoveDisk, FREE),
         "Remove-ClusterGroupSet": lambda console: commands.RemoveStartSet("domain"),
+        "Move-ClusterSharedVolume": move("CSV1", "N2"),
     }
     async with configured() as console:
-        console.lab.commands.ignored = {*ignored, "Move-ClusterSharedVolume"}
+        console.lab.commands.ignored = set(ignored)
         for cmdlet, command in ignored.items():
-            assert (await failure(console, command))[0] == "windows-call-without-effect", cmdlet
-        assert (await failure(console, move("CSV1", "N2")))[1].startswith("The disk is on N1, not on N2.")
+            task = await console.carry_out(command(console))
+            assert (task.phase, task.message.code) == (Phase.UNKNOWN, "windows-no-effect-yet"), cmdlet
 
 
 async def test_a_resource_that_does_not_start_names_the_one_that_failed():

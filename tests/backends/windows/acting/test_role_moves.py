@@ -92,23 +92,23 @@ async def test_a_failed_start_names_its_resource_and_a_later_one_succeeds():
 
 
 @pytest.mark.parametrize(
-    ("kind", "cmdlet", "code"),
+    ("kind", "cmdlet"),
     [
-        (StopRole, "Stop-ClusterGroup", "windows-role-not-offline"),
-        (MoveRole, "Move-ClusterGroup", "windows-not-moved"),
-        (commands.SaveMachine, "Save-VM", "hyperv-power-unchanged"),
+        (StopRole, "Stop-ClusterGroup"),
+        (MoveRole, "Move-ClusterGroup"),
+        (commands.SaveMachine, "Save-VM"),
     ],
 )
-async def test_a_call_without_an_effect_has_failed(kind, cmdlet, code):
+async def test_a_call_without_an_effect_has_an_unknown_result(kind, cmdlet):
     async with controlled(lab_with()) as console:
         console.lab.commands.ignored = {cmdlet}
         task = await console.carry_out(command(console, kind))
-        assert (task.phase, task.message.code) == (Phase.FAILED, code)
+        assert (task.phase, task.message.code) == (Phase.UNKNOWN, "windows-no-effect-yet")
         assert is_on("N1")(console)
 
 
 async def test_a_role_that_fails_over_from_its_target_has_not_moved_there():
-    async with controlled(lab_with()) as console:
+    async with controlled(lab_with(), no_effect_s=3600) as console:
         console.lab.run(f"fail start-fails {VM}.vm node=N2")
         key = await accepted(console, MoveRole, to="N2")
         console.lab.advance(600)

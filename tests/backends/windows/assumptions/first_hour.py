@@ -25,14 +25,16 @@ async def first_hour(*switches):
     lab.set(slow_read_s=0.08)  # longer than the console waits for an action to begin
     disagree(lab, *switches)
     options = {"acts": True} | ({"endpoint": ""} if WITHOUT_ENDPOINT.intersection(switches) else {})
-    async with controlled(lab, over_network=not NEED_THE_NETWORK.isdisjoint(switches), options=options) as console:
-        yield FirstHour(console)
+    over_network = not NEED_THE_NETWORK.isdisjoint(switches)
+    async with controlled(lab, over_network=over_network, options=options, no_effect_s=60) as console:
+        yield FirstHour(console, begins_late="prompt-start" in switches)
 
 
 class FirstHour:
     """`said` has the codes of all errors: by step, and under "reading". `late` are failed steps that had an effect."""
 
-    def __init__(self, console):
+    def __init__(self, console, *, begins_late):
+        self._begins_late = begins_late
         self.console, self.lab, self.said, self.late = console, console.lab, {}, set()
 
     async def go_through(self, steps):
@@ -79,7 +81,7 @@ class FirstHour:
 
     async def _act(self, step, command, has_happened):
         # A migration must last longer than the console waits for its begin.
-        task = await self.console.carry_out(command, step_s=0.5 if step == "live" else 5)
+        task = await self.console.carry_out(command, step_s=0.5 if step == "live" and not self._begins_late else 5)
         if task.phase is Phase.SUCCEEDED:
             assert has_happened() or (step == "resume" and has_happened() is None), f"{step} has not happened"
         else:

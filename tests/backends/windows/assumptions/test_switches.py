@@ -5,19 +5,22 @@ import random
 import pytest
 
 from clusters.domain.items import Node, Role, key_of
+from clusters.domain.operations import Phase
 from clusters.domain.states import RoleState
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.test_updating import checked
+from tests.backends.windows.acting.two_machines import command, lab_with
 from tests.backends.windows.assumptions.first_hour import NEED_THE_NETWORK, STEPS, first_hour
 from tests.winlab.disagreeing.switches import SWITCHES, disagree
 from tests.winlab.lab import Lab
+from vms.domain.commands import LiveMigrate
 
 WORKS = ""
 EXPECTED = {
     "second-hop": {"live": "second-hop-refused", "quick": WORKS},
     "subscription": {"live": WORKS},
     "notifications": {"live": WORKS},
-    "prompt-start": {"live": "hyperv-migration-stayed"},
+    "prompt-start": {"live": WORKS, "quick": WORKS},
     "error-codes": {"move": "windows-refused-state"},
     "stored-settings": {"priority": "windows-property-ignored"},
     "volume-state": {"live": "windows-account-only-reads"},
@@ -72,7 +75,18 @@ async def test_the_console_works_or_says_why_not(switches):
         await hour.go_through([step for step in STEPS if step in expected])
     assert hour.said.keys() == {step for step, code in expected.items() if code}, hour.said
     assert all(expected[step] in codes for step, codes in hour.said.items()), hour.said
-    assert hour.late == ({"live"} if switches == "prompt-start" else set())
+    assert not hour.late
+
+
+@pytest.mark.simulation
+async def test_queued_migrations_succeed_although_no_resource_reports_them():
+    names = ("web01", "web03", "web04")
+    lab = lab_with("", *(f"vm {name} on=N1 memory=8g" for name in names[1:]))
+    disagree(lab, "migration-status")
+    async with controlled(lab, no_effect_s=60) as console:
+        keys = [await console.begin(command(console, LiveMigrate, name, "N3")) for name in names]
+        await console.until(lambda: any(lab.engine.facts.find(Role, name).status == "queued" for name in names))
+        assert [(await console.end(key, step_s=0.5)).phase for key in keys] == [Phase.SUCCEEDED] * 3
 
 
 def combination(seed):
@@ -90,7 +104,7 @@ async def test_no_step_of_the_first_hour_misleads(switches):
     async with first_hour(*switches.split()) as hour:
         await hour.go_through(STEPS)
     assert not hour.console.error
-    assert hour.late <= ({"live", "quick"} if "prompt-start" in switches else set()), hour.said
+    assert not hour.late, hour.said
 
 
 @pytest.mark.simulation

@@ -4,11 +4,9 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from clustermgr.backends.windows.acting.checks import View
-from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import Calls, on_device, on_machine, to_switch
-from clusters.domain.messages import say
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.windows_settings import mac_digits
@@ -58,9 +56,7 @@ async def add_adapter(run: Run, before: Found, new: NetworkAdapter, removed: Col
         return next((row.text("Id") for row in rows if row.text("Id") not in removed), "")
 
     def has_ended(now: Found, view: View) -> str:
-        if view.is_late and not added(now):
-            raise Failed(say("windows-call-without-effect"))
-        return added(now)
+        return view.expect(added(now))
 
     if added(before):
         return ""

@@ -14,9 +14,10 @@ from clustermgr.backends.windows.hyperv.procedures.checkpoint_types import neede
 from clustermgr.backends.windows.hyperv.procedures.file_gate import merge_gate
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, read_again, read_once
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
+from clustermgr.backends.windows.procedures.goals import leaving
 from clustermgr.backends.windows.procedures.role_states import start_group
 from clustermgr.backends.windows.state.records import safe_text
-from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.conditions import AT_REST
@@ -127,10 +128,8 @@ async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> 
 
 async def _start(run: Run, role: str) -> None:
     run.report(say("starting-machine"))
-    try:
+    with leaving(say("checkpoint-applied-but-saved")):
         await start_group(run, role)
-    except Failed as failed:
-        raise Failed(say("checkpoint-applied-but-saved", why=to_parameter([failed.message]))) from failed
 
 
 def _has_begun(role: str, is_done: Callable[[Found], bool], work: str) -> Check[bool | None]:
@@ -139,12 +138,16 @@ def _has_begun(role: str, is_done: Callable[[Found], bool], work: str) -> Check[
 
 
 def _has_ended(role: str, is_done: Callable[[Found], bool], work: str = "") -> Check[bool | None]:
+    was_busy = False
+
     def has_ended(now: Found, view: View) -> bool:
+        nonlocal was_busy
         if _is_busy(now, work):
+            was_busy = True
             return False
-        if view.is_late and not is_done(now):
+        if was_busy and view.is_late and not is_done(now):
             raise Failed(say("windows-call-without-effect"))
-        return is_done(now)
+        return view.expect(is_done(now))
 
     return machine_check(role, has_ended, *TABLES)
 

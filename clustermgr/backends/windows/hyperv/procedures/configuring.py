@@ -6,7 +6,7 @@ from functools import partial
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, properties
 from clustermgr.backends.windows.acting.checks import Check, View
-from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.acting.endings import Failed, NoEffect, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import adapters, drives
@@ -40,7 +40,7 @@ async def set_machine(run: Run, command: SetMachine) -> Message:
     disks = await run.step("new disks", partial(drives.plan_disks, run, before, command))
     try:
         remark = await change.carry_out(disks)
-    except Failed as failed:
+    except (Failed, NoEffect) as failed:
         if not change.has_begun:
             raise
         await refresh_after_change(run, command.role)
@@ -203,9 +203,10 @@ def _refuse(command: SetMachine, now: Found, state: State) -> None:
         raise Failed(say("tpm-not-in-version"))
 
 
-def _partly(failed: Failed) -> Failed:
+def _partly(failed: Failed | NoEffect) -> Failed | Unknown:
     partly = say("settings-partly-changed", why=to_parameter([failed.message]))
-    return Failed(failed.message if failed.message.code == partly.code else partly)
+    ending = Unknown if isinstance(failed, NoEffect) else Failed
+    return ending(failed.message if failed.message.code == partly.code else partly)
 
 
 def _raise_first(reasons: Iterable[Message]) -> None:
@@ -214,6 +215,4 @@ def _raise_first(reasons: Iterable[Message]) -> None:
 
 
 def _is_done(missing: object, view: View) -> bool:
-    if missing and view.is_late:
-        raise Failed(say("windows-call-without-effect"))
-    return not missing
+    return view.expect(not missing)

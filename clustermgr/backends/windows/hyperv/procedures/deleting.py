@@ -18,6 +18,7 @@ from clustermgr.backends.windows.hyperv.procedures.machine_reads import CONFIGUR
 from clustermgr.backends.windows.hyperv.procedures.machine_removal import remove_machine
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import Placed, exact, read_machines, user_of
 from clustermgr.backends.windows.hyperv.procedures.registration import register
+from clustermgr.backends.windows.procedures.goals import leaving
 from clustermgr.backends.windows.procedures.group_removal import remove_group
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import safe_text
@@ -43,11 +44,8 @@ async def delete_machine(run: Run, command: DeleteMachine) -> Message:
     machine = found.machine
     run.report(say("deleting-files"))
     await remove_group(run, role)
-    try:
+    with leaving(say("hyperv-machine-not-deleted", name=machine.name)):
         await remove_machine(run, "machine", machine.uuid, machine.owner)
-    except (Failed, Unknown) as ended:
-        why = to_parameter([ended.message])
-        raise Failed(say("hyperv-machine-not-deleted", name=machine.name, why=why)) from ended
     in_use, doubt = await _delete_files(run, found, own)
     kept = [*kept, *in_use]
     if doubt:

@@ -105,9 +105,9 @@ async def _bring_online(run: Run, role: str, resource: str) -> None:
 
     def is_online(view: View) -> bool:
         state = view.item(Resource, resource).state
-        if view.is_late and state in (ResourceState.OFFLINE, ResourceState.FAILED):
+        if view.is_late and state is ResourceState.FAILED:
             raise Failed(say("configuration-is-offline", resource=resource))
-        return state is ResourceState.ONLINE
+        return view.expect(state is not ResourceState.OFFLINE) and state is ResourceState.ONLINE
 
     await run.send("configuration", Call(pipeline(WsfcKind.RESOURCE, resource, "Start-ClusterResource", Wait=0)))
     await run.wait("configuration online", Check(is_online, (role,)))

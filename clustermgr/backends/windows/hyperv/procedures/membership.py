@@ -4,7 +4,7 @@ from contextlib import suppress
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
-from clustermgr.backends.windows.acting.endings import Failed, Unknown, Unread
+from clustermgr.backends.windows.acting.endings import Failed, NoEffect, Unknown, Unread
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import (
@@ -78,10 +78,8 @@ async def add_to_cluster(run: Run, uuid: str, node: str) -> str:
         return next((machine.id for machine in machines if machine and machine.uuid == uuid), "")
 
     def has_ended(view: View) -> str:
-        if role := role_of(view):
+        if role := view.expect(role_of(view)):
             return "" if view.item(Role, role).state is RoleState.PENDING else role
-        if view.is_late:
-            raise Failed(say("windows-call-without-effect"))
         return ""
 
     reads = [Read(Part.GROUPS, groups=(name,))]
@@ -110,7 +108,7 @@ async def refresh_after_change(run: Run, role: str, name: str = "refresh") -> Me
 
 
 async def _register(run: Run, role: str) -> None:
-    with suppress(Failed):
+    with suppress(Failed, NoEffect):
         await read_once(run, "machine", role)
 
 

@@ -23,9 +23,7 @@ async def change_offline_action(run: Run, role: str, action: OfflineAction, name
         return view.item(VirtualMachine, role).offline_action == action
 
     def is_stored(view: View) -> bool:
-        if view.is_late and not is_set(view):
-            raise Failed(say("windows-call-without-effect"))
-        return is_set(view)
+        return view.expect(is_set(view))
 
     resource = run.remember(f"{name}: resource", lambda: _resource(run.state, role))
     steps = pipeline(WsfcKind.RESOURCE, resource, "Set-ClusterParameter", Name="OfflineAction", Value=int(action))

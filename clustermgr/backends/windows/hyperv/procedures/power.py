@@ -150,7 +150,8 @@ async def _wait_for(run: Run, machine: VirtualMachine, goal: Power) -> None:
         if power is goal:  # the cluster notices a moment later that a machine has stopped
             return goal not in STOPPED or role.state not in (RoleState.ONLINE, RoleState.PENDING) or view.is_late
         lost = lost_node(view.state, machine.owner)
-        if standstill.is_reached(view, is_working=power in CHANGING and not lost):
+        has_proof = bool(lost) or power is not machine.power
+        if standstill.is_reached(view, is_working=power in CHANGING and not lost, has_proof=has_proof):
             raise _ending(lost, as_reported(view, machine.id).power)
         return False
 

@@ -27,8 +27,8 @@ async def register(run: Run, role: str) -> None:
 def _is_online(role: str, resource: str) -> Check[bool | None]:
     def is_online(view: View) -> bool:
         state = view.item(Resource, resource).state
-        if view.is_late and state in (ResourceState.OFFLINE, ResourceState.FAILED):
+        if view.is_late and state is ResourceState.FAILED:
             raise Failed(say("configuration-is-offline", resource=resource))
-        return state is ResourceState.ONLINE
+        return view.expect(state is not ResourceState.OFFLINE) and state is ResourceState.ONLINE
 
     return Check(is_online, [role])

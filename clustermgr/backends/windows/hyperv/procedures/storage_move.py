@@ -50,7 +50,8 @@ class Move:
         async with run.cancellable(self._cancel):
             refusal = await run.step(f"{role}: call", self._call)
             state, reason = await run.wait(f"{role}: job", Check(self._end_of_job, [role], self._job_reads))
-        outcome = await run.wait(f"{role}: paths", Check(partial(self._outcome, refusal), [role], self._machine_reads))
+        find_outcome = partial(self._outcome, refusal, had_job=bool(state))
+        outcome = await run.wait(f"{role}: paths", Check(find_outcome, [role], self._machine_reads))
         if outcome == MOVED:
             return
         if state in CANCELLED:
@@ -142,11 +143,12 @@ class Move:
             return None
         return (job.code("JobState"), job.text("ErrorDescription", 1000)) if job else (0, "")
 
-    def _outcome(self, refusal: Message, view: View) -> str:
+    def _outcome(self, refusal: Message, view: View, *, had_job: bool) -> str:
         if self._has_arrived(view):
             return MOVED
         if any(answer.is_complete("drives") and answer.is_complete("hardware") for answer in view.answers):
-            return STAYED if refusal or view.is_late else ""
+            is_over = had_job or view.item(Role, self._machine.id).owner != self._machine.owner
+            return STAYED if refusal or (view.expect(is_over) and view.is_late) else ""
         role = view.item(Role, self._machine.id)
         if view.is_late and role.state is not RoleState.PENDING and _is_in_service(view.state, role.owner):
             raise Unknown(say("windows-result-unread", why=to_parameter([say("machine-read-incomplete")])))

@@ -71,9 +71,7 @@ def _suspend(node: str, **parameters: object) -> Call:
 
 async def _pause(run: Run, node: str) -> None:
     def is_paused(view: View) -> bool:
-        if not require_member(view, node).paused and view.is_late:
-            raise Failed(say("windows-call-without-effect"))
-        return view.item(Node, node).paused
+        return view.expect(require_member(view, node).paused)
 
     await run.send("pause", _suspend(node), Check(lambda view: view.item(Node, node).paused, reads=COMPLETE))
     await run.wait("paused", Check(is_paused, reads=COMPLETE))
@@ -111,7 +109,7 @@ def _staying(state: State, node: str) -> list[Role]:
 
 
 def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
-    """Return "" while the drain continues. Until the view is late, the status can be that of an earlier drain."""
+    """Return "" while the drain continues. Until it has begun, the status can be that of an earlier drain."""
     node = require_member(view, command.node)
     staying = _staying(view.state, command.node)
     if node.drain is DrainState.DRAINING or (node.paused and any(map(is_moving, staying))):
@@ -121,16 +119,25 @@ def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
         return TO_BE_CANCELLED if run.is_cancel_requested else ""
     if node.paused and not staying and node.drain is DrainState.DRAINED:
         return ENDED
+    has_begun = run.remembers("has begun") or node.drain not in (before.drain, DrainState.NONE)
+    is_settled = view.is_late and node.paused and (not staying or _has_no_place(view.state, command, staying))
+    if not view.expect(has_begun or is_settled):
+        return ""
     if node.drain is DrainState.FAILED and (view.is_late or before.drain is not DrainState.FAILED):
         raise Failed(_failure(view.state, command, staying) if staying else node.information)
     if not view.is_late:
         return ""
     if not node.paused:
-        was_resumed = run.remember("has begun", lambda: False)
-        raise Cancelled(say("windows-drain-resumed")) if was_resumed else Failed(say("windows-call-without-effect"))
+        raise Cancelled(say("windows-drain-resumed"))
     if staying:
         raise Failed(_failure(view.state, command, staying))
     return ENDED
+
+
+def _has_no_place(state: State, command: PauseNode, staying: Sequence[Role]) -> bool:
+    """Return whether no other node can take one of the roles. A repeated drain then fails between two reads."""
+    capacity = Capacity(state)
+    return any(_why_no_place(state, role, command.target, capacity) for role in staying)
 
 
 def _failure(state: State, command: PauseNode, staying: Sequence[Role]) -> Message:
@@ -148,8 +155,10 @@ def _failure(state: State, command: PauseNode, staying: Sequence[Role]) -> Messa
 
 def _reason(state: State, role: Role, target: str, capacity: Capacity) -> Message:
     """Windows reports no reason for each role, except that its migration has failed."""
+    return _why_no_place(state, role, target, capacity) or role.information or say("windows-reason-in-events")
+
+
+def _why_no_place(state: State, role: Role, target: str, capacity: Capacity) -> Message:
     if target:
-        no_place = placement.refusal(role, target, capacity)
-    else:
-        no_place = placement.rank(state, role.id, {role.owner}, capacity).reason
-    return no_place or role.information or say("windows-reason-in-events")
+        return placement.refusal(role, target, capacity)
+    return placement.rank(state, role.id, {role.owner}, capacity).reason

@@ -4,7 +4,7 @@ from functools import partial
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing
-from clustermgr.backends.windows.acting.endings import Declined, Failed
+from clustermgr.backends.windows.acting.endings import Declined, Failed, NoEffect
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE, require
@@ -63,5 +63,5 @@ def _has_ended(node: Node, limit_s: float, view: View) -> bool:
     if view.state.cluster.has_quorum is False:
         raise Failed(say("quorum-lost"))
     if view.waited_s >= limit_s and view.item(Node, node.id).drain is not DrainState.DRAINING:
-        raise Failed(say("windows-call-without-effect"))
+        raise NoEffect
     return False

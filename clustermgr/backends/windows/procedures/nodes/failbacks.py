@@ -43,9 +43,7 @@ async def resume(run: Run, node: str, failback: Failback, name: str) -> None:
 
     def is_resumed(view: View) -> bool:
         found = require_member(view, node)
-        if found.paused and found.drain is not DrainState.DRAINING and view.is_late:
-            raise Failed(say("windows-call-without-effect"))
-        return not found.paused and found.drain is not DrainState.DRAINING
+        return found.drain is not DrainState.DRAINING and view.expect(not found.paused)
 
     call = Call(pipeline(WsfcKind.NODE, node, "Resume-ClusterNode", Failback=FAILBACKS[failback]))
     await run.send(name, call, Check(lambda view: not view.item(Node, node).paused, reads=COMPLETE))
@@ -73,6 +71,7 @@ class _Return:
         self._run = run
         self._node = node
         self._roles = roles
+        self._has_begun = False
         self._moved_at = time.monotonic()
 
     def needed_reads(self, state: State) -> Sequence[Read]:
@@ -85,6 +84,7 @@ class _Return:
         status = self._status(view)
         missing = [role.id for role in roles if role.owner != self._node]
         if status == RETURNING or any(map(is_moving, roles)):
+            self._has_begun = True
             self._moved_at = time.monotonic()
             self._report(len(roles), len(roles) - len(missing))
             return False
@@ -92,6 +92,8 @@ class _Return:
             return True
         is_quiet = time.monotonic() - self._moved_at >= self._run.timing.unanswered_s
         if not (view.is_late and view.answers) or (missing and status is None and not is_quiet):
+            return False
+        if missing and not view.expect(self._has_begun or len(missing) < len(roles) or status == RETURN_FAILED):
             return False
         if missing or status == RETURN_FAILED:
             raise Failed(

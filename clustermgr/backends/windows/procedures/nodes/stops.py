@@ -7,7 +7,7 @@ from collections.abc import Collection
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import View
-from clustermgr.backends.windows.acting.endings import Failed, Unknown
+from clustermgr.backends.windows.acting.endings import NoEffect, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import require
@@ -69,7 +69,7 @@ def _give_up_if_late(run: Run, view: View, nodes: Collection[Node], answer: str,
     """Raise Failed or Unknown if the service of these nodes should no longer be running."""
     if answer != UNANSWERED:
         if view.waited_s >= limit_s:
-            raise Failed(say("windows-call-without-effect"))
+            raise NoEffect
         return
     owners = {node.id for node in nodes}
     is_stopping = any(role.state is RoleState.PENDING and role.owner in owners for role in view.state.all(Role))

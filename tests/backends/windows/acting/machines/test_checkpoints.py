@@ -95,7 +95,7 @@ async def test_a_lost_answer_is_no_result_while_the_machine_is_saved_for_the_che
         lab.engine.put(replace(call.item, power=Power.SAVING))
 
     monkeypatch.setitem(TRANSLATIONS, ("Checkpoint", "Restore-VMSnapshot"), save)
-    async with controlled(lab, begin_s=0, unanswered_s=0) as console:
+    async with controlled(lab, begin_s=0, unanswered_s=0, no_effect_s=0) as console:
         lose_answer(console, "Restore-VMSnapshot")
         operation = await console.begin(ApplyCheckpoint(console.id(Role, VM), checkpoint(console, "second")))
         await console.until(lambda: console.find(VirtualMachine, VM).power is Power.SAVING)

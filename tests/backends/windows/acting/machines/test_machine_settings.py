@@ -98,11 +98,11 @@ async def test_a_failure_names_the_file_that_it_leaves():
     )
 
 
-async def test_an_ignored_change_is_a_failure():
+async def test_an_ignored_change_has_an_unknown_result():
     lab = lab_with()()
     lab.commands.ignored = {"Set-VMMemory"}
     task = await changed(lab, lambda _: {"values": (("memory_mb", "2048"),)})
-    assert (task.phase, task.message.code) == (Phase.FAILED, "windows-call-without-effect")
+    assert (task.phase, task.message.code) == (Phase.UNKNOWN, "windows-no-effect-yet")
 
 
 async def test_the_key_of_a_tpm_is_created_only_once():

@@ -105,10 +105,29 @@ async def test_a_refusal_of_the_cluster_is_final(kind):
         assert is_on("N1")(console)
 
 
-async def test_a_migration_that_never_begins_has_failed():
+async def test_the_offline_action_stays_save_while_the_move_may_still_begin():
+    async with controlled(lab_with("offline=turn-off")) as console:
+        console.lab.commands.refused = {MIGRATE: 5}
+        console.lab.commands.ignored = {"Move-ClusterGroup"}
+        task = await console.carry_out(command(console, QuickMigrate, to="N2"))
+        assert (task.phase, codes(task.message)[-1]) == (Phase.UNKNOWN, "hyperv-offline-action-not-restored")
+        assert in_lab(console).offline_action == OfflineAction.SAVE
+
+
+async def test_a_migration_that_never_begins_has_an_unknown_result():
     async with controlled(lab_with()) as console:
         console.lab.commands.ignored = {MIGRATE}
         task = await console.carry_out(command(console, LiveMigrate, to="N2"))
+        assert (task.phase, task.message.code) == (Phase.UNKNOWN, "windows-no-effect-yet")
+
+
+async def test_a_migration_that_only_the_log_shows_fails_without_the_long_wait():
+    async with controlled(lab_with(), no_effect_s=3600) as console:
+        console.lab.commands.ignored = {MIGRATE}
+        key = await console.begin(command(console, LiveMigrate, to="N2"))
+        await console.until(lambda: sent(console))
+        write_error(console, "N2", VMMS, 21125, "No switch", console.find(VirtualMachine, VM).uuid)
+        task = await console.end(key, step_s=0)
         assert (task.phase, task.message.code) == (Phase.FAILED, "hyperv-migration-stayed")
 
 

@@ -93,6 +93,11 @@ def has_errors(events: Sequence[Event]) -> bool:
     return any(event.record.level in (Level.ERROR, Level.CRITICAL) for event in events)
 
 
+def has_own_errors(events: Sequence[Event]) -> bool:
+    """An error of the connection can be that of another migration between the same nodes."""
+    return has_errors([event for event in events if event.record.code != NOT_CONNECTED])
+
+
 def cause_of(events: Sequence[Event]) -> Message:
     """Return the most exact cause that the console knows, or NOTHING."""
     problems = [event for event in events if event.record.level is not Level.INFORMATION]

@@ -1,7 +1,7 @@
 """Live migrates virtual machines (F01-F06). The cluster copies the memory, and queues what exceeds a node's limit."""
 
 from clustermgr.backends.windows.acting.checks import Check, View, existing
-from clustermgr.backends.windows.acting.endings import Declined
+from clustermgr.backends.windows.acting.endings import Declined, NoEffect
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.moves import UNDER_WAY as STAGES
@@ -11,7 +11,7 @@ from clustermgr.backends.windows.hyperv.procedures.migrating.calls import (
     send_cancellation,
     send_live_migration,
 )
-from clustermgr.backends.windows.hyperv.procedures.migrating.events import MigrationLogs
+from clustermgr.backends.windows.hyperv.procedures.migrating.events import MigrationLogs, has_own_errors
 from clustermgr.backends.windows.hyperv.procedures.migrating.results import confirm_no_restart, why_it_stayed
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.role_moves import (
@@ -22,7 +22,7 @@ from clustermgr.backends.windows.procedures.role_moves import (
     moving,
     plan_move,
 )
-from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
+from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node, shows_attempt
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
@@ -37,6 +37,8 @@ from vms.domain.items import MigrationState, Power, VirtualMachine
 ARRIVED_THERE = "arrived"
 LEFT_THE_QUEUE = "left the queue"
 STAYED = "stayed"
+NO_SIGN = "no sign"
+OVERDUE = "overdue"
 
 
 @handles(LiveMigrate)
@@ -51,7 +53,7 @@ async def live_migrate(run: Run, command: LiveMigrate) -> Message:
         logs = await MigrationLogs.opened(run, plan, machine)
         await send_live_migration(run, plan)
         async with run.cancellable(migration.cancel):
-            end = await run.wait("end", Check(migration.end, [machine.id], migration.reads))
+            end = await run.step("end", lambda: migration.follow(logs))
         is_cancelled = run.is_cancel_requested or machine.id in run.own_moves.cancelled
     if end != ARRIVED_THERE:
         raise await why_it_stayed(run, plan, logs, is_cancelled=is_cancelled, was_only_queued=end == LEFT_THE_QUEUE)
@@ -71,11 +73,23 @@ class Migration:
         self._standstill = Standstill()
         self._statuses: set[str] = set()
         self._is_late = False
+        self._had_stage = False
+        self._read_logs_after_s = 0.0
+
+    async def follow(self, logs: MigrationLogs) -> str:
+        """Return how the migration has ended. If it fails between two reads, only the logs may show that."""
+        check = Check(self.end, [self._before.id], self.reads)
+        while (end := await self._run.watch(check)) in (NO_SIGN, OVERDUE):
+            if has_own_errors(await logs.events()):
+                return STAYED
+            if end == OVERDUE:
+                raise NoEffect
+        return end
 
     def reads(self, state: State) -> list[Read]:
         """Return the read for the stage, but not for the hundreds of migrations that may wait."""
         status = existing(state, Role, self._before.id).status
-        is_unreported = self._is_late and not self._statuses and status != "queued"
+        is_unreported = status != "queued" and (self._statuses == {"queued"} or (self._is_late and not self._statuses))
         return [self._of_stage] if status == "live-migrating" or is_unreported else []
 
     def end(self, view: View) -> str:
@@ -92,10 +106,14 @@ class Migration:
             self._statuses.add(role.status)
             self._report(view, role)
         self._is_late |= view.is_late
-        is_working = is_served and (is_ours or self._has_only_a_stage(view) or role.state is RoleState.PENDING)
-        if not self._standstill.is_reached(view, is_working=is_working):
+        has_stage = self._has_only_a_stage(view)
+        self._had_stage |= has_stage
+        is_working = is_served and (is_ours or has_stage or role.state is RoleState.PENDING)
+        if not self._standstill.is_reached(view, is_working=is_working, has_proof=True):  # the proof follows
             return ""
-        return LEFT_THE_QUEUE if self._statuses == {"queued"} else STAYED
+        if not (self._standstill.has_begun or self._shows_attempt(view)):
+            return self._without_sign(view)
+        return LEFT_THE_QUEUE if self._statuses == {"queued"} and not self._had_stage else STAYED
 
     async def cancel(self) -> None:
         """Windows also answers "wrong state" before the migration has begun."""
@@ -108,7 +126,22 @@ class Migration:
 
     def _has_only_a_stage(self, view: View) -> bool:
         """Return whether the migration is in progress, although the status of its resource has never said so."""
-        return not self._statuses and any(row.code("MigrationState") in STAGES for row in view.records("moves"))
+        stages = (row.code("MigrationState") for row in view.records("moves"))
+        return "live-migrating" not in self._statuses and any(stage in STAGES for stage in stages)
+
+    def _shows_attempt(self, view: View) -> bool:
+        """The result that Windows keeps for a machine is no proof: it can be that of an earlier migration."""
+        is_cancelled = self._before.id in self._run.own_moves.cancelled or self._run.remembers("cancel")
+        return is_cancelled or shows_attempt(view.state, self._before, self._target)
+
+    def _without_sign(self, view: View) -> str:
+        """Ask for the logs at growing intervals: hundreds of migrations may wait."""
+        if view.is_overdue:
+            return OVERDUE
+        if view.waited_s <= self._read_logs_after_s:
+            return ""
+        self._read_logs_after_s = 2 * view.waited_s
+        return NO_SIGN
 
     def _report(self, view: View, role: Role) -> None:
         if role.status == "queued":

@@ -1,10 +1,15 @@
 """Quick migrates virtual machines: saves the memory, changes the owner node, and restores it (F07-F09, F15)."""
 
-from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Ended, Failed, Unknown
+from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Ended, Failed, NoEffect, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.migrating.calls import is_about_the_session, send_migration
-from clustermgr.backends.windows.hyperv.procedures.migrating.events import MigrationLogs, cause_of, with_events
+from clustermgr.backends.windows.hyperv.procedures.migrating.events import (
+    MigrationLogs,
+    cause_of,
+    has_own_errors,
+    with_events,
+)
 from clustermgr.backends.windows.hyperv.procedures.migrating.results import has_restarted, restart_message
 from clustermgr.backends.windows.hyperv.procedures.offline_action import change_offline_action
 from clustermgr.backends.windows.procedures.goals import refuse
@@ -49,7 +54,10 @@ async def quick_migrate(run: Run, command: QuickMigrate) -> None:
 
 
 async def _move_saved(run: Run, plan: MovePlan, logs: MigrationLogs, former: OfflineAction) -> None:
-    """Do the same with a move, during which the offline action is Save. The former one returns in any case."""
+    """Do the same with a move, during which the offline action is Save.
+
+    The former one returns, unless the move may still begin: it would then turn off or shut down the machine.
+    """
     role = plan.before.id
 
     async def move() -> tuple[str, Message]:
@@ -69,6 +77,9 @@ async def _move_saved(run: Run, plan: MovePlan, logs: MigrationLogs, former: Off
 
     phase, message = await run.step("move saved", move)
     if former != OfflineAction.SAVE and run.state.find(Role, role):
+        if phase == Unknown.phase and run.has_sent("move"):
+            left = say("hyperv-offline-action-not-restored", action=former.name.lower())
+            raise Unknown(say("hyperv-quick-migration-incomplete", why=to_parameter([message, left])))
         await _restore(run, role, former, message or say("hyperv-quick-migrated", node=plan.target))
     if phase:
         raise ENDINGS[phase](message)
@@ -87,6 +98,12 @@ async def _restore(run: Run, role: str, former: OfflineAction, result: Message) 
 async def _wait(run: Run, plan: MovePlan, logs: MigrationLogs) -> None:
     try:
         await wait_for_arrival(run, plan.before, plan.target)
+    except NoEffect:
+        if not has_own_errors(events := await logs.events()):
+            raise
+        why = to_parameter([cause_of(events) or say("windows-role-see-events")])
+        stayed = say("windows-not-moved", node=plan.before.owner, target=plan.target, why=why)
+        raise Failed(with_events(stayed, events)) from None
     except Failed as failure:
         events = await logs.events()
         cause = cause_of(events)
