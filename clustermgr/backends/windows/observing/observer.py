@@ -1,6 +1,7 @@
 """Observes one Windows cluster in the background, and has its latest state at any time."""
 
 import asyncio
+import math
 import time
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any
@@ -9,6 +10,7 @@ from clustermgr.backends.windows.history.history import History
 from clustermgr.backends.windows.mirror import Mirror
 from clustermgr.backends.windows.observing.interpreter import Interpreter, Result, Stopped
 from clustermgr.backends.windows.observing.reader import Reader
+from clustermgr.backends.windows.observing.start_turns import start_in_turn
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.observing.updating import UpdatingReader
 from clustermgr.backends.windows.observing.watch import Watch
@@ -55,6 +57,7 @@ class Observer:
         self._failure = NOTHING  # of the last search for a node
         self._unreadable = NOTHING  # why the last complete read could not be used
         self._is_stopped = False
+        self._reading_since = math.inf  # no node is asked until it is the turn of this cluster
         self._short_watches = 0  # in a row
         self._reader.lanes.plan(Read(Part.CLUSTER))
 
@@ -75,7 +78,7 @@ class Observer:
     @property
     def failure(self) -> Message:
         """Why the cluster cannot be read, or NOTHING."""
-        silence_s = time.monotonic() - self._reader.freshness.sign_of_life
+        silence_s = time.monotonic() - max(self._reader.freshness.sign_of_life, self._reading_since)
         expected_s = self._timing.unreachable_s + (self._poll_s() if self.node and not self.is_notified else 0)
         is_gone = silence_s > expected_s and not self._is_stopped and not self._pool.is_receiving()
         return self._failure or self._unreadable or (self._reader.choice.reason() if is_gone else NOTHING)
@@ -94,8 +97,7 @@ class Observer:
         try:
             async with self._tasks:
                 self._tasks.create_task(self.interpreter.run())
-                self._tasks.create_task(self._reader.lanes.run())
-                self._tasks.create_task(self.updating.run())
+                await start_in_turn(self._begin_reading, lambda: self.is_idle)
         finally:
             await self._pool.close()
 
@@ -133,6 +135,11 @@ class Observer:
     def candidates(self) -> list[Address]:
         """Return the addresses of all nodes, the best first."""
         return self._reader.choice.candidates()
+
+    def _begin_reading(self) -> None:
+        self._reading_since = time.monotonic()
+        self._begin(self._reader.lanes.run())
+        self._begin(self.updating.run())
 
     def _begin(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None] | None:
         """Begin a task, unless observing is ending: a read can still return between the cancellation and its effect."""

@@ -1,0 +1,34 @@
+"""Lets the clusters of a process begin a few at a time while the processor is busy.
+
+If all begin together, their threads delay each other and the database. Healthy nodes then seem to hang, sessions are
+opened and reads repeated in vain, and no cluster is stored until nearly all are read.
+"""
+
+import asyncio
+import time
+from collections.abc import Callable
+from weakref import WeakValueDictionary
+
+MAX_CLUSTERS = 2
+TURN_SECONDS = 3.0  # a large cluster holds up the next one no longer
+LOOK_SECONDS = 0.2
+BUSY_SHARE = 0.3  # of a core; with less, the process mostly waits for nodes
+
+_turns = WeakValueDictionary[asyncio.AbstractEventLoop, asyncio.Semaphore]()
+
+
+async def start_in_turn(begin: Callable[[], None], is_read: Callable[[], bool]) -> None:
+    """Call `begin` when it is the turn of this cluster, and return when the next one may begin."""
+    async with _turns.setdefault(asyncio.get_running_loop(), asyncio.Semaphore(MAX_CLUSTERS)):
+        begin()
+        end = time.monotonic() + TURN_SECONDS
+        while not is_read() and time.monotonic() < end:
+            if await _processor_share() < BUSY_SHARE:
+                return
+
+
+async def _processor_share() -> float:
+    began = time.monotonic()
+    used_s = time.process_time()
+    await asyncio.sleep(LOOK_SECONDS)
+    return (time.process_time() - used_s) / (time.monotonic() - began)
