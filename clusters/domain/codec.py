@@ -19,9 +19,9 @@ from clusters.domain import (
     keys,
     messages,
     protections,
-    storage_pools,
     unclustered_disks,
 )
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.renamed_codes import current_code
 from clusters.domain.values.tables import Addition, Table
 
@@ -61,8 +61,8 @@ def _with_present_names(role: dict[str, Json]) -> dict[str, Json]:
 _CLASSES = Table(_by_tag(
     items.ClusterInfo, items.Node, items.Network, items.Interface, items.Disk, items.VolumeAccess, items.Witness,
     items.Role, items.Resource, items.GroupSet, items.ActiveFault, items.Limits, messages.Message,
-    keys.Key, faults.Fault, affinity.AffinityRule, unclustered_disks.UnclusteredDisk, storage_pools.StoragePool,
-    protections.Protection, *commands.COMMANDS,
+    keys.Key, faults.Fault, affinity.AffinityRule, unclustered_disks.UnclusteredDisk,
+    StoragePool, PoolVirtualDisk, PhysicalDisk, StorageJob, protections.Protection, *commands.COMMANDS,
 ))  # fmt: skip
 _TAGS = Table({cls: tag for tag, cls in _CLASSES.items()})
 

@@ -1,7 +1,8 @@
 """The table in which each kind of item of the core is stored."""
 
 from clusters import models
-from clusters.domain import affinity, items, protections, storage_pools, unclustered_disks
+from clusters.domain import affinity, items, protections, unclustered_disks
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.ledger.mapping import kind_plus
 
 STORED_KINDS = (
@@ -11,7 +12,10 @@ STORED_KINDS = (
     kind_plus(items.Interface, models.Interface),
     kind_plus(items.Disk, models.Disk),
     kind_plus(unclustered_disks.UnclusteredDisk, models.UnclusteredDisk),
-    kind_plus(storage_pools.StoragePool, models.StoragePool),
+    kind_plus(StoragePool, models.StoragePool),
+    kind_plus(PoolVirtualDisk, models.PoolVirtualDisk),
+    kind_plus(PhysicalDisk, models.PhysicalDisk),
+    kind_plus(StorageJob, models.StorageJob, volatile=("bytes_done", "bytes_total")),
     kind_plus(items.VolumeAccess, models.VolumeAccess),
     kind_plus(items.Witness, models.Witness),
     kind_plus(items.Role, models.Role, volatile=("progress",)),

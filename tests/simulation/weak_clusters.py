@@ -14,8 +14,8 @@ from clusters.domain.commands import InjectFault, PauseNode, ShutDownNode, StopN
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Node, Role
 from clusters.domain.placement.other_machines import other_machines
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import Priority
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.outage import Manner
 from vms.domain.hardware import NetworkAdapter, VirtualDisk

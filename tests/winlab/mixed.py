@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 from clustermgr.backends.simulator.cluster import building
 from clustermgr.backends.simulator.roles import status
 from clusters.domain.items import Resource, Role
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import ResourceState, RoleType
-from clusters.domain.storage_pools import StoragePool
 from vms.domain.items import VirtualMachine
 
 if TYPE_CHECKING:

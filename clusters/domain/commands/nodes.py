@@ -45,6 +45,13 @@ class ResumeNode(OfNode):
         return None if returns or node is None or not node.paused else PauseNode(self.node, drain=False)
 
 
+@as_command("set-storage-maintenance", Replay.CONVERGE, time_limit_h=1)
+class SetStorageMaintenance(OfNode):
+    """Start or end storage maintenance mode for all drives of a node, as `Enable-StorageMaintenanceMode` does."""
+
+    on: bool = False
+
+
 @as_command("start-node", Replay.CONVERGE, scenario="start-node <object>... [force] [prevent] [clear-quarantine]")
 class StartNode(OfNode):
     """Start the Cluster service on a node (Q13, R05). With `prevent_quorum` it can join a cluster, but not form one."""

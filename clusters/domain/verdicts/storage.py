@@ -9,9 +9,9 @@ from clusters.domain.messages import say
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.placement.role_needs import NO_PATH, UNREAD_VOLUMES, needed_volumes
+from clusters.domain.pools.items import StoragePool, has_tie_breaker, pool_has_quorum
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, RoleType
-from clusters.domain.storage_pools import StoragePool, has_tie_breaker, pool_has_quorum
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, remark, unknown

@@ -10,8 +10,8 @@ from django.utils.translation import gettext, ngettext
 
 from clusters.domain.items import Disk, Network, Role
 from clusters.domain.keys import Key
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
-from clusters.domain.storage_pools import StoragePool
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.lists.causes import Cause, open_causes

@@ -9,9 +9,9 @@ from django.utils.translation import gettext
 from clusters.contract.backend import DATA_MISSING, STILL_READING
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
 from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
-from clusters.domain.storage_pools import StoragePool
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows

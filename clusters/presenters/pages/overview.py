@@ -9,9 +9,9 @@ from django.utils.translation import gettext as _
 from clusters.domain.commands import CLUSTER
 from clusters.domain.editing.cluster_changes import core_state
 from clusters.domain.items import ClusterInfo, Network, Witness
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import QuorumModel, WitnessKind
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.values.tables import Rows
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from clusters.domain.items import Disk, Resource, Role, Witness
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import DiskState, DiskUse, Priority, ResourceState, RoleState, RoleType, WitnessKind
-from clusters.domain.storage_pools import StoragePool
 from tests.winlab import ids
 from tests.winlab.tables.groups import Group, Member, group_row, member_of
 from tests.winlab.tables.view import DOMAIN, View

@@ -9,9 +9,9 @@ from clustermgr.backends.simulator.copies.from_state import NEWEST, needs_one_of
 from clustermgr.backends.simulator.engine.engine import Tables
 from clusters.domain.items import Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, NetworkUse, NodeState, RoleState, WitnessKind
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.values.node_states import IN_SERVICE

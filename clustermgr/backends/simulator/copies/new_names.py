@@ -22,8 +22,8 @@ from clusters.domain.items import (
     Witness,
 )
 from clusters.domain.messages import Message
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import DiskUse, RoleType
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.file_shares import FileShare
 from clusters.domain.verdicts.recorded import remarks_on_recording

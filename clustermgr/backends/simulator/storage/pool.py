@@ -3,8 +3,9 @@
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.quorum.services import members
 from clusters.domain.items import Node
+from clusters.domain.pools.items import StoragePool
+from clusters.domain.pools.resilience import has_tie_breaker, survival
 from clusters.domain.states import ResourceState
-from clusters.domain.storage_pools import StoragePool, has_tie_breaker, pool_has_quorum
 
 
 def is_usable(engine: Engine) -> bool:
@@ -12,7 +13,8 @@ def is_usable(engine: Engine) -> bool:
     facts = engine.facts
     if not facts.all(StoragePool):
         return True
-    return pool_has_quorum(len(facts.all(Node)), len(members(engine)), has_tie_breaker(facts))
+    down = {node.id for node in facts.all(Node)}.difference(members(engine))
+    return all(survival(facts, pool.id, down, has_tie_breaker(facts)).has_quorum for pool in facts.all(StoragePool))
 
 
 def refresh(engine: Engine) -> None:

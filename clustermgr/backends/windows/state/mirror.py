@@ -19,9 +19,9 @@ from clustermgr.backends.windows.state.rules import remove_deleted_members, upda
 from clustermgr.backends.windows.state.shares import NAMES, Folders
 from clustermgr.backends.windows.state.stopped import stopped
 from clusters.domain.items import Disk, Node, Resource, Role
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
-from clusters.domain.storage_pools import StoragePool
 
 SETTLE_SECONDS = 5.0
 """Reads that take long wait for further changes."""

@@ -5,6 +5,7 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import NOTHING
 from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import (
     AccessState,
@@ -17,7 +18,6 @@ from clusters.domain.states import (
     RoleType,
     WitnessState,
 )
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.traits import Trait
 

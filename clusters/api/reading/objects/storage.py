@@ -9,8 +9,8 @@ from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from clusters.domain.items import Disk, Node, Role, VolumeAccess
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import AccessState, DiskState, DiskUse, ResourceState
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
 

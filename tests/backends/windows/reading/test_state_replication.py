@@ -7,8 +7,8 @@ from clustermgr.backends.windows.state.roles import TYPES
 from clusters.domain import codec
 from clusters.domain.items import Role
 from clusters.domain.messages import say
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import ResourceState, RoleType
-from clusters.domain.storage_pools import StoragePool
 from clusters.presenters.words.values import ROLE_TYPES
 from tests.backends.windows.recorded_replies import FILES, WEB_2, Observed, guid, small
 from vms.domain.items import VirtualMachine

@@ -9,7 +9,7 @@ from clusters.api.reading.kinds import shown_kinds
 from clusters.domain.actions import registry
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Role
-from clusters.domain.storage_pools import StoragePool
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.file_shares import FileShare
 from tests.support import sample_cluster

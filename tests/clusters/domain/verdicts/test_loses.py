@@ -7,9 +7,9 @@ import pytest
 from clusters.domain.commands import PauseNode, ShutDownNode
 from clusters.domain.items import Resource, key_of
 from clusters.domain.messages import say
+from clusters.domain.pools.items import StoragePool, pool_has_quorum
 from clusters.domain.requests.judged_forecasts import next_loss_after
 from clusters.domain.states import AccessState, NodeState, Priority, RoleState, WitnessState
-from clusters.domain.storage_pools import StoragePool, pool_has_quorum
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.margin import margin

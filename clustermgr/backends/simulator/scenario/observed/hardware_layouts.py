@@ -16,8 +16,8 @@ from clustermgr.backends.simulator.scenario.observed.layouts import (
 from clustermgr.backends.simulator.scenario.observed.notations import VOTE, choice, reference, references
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Interface, Item, Network, Node, VolumeAccess, Witness
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import AccessState, DiskUse, NodeState, WitnessKind
-from clusters.domain.storage_pools import StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
 GB = 1024

@@ -1,0 +1,1 @@
+"""Pools of Storage Spaces Direct: their objects, and which failures they bear."""
