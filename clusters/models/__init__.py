@@ -30,6 +30,7 @@ from clusters.models.node import Interface, Network, Node
 from clusters.models.observed import Observed
 from clusters.models.operation import Claim, Operation
 from clusters.models.past import Outage, StoredState
+from clusters.models.pools import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.models.process import Process, StaticFile
 from clusters.models.program import Program
 from clusters.models.protection import Protection
@@ -37,7 +38,7 @@ from clusters.models.reading import Gauge, Sample
 from clusters.models.role import AffinityRule, GroupSet, Resource, Role
 from clusters.models.secret import Secret
 from clusters.models.signin import RefusedSignIn, WrongTries
-from clusters.models.storage import Disk, StoragePool, UnclusteredDisk, VolumeAccess, Witness
+from clusters.models.storage import Disk, UnclusteredDisk, VolumeAccess, Witness
 from clusters.models.total import Total
 
 __all__ = (
@@ -81,6 +82,8 @@ __all__ = (
     "Observed",
     "Operation",
     "Outage",
+    "PhysicalDisk",
+    "PoolVirtualDisk",
     "Process",
     "Program",
     "Protection",
@@ -93,6 +96,7 @@ __all__ = (
     "Secret",
     "Source",
     "StaticFile",
+    "StorageJob",
     "StoragePool",
     "StoredState",
     "Total",

@@ -28,12 +28,6 @@ class UnclusteredDisk(Observed):
     unreachable_from = models.JSONField(default=list)
 
 
-class StoragePool(Observed):
-    state = models.CharField(max_length=20)
-    owner = models.CharField(max_length=255, blank=True)
-    information = models.JSONField(default=dict)
-
-
 class VolumeAccess(Observed):
     disk = models.CharField(max_length=255)
     node = models.CharField(max_length=255)

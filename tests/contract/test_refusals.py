@@ -34,6 +34,7 @@ GHOSTS: tuple[Command, ...] = (
     clusters.SetDependencies(GHOST, (("depends_on", ""),)), clusters.AddShare(GHOST, "Projects", GHOST),
     clusters.RemoveShare(GHOST, "Projects"), clusters.BringDiskOnline(GHOST), clusters.TakeDiskOffline(GHOST),
     clusters.AddDisk(GHOST), clusters.RemoveDisk(GHOST), clusters.RepairDisk(GHOST, GHOST),
+    clusters.SetStorageMaintenance(GHOST),
     clusters.AssignDisk(GHOST, GHOST), clusters.MoveCore(GHOST), clusters.MaintainNode(GHOST, True),
     clusters.CleanUp(GHOST), clusters.FenceNode(GHOST), clusters.ConfirmNodeOff(GHOST),
     clusters.ManageRole(GHOST, False), clusters.PatchNode(GHOST), vms.LiveMigrate(GHOST), vms.QuickMigrate(GHOST),

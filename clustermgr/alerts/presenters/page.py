@@ -98,6 +98,19 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
         lazy("Volume almost full"),
         lazy("The volume is fuller than this. The alert is critical when half of the rest is used, too."),
     ),
+    RuleCode.POOL_FAILED: (lazy("Storage pool failed"), lazy("Also if it is read-only or unhealthy.")),
+    RuleCode.VOLUME_UNHEALTHY: (
+        lazy("Virtual disk not healthy"),
+        lazy("A volume of a storage pool has lost copies of its data."),
+    ),
+    RuleCode.DRIVE_FAILED: (
+        lazy("Physical disk not healthy"),
+        lazy("A disk of a storage pool is lost, or predicts its failure."),
+    ),
+    RuleCode.STORAGE_MAINTENANCE: (
+        lazy("Storage maintenance mode"),
+        lazy("Disks are left in this mode on a node that is not paused."),
+    ),
     RuleCode.NETWORK_FAILED: (
         lazy("Network interrupted"),
         lazy("Nodes are not connected to a network. The alert is critical if they have no other network."),

@@ -83,7 +83,8 @@ KEPT = (
         OBSERVED,
         "clusters",
         "ClusterInfo Limits ActiveFault Node Network Interface Role Resource GroupSet AffinityRule Disk "
-        "UnclusteredDisk StoragePool VolumeAccess Witness Source Gauge Incident UnconfirmedRole",
+        "StoragePool PoolVirtualDisk PhysicalDisk StorageJob "
+        "UnclusteredDisk VolumeAccess Witness Source Gauge Incident UnconfirmedRole",
     ),
     Kept(OBSERVED, "vms", "VirtualMachine GuestService StoredFile UnclusteredMachine HostOffer"),
     Kept(

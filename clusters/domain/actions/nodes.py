@@ -5,13 +5,16 @@ from collections.abc import Sequence
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first, kinds
+from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first, kinds
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
+from clusters.domain.pools.copies import why_drives_unknown
+from clusters.domain.pools.maintenance_mode import drives_in_maintenance
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState
 
@@ -106,6 +109,13 @@ def end_quarantine_effects(state: State, key: Key) -> tuple[Message, ...]:
 def vote_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return the effects of a changed vote, which stays until it is changed again (Q11)."""
     return (say("vote-changes-quorum"),)
+
+
+def may_have_drives_in_maintenance(context: ActionContext, key: Key) -> Message:
+    if not has_direct_storage(context.state):
+        return say("no-storage-pool")
+    is_possible = drives_in_maintenance(context.state, key.id) or why_drives_unknown(context.state)
+    return NOTHING if is_possible else say("no-drives-in-maintenance")
 
 
 ACTIONS = (
@@ -203,6 +213,20 @@ ACTIONS = (
         effects=stop_effects,
         failing=risks.of_emptying,
         together=quorum_remains,
+        submenu=POWER,
+    ),
+    Action(
+        name="end-storage-maintenance",
+        kinds=NODE,
+        group=Group.MORE,
+        place=25,
+        risk=Risk.REVERSIBLE,
+        icon="database",
+        command=commands.SetStorageMaintenance,
+        make=lambda key, answers: commands.SetStorageMaintenance(key.id, on=False),
+        check=first(when.node_in_service, may_have_drives_in_maintenance),
+        effects=lambda state, key: (say("storage-maintenance-ends"),),
+        applies=lambda state, key: has_direct_storage(state),
         submenu=POWER,
     ),
     Action(

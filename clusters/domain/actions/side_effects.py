@@ -20,6 +20,7 @@ FIELDS: Table[type, Row] = Table(
         commands.StartNode: row("node force_quorum prevent_quorum clear_quarantine"),
         commands.StopNode: row(node=roles.offline_with_node),
         commands.ShutDownNode: row("node restart"),
+        commands.SetStorageMaintenance: row("node on"),
         commands.SetNode: row("node assigned_vote"),
         commands.SetSite: row("node", site=roles.moved_by_site),
         commands.AddNode: row("server cpus memory_mb hardware site version without_networks has_storage"),

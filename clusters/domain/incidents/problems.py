@@ -9,6 +9,7 @@ from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
 from clusters.domain.incidents.outcomes import MOVE_BLOCKED
+from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, pool_problems
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
@@ -64,6 +65,7 @@ def find_causes(state: State, thresholds: Thresholds) -> tuple[ObjectProblem, ..
         problems += [problem for node in state.nodes() for problem in _node_problems(node)]
         problems += _witness_problems(state.find(Witness, "witness"))
         problems += network_problems(state)
+        problems += pool_problems(state)
         full = threshold(RuleCode.VOLUME_FULL, thresholds)
         # The disk of the witness has a rule of its own.
         disks = [disk for disk in state.all(Disk) if disk.use is not DiskUse.WITNESS]
@@ -118,6 +120,8 @@ def partners(role: Role) -> Iterator[str]:
 
 def is_healthy(rule: str, item: Item | None, state: State) -> bool:
     """Return whether the object is certainly free of that problem, if `find_problems` does not return it."""
+    if rule in POOL_RULES:
+        return bool(state.cluster.has_quorum) and is_pool_problem_over(rule, item, state)
     if item is None or rule in REPORTED:
         return True
     if isinstance(item, ClusterInfo):

@@ -25,6 +25,10 @@ class RuleCode(StrEnum):
     VOLUME_FAILED = "volume-failed"
     VOLUME_REDIRECTED = "volume-redirected"
     VOLUME_FULL = "volume-full"
+    POOL_FAILED = "pool-failed"
+    VOLUME_UNHEALTHY = "volume-unhealthy"
+    DRIVE_FAILED = "drive-failed"
+    STORAGE_MAINTENANCE = "storage-maintenance"
     NETWORK_FAILED = "network-failed"
     NO_RESPONSE = "no-response"
     LOGON_REFUSED = "logon-refused"
@@ -72,6 +76,11 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.VOLUME_REDIRECTED, _W, only_after_min=10),
         # In percent. Half of the rest is the threshold for a critical level: 80 and 90 %.
         Rule(RuleCode.VOLUME_FULL, _C, only_after_min=15, threshold=80),
+        Rule(RuleCode.POOL_FAILED, _C),
+        Rule(RuleCode.VOLUME_UNHEALTHY, _C, only_after_min=2),
+        # After the restart of a node, reading its physical disks can take minutes.
+        Rule(RuleCode.DRIVE_FAILED, _W, only_after_min=5),
+        Rule(RuleCode.STORAGE_MAINTENANCE, _W, only_after_min=15),
         # Critical if it is the only network between the nodes.
         Rule(RuleCode.NETWORK_FAILED, _C, only_after_min=2),
         Rule(RuleCode.NO_RESPONSE, _C, only_after_min=2),
@@ -91,7 +100,8 @@ RULES: dict[str, Rule] = {
 STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
-    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING,
+    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.VOLUME_UNHEALTHY,
+    RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

@@ -3,6 +3,7 @@
 from clusters.domain.items import Node
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.resilience import has_direct_storage
+from clusters.domain.pools.states import DriveUsage, StorageStatus
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.versions.windows_versions import windows_version
@@ -19,6 +20,14 @@ def needs_maintenance_step(state: State) -> bool:
 
 def drives_in_maintenance(state: State, node: str) -> tuple[PhysicalDisk, ...]:
     return tuple(drive for drive in state.all(PhysicalDisk) if drive.node == node and drive.is_in_maintenance)
+
+
+def nodes_in_maintenance(state: State) -> frozenset[str]:
+    """Return the paused nodes that have all their working drives in the mode."""
+    drives = [one for one in state.all(PhysicalDisk) if not one.is_lost and one.usage is not DriveUsage.RETIRED]
+    in_use = {one.node for one in drives if StorageStatus.IN_MAINTENANCE not in one.status}
+    whole = {one.node for one in drives} - in_use
+    return frozenset(node.id for node in state.all(Node) if node.paused and node.id in whole)
 
 
 def nodes_left_in_maintenance(state: State) -> tuple[Node, ...]:

@@ -39,9 +39,12 @@ def survival(state: State, pool: str, down: Collection[str], has_witness: bool) 
 
 
 class Resilience:
-    """One pool with the drives that it lacks already. Retired drives hold nothing that it needs."""
+    """One pool with the drives that it lacks already. Retired drives hold nothing that it needs.
 
-    def __init__(self, state: State, pool: str) -> None:
+    None stands for a pool about which nothing is known.
+    """
+
+    def __init__(self, state: State, pool: str | None) -> None:
         volumes = (one for one in state.all(PoolVirtualDisk) if one.pool == pool and not one.is_detached_on_purpose)
         self.volumes = sorted(volumes, key=lambda volume: (volume.name, volume.id))
         own = (one for one in state.all(PhysicalDisk) if one.pool == pool)

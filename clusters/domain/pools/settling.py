@@ -56,10 +56,10 @@ def why_unread(state: State) -> Message:
         return say("verdict-pool-health-unknown")
     if not state.all(PoolVirtualDisk):
         return say("pool-without-virtual-disks")
-    for volume in unhealthy_volumes(state):
-        if volume.health is StorageHealth.UNKNOWN and not volume.is_offline:
-            return say("pool-volume-health-unknown", name=volume.name)
-    return NOTHING
+    attached = (one for one in state.all(PoolVirtualDisk) if not (one.is_offline or one.is_detached_on_purpose))
+    ids = {pool.id for pool in pools}
+    unclear = [one.name for one in attached if one.health is StorageHealth.UNKNOWN or one.pool not in ids]
+    return say("pool-volume-health-unknown", name=min(unclear)) if unclear else NOTHING
 
 
 def is_stopped(pool: StoragePool) -> bool:

@@ -18,7 +18,7 @@ from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
-from clusters.domain.verdicts.storage import POOL_STOPS
+from clusters.domain.verdicts.pools import POOL_STOPS
 from clusters.domain.verdicts.verdict import Limit, Reason
 
 PENDING = say("forecast-next-failure-pending")

@@ -16,11 +16,12 @@ from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.loses import Judge, loses
 from clusters.domain.verdicts.outage import drain, restart, stop
+from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.domain.versions.windows_versions import windows_version
 
 NO_DRAIN = "drain-not-in-version"
-MUST_BE_KNOWN = frozenset({"verdict-witness-unknown", "volume-access-unknown"})
+MUST_BE_KNOWN = frozenset({"verdict-witness-unknown", "volume-access-unknown", *UNREAD_POOL})
 
 
 def refusal(state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None) -> Message:
@@ -56,8 +57,8 @@ def _is_about_roles(reason: Reason) -> bool:
 
 
 def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
-    """Return the reason to wait. A drain shows whether its roles find a node, and Windows refuses it while a pool is
-    being repaired. Before a restart, the gate asks the hypervisor. No later step finds out about votes and paths."""
+    """Return the reason to wait. A drain shows whether its roles find a node. Before a restart, the gate asks the
+    hypervisor. No later step finds out about votes, paths and copies."""
     if state.cluster.has_quorum is not True:
         return say("no-quorum")
     if not verdict.reasons:

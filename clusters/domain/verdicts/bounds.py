@@ -7,7 +7,7 @@ certain to find one while those nodes together have more room than all failed no
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from itertools import accumulate
+from itertools import accumulate, combinations
 
 from clusters.domain import quorum
 from clusters.domain.affinity import RuleType, Strength
@@ -15,11 +15,12 @@ from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import NO_LACKS, Lacks
+from clusters.domain.pools.resilience import MAX_NODES_AWAY
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.loses import Judge
-from clusters.domain.verdicts.outage import Manner
+from clusters.domain.verdicts.outage import Manner, failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED
 from clusters.domain.verdicts.verdict import Limit, Reason
 from clusters.domain.versions.windows_versions import windows_version
@@ -44,6 +45,8 @@ def bounds(judge: Judge, at_once: bool) -> Bounds:
     """Return the bounds of a cluster after the outages that it has suffered."""
     roles = _RoleBounds(judge.failover)
     found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
+    if judge.storage.pools:
+        found.append(_of_pools(judge))
     if missing := judge.completeness.missing:
         found.append(Bounds(len(judge.storage.serving), 0, missing, (), frozenset()))
     if judge.counts_votes:
@@ -81,13 +84,25 @@ def _of_storage(judge: Judge) -> Bounds:
     paths = {volume: nodes & serving for volume, nodes in storage.paths.items()}
     fewest = min((nodes | storage.unread[volume] for volume, nodes in paths.items()), key=len, default=serving)
     hoped = _exactly(max(len(fewest) - 1, 0), tuple(sorted(fewest)), serving)
-    if storage.has_pool:
-        health = Reason(Limit.STORAGE, say("verdict-pool-health-unknown"))
-        return Bounds(0, 0, (health,), (tuple(sorted(serving)),), serving)
     unread = [volume for volume, nodes in storage.unread.items() if nodes]
     missing = tuple(Reason(Limit.STORAGE, say("volume-access-unknown", disk=volume)) for volume in unread[:1])
     certain = min((len(paths[volume]) - 1 for volume in unread), default=hoped.hoped)
     return replace(hoped, certain=max(min(certain, hoped.hoped), 0), missing=missing)
+
+
+def _of_pools(judge: Judge) -> Bounds:
+    """A pool has at most 16 nodes, and bears so few failures that all choices can be tried."""
+    serving = judge.storage.serving - judge.away
+    found = _exactly(0, tuple(sorted(serving)), serving)
+    for count in range(1, MAX_NODES_AWAY + 1):
+        missing = found.missing
+        for nodes in combinations(sorted(serving), count):
+            verdict = judge.verdict_on_pools(failure(*nodes))
+            if verdict.reasons:
+                return replace(found, suspects=(nodes,))
+            missing = missing or verdict.missing[:1]
+        found = Bounds(count, found.certain if missing else count, missing, found.suspects, frozenset())
+    return found
 
 
 def _of_clones(judge: Judge) -> Bounds:

@@ -12,6 +12,7 @@ from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.pools import Absence
 from clusters.domain.verdicts.recorded import completeness
 from clusters.domain.verdicts.storage import Storage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
@@ -56,6 +57,7 @@ class Judge:
 
     def suffer(self, outage: Outage) -> Verdict:
         """Return what this outage adds to the losses. The next one begins where it ends."""
+        of_pools = self.verdict_on_pools(outage)
         before = self.away
         closed_before = before | self.drained
         self.votes = self.votes.after(outage)
@@ -68,16 +70,23 @@ class Judge:
         counted = self.votes.verdict() if self.counts_votes else YES
         if counted.reasons:
             return counted
-        has_witness = not any(earlier.witness for earlier in self.votes.outages)
         return join((
             self.completeness,
             counted,
-            *(self.storage.without_nodes(self.away, before, has_witness) if self.away != before else ()),
+            of_pools,
+            *(self.storage.without_nodes(self.away, before) if self.away != before else ()),
             *map(self.storage.without_volume, outage.volumes),
             self.failover.suffer(outage),
             *clones.without_nodes(self.clones, self.away | self.drained, closed_before),
             *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
         ))  # fmt: skip
+
+    def verdict_on_pools(self, outage: Outage) -> Verdict:
+        """Return what the outage would do to Storage Spaces Direct, without suffering it."""
+        if self.storage.pools is None:
+            return YES
+        has_witness = not any(earlier.witness for earlier in self.votes.outages)
+        return self.storage.pools.verdict(outage, Absence(self.away, self.drained, has_witness))
 
     def _rest_of_node(self, node: str, manner: Manner) -> Iterator[Verdict]:
         """Yield what happens to the machines that are no roles. Without its Cluster service, a node has no volumes."""

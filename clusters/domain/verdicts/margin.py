@@ -12,6 +12,7 @@ from clusters.domain.verdicts import votes
 from clusters.domain.verdicts.bounds import Bounds, bounds
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
+from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.recorded import INCOMPLETE
 from clusters.domain.verdicts.verdict import YES, Limit, Reason, Verdict
 
@@ -23,7 +24,9 @@ ROLES_FOR_A_STEP = 3
 """Finding the bounds of so many roles takes about as long as placing one."""
 STEPS_FOR_A_NODE = 10
 """Preparing a trial takes about as long as placing so many roles."""
-FAILED_READS = Members({"volume-access-unknown", "memory-may-not-suffice", "verdict-witness-unknown", INCOMPLETE.code})
+FAILED_READS = Members(
+    {"volume-access-unknown", "memory-may-not-suffice", "verdict-witness-unknown", INCOMPLETE.code, *UNREAD_POOL}
+)
 """Codes of missing facts that the console usually has. Other apps add theirs."""
 
 

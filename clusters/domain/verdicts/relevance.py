@@ -8,6 +8,7 @@ from functools import cache
 
 from clusters.domain.items import ActiveFault, ClusterInfo, Disk, Limits, Node, Resource, Role, Witness
 from clusters.domain.observing.changes import ItemChange, between
+from clusters.domain.pools.items import PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.protections import Protection
 from clusters.domain.state import State
 from clusters.domain.values.tables import Members, Table
@@ -17,6 +18,9 @@ IGNORED_FIELDS = Table({
     ClusterInfo.kind: "speed alive updating current_host",
     Node.kind: "drain_done drain_total until",
     Disk.kind: "used_mb owner information",
+    StoragePool.kind: "owner allocated_mb faults",
+    PoolVirtualDisk.kind: "footprint_mb",
+    StorageJob.kind: "bytes_done bytes_total",
     Witness.kind: "checked_at",
     Role.kind: "status severity progress information failovers failing home ip_addresses replication_health",
     Resource.kind: "state restarts information failing",

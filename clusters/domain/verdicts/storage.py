@@ -1,4 +1,4 @@
-"""Does each volume in use keep a node with a path to it, and the storage pool its majority?"""
+"""Does each volume in use keep a node with a path to it?"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator
@@ -9,18 +9,18 @@ from clusters.domain.messages import say
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.placement.role_needs import NO_PATH, UNREAD_VOLUMES, needed_volumes
-from clusters.domain.pools.items import StoragePool, has_tie_breaker, pool_has_quorum
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, remark, unknown
+from clusters.domain.verdicts.pools import Pools
+from clusters.domain.verdicts.verdict import Limit, Verdict, no, remark, unknown
 
 NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
 WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
 NEW_COORDINATOR = "CoordinatorChange"
 """The reason of a pause that lasts two seconds."""
-POOL_STOPS = "verdict-pool-loses-quorum"
 SERVE_ANY_VOLUME = frozenset({RoleType.SCALE_OUT_FILE_SERVER, RoleType.INFRASTRUCTURE_FILE_SERVER})
 
 
@@ -30,9 +30,7 @@ class Storage:
     def __init__(self, state: State) -> None:
         self._state = state
         self.serving = frozenset(node.id for node in state.nodes() if node.state in IN_SERVICE)
-        # A pool on shared enclosures does not lose disks with a node.
-        is_direct = dict(state.cluster.properties).get("S2DEnabled")
-        self.has_pool = is_direct == "1" or (is_direct != "0" and bool(state.all(StoragePool)))
+        self.pools = Pools(state, self.without_volume) if has_direct_storage(state) else None
         read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
         for access in state.all(VolumeAccess):
             if access.state is AccessState.PAUSED and access.reason not in (NO_PATH, NEW_COORDINATOR):
@@ -45,10 +43,8 @@ class Storage:
         self.paths = {volume: self.serving & direct[volume] for volume in volumes}
         self.unread = {volume: self.serving - read[volume] for volume in volumes}
 
-    def without_nodes(self, away: Collection[str], before: Collection[str], has_witness: bool) -> Iterator[Verdict]:
+    def without_nodes(self, away: Collection[str], before: Collection[str]) -> Iterator[Verdict]:
         """Yield what is lost while these nodes are away, and was not lost while those `before` were."""
-        if self.has_pool:
-            yield self._pool(away, has_witness)
         for volume, paths in self.paths.items():
             if paths.difference(away) or not (paths | self.unread[volume]).difference(before):
                 continue
@@ -80,12 +76,3 @@ class Storage:
         if disk and disk.use is not DiskUse.SHARED_VOLUME:
             return disk.role == role.id
         return role.type in SERVE_ANY_VOLUME or volume in needed_volumes(self._state, role.id)
-
-    def _pool(self, away: Collection[str], has_witness: bool) -> Verdict:
-        left = len(self.serving.difference(away))
-        nodes = len(self._state.nodes())
-        if left == len(self.serving):
-            return YES
-        if not pool_has_quorum(nodes, left, has_witness and has_tie_breaker(self._state)):
-            return no(Limit.STORAGE, say("verdict-pool-loses-quorum", left=left, all=nodes))
-        return unknown(Limit.STORAGE, say("verdict-pool-health-unknown"))

@@ -8,10 +8,12 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
 from clusters.domain.items import Disk, Node
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.quorum import survives_without
 from clusters.domain.states import DiskState, DiskUse, DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.age import OLD_DATA
+from clusters.domain.verdicts.pools import NEEDS_MAINTENANCE_MODE
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
 from clusters.models import Operation, Transition
 from clusters.presenters.details.details import TabSubject
@@ -115,7 +117,9 @@ def _outage(subject: TabSubject, node: Node, *, is_empty: bool) -> Iterator[Chec
     good = {} if is_old else {Limit.QUORUM: _spare_votes(subject, node)}
     if good and any(disk.use is DiskUse.SHARED_VOLUME for disk in state.all(Disk)) and not _has_lost_quorum(verdict):
         remarks = " ".join(
-            sentence(remark, subject.names) for remark in verdict.remarks if "disk" in dict(remark.params)
+            sentence(remark, subject.names)
+            for remark in verdict.remarks
+            if "disk" in dict(remark.params) or remark.code == NEEDS_MAINTENANCE_MODE
         )
         good[Limit.STORAGE] = (remarks, "warn") if remarks else _volumes(subject)
     of_roles = {limit: lazy("Roles") for limit in Limit if is_empty and limit not in LABELS}
@@ -151,4 +155,6 @@ def _volumes(subject: TabSubject) -> tuple[str, str]:
     shared = (disk for disk in subject.state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME)
     if abnormal := sorted(disk.name for disk in shared if disk.state is not DiskState.ONLINE):
         return _("Not in the normal state: %(disks)s.") % {"disks": ", ".join(abnormal)}, "warn"
+    if has_direct_storage(subject.state):
+        return _("The other nodes have current copies of each volume in use."), ""
     return _("The other nodes have a path to each shared volume in use."), ""

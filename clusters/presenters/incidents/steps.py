@@ -70,6 +70,22 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Disk access is slower until the paths are back."),
     ),
     RuleCode.VOLUME_FULL: (lazy("Make room on the volume"), lazy("Virtual machines pause when it is full.")),
+    RuleCode.POOL_FAILED: (
+        lazy("Bring back the missing nodes and disks"),
+        lazy("If the pool stays offline, bring it online in Failover Cluster Manager."),
+    ),
+    RuleCode.VOLUME_UNHEALTHY: (
+        lazy("Check the physical disks and the free space of the pool"),
+        lazy("Then run Repair-VirtualDisk. Do not restart a node before the repair ends."),
+    ),
+    RuleCode.DRIVE_FAILED: (
+        lazy("Reconnect or replace the disk"),
+        lazy("Do not restart a node until all volumes are healthy."),
+    ),
+    RuleCode.STORAGE_MAINTENANCE: (
+        lazy("End storage maintenance mode"),
+        lazy("The action is in the menu of the node. Until then, no node can be drained."),
+    ),
     RuleCode.NETWORK_FAILED: (
         lazy("Check the cables, the switch and the network adapters"),
         lazy("Nodes without a network between them cannot stay in the cluster."),

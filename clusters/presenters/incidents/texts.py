@@ -53,6 +53,19 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("The volume %(name)s was in redirected access"),
     ),
     RuleCode.VOLUME_FULL: (lazy("The volume %(name)s is nearly full"), lazy("The volume %(name)s was nearly full")),
+    RuleCode.POOL_FAILED: (lazy("The storage pool %(name)s has failed"), lazy("The storage pool %(name)s had failed")),
+    RuleCode.VOLUME_UNHEALTHY: (
+        lazy("The virtual disk %(name)s is not healthy"),
+        lazy("The virtual disk %(name)s was not healthy"),
+    ),
+    RuleCode.DRIVE_FAILED: (
+        lazy("The physical disk %(name)s is not healthy"),
+        lazy("The physical disk %(name)s was not healthy"),
+    ),
+    RuleCode.STORAGE_MAINTENANCE: (
+        lazy("Disks of %(name)s are in storage maintenance mode"),
+        lazy("Disks of %(name)s were in storage maintenance mode"),
+    ),
     RuleCode.NETWORK_FAILED: (
         lazy("The network %(name)s is interrupted"),
         lazy("The network %(name)s was interrupted"),

@@ -7,6 +7,8 @@ from datetime import datetime
 from django.utils.translation import gettext
 
 from clusters.contract.backend import DATA_MISSING, STILL_READING
+from clusters.domain.incidents.pools import pool_problems
+from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
 from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.pools.items import StoragePool
@@ -19,7 +21,7 @@ from clusters.presenters.current_state import cache_id, cached_until_change, mom
 from clusters.presenters.lists.down import down_roles, down_sentence
 from clusters.presenters.lists.issues import Issue, find_issues, severity
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
-from clusters.presenters.lists.role_counts import role_counts
+from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts
 from clusters.presenters.past_records import sources_then
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
@@ -119,6 +121,12 @@ def shown_roles(state: State) -> tuple[Role, ...]:
     return tuple(role for role in state.all(Role) if role.type not in INTERNAL_ROLES)
 
 
+def _severity_of_pools(state: State) -> int:
+    of_resources = (severity(states.RESOURCE, pool.state) for pool in state.all(StoragePool))
+    of_health = (CRITICAL if one.level is IncidentLevel.CRITICAL else NEEDS_ATTENTION for one in pool_problems(state))
+    return max((*of_resources, *of_health), default=0)
+
+
 @cached_until_change
 def summarize(cluster: Cluster) -> ClusterSummary:
     state = state_of(cluster)
@@ -131,7 +139,7 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     worst_severity = {
         "role": CRITICAL if down else roles.worst,
         "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),
-        "pool": max((severity(states.RESOURCE, pool.state) for pool in state.all(StoragePool)), default=0),
+        "pool": _severity_of_pools(state),
         "network": max((severity(states.NETWORK, network.state) for network in state.all(Network)), default=0),
         "node": max((states.node_severity(node) for node in state.all(Node)), default=0),
         "quorum": max(quorum.severity, quorum.witness_severity),

@@ -7,6 +7,7 @@ from datetime import datetime
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from clusters.domain.incidents.pools import POOL_RULES
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.keys import Key
 from clusters.models import Cluster
@@ -27,6 +28,7 @@ from clusters.presenters.words.states import StateMark
 
 ONLY_INCIDENTS = (
     RuleCode.VOLUME_FULL,
+    *POOL_RULES,
     RuleCode.DRAIN_STUCK,
     RuleCode.OPERATION_FAILED,
     RuleCode.LOGON_REFUSED,
@@ -35,6 +37,7 @@ ONLY_INCIDENTS = (
     RuleCode.REHEARSAL_WORSE,
 )
 """Problems that the state of their object need not show."""
+SOMETIMES_SHOWN = (RuleCode.DRAIN_STUCK, RuleCode.POOL_FAILED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +61,7 @@ def attention_lines(cluster: Cluster) -> tuple[AttentionLine, ...]:
     others = (
         AttentionLine(notice.mark, notice.title, notice.href, notice.text, notice.at)
         for notice in notices(cluster).found
-        if notice.rule in ONLY_INCIDENTS and not (notice.rule == RuleCode.DRAIN_STUCK and notice.subject in listed)
+        if notice.rule in ONLY_INCIDENTS and not (notice.rule in SOMETIMES_SHOWN and notice.subject in listed)
     )
     return (*(line for issue in issues for line in _lines_of(cluster, issue)), *others)
 

@@ -24,6 +24,9 @@ ACTIONS: Table[str, ActionText] = Table(
         "shut-down-node": ActionText(lazy("Shut down the node"), lazy("Shut down %(what)s")),
         "restart-node": ActionText(lazy("Restart the node"), lazy("Restart %(what)s")),
         "force-quorum": ActionText(lazy("Start with forced quorum"), lazy("Start %(what)s with forced quorum")),
+        "end-storage-maintenance": ActionText(
+            lazy("End storage maintenance mode"), lazy("End storage maintenance mode of %(what)s")
+        ),
         "clear-quarantine": ActionText(lazy("Clear the quarantine"), lazy("Clear the quarantine of %(what)s")),
         "evict": ActionText(lazy("Evict"), lazy("Evict %(what)s")),
         "node-maintenance-on": ActionText(
@@ -296,6 +299,7 @@ OPERATIONS: Table[str, Promise] = Table(
         "shut-down-node": lazy("Shut down node"),
         "evict-node": lazy("Evict"),
         "add-node": lazy("Add node"),
+        "set-storage-maintenance": lazy("Storage maintenance mode"),
         "maintain-node": lazy("Maintenance mode"),
         "maintain-cluster": lazy("Maintenance mode for the cluster"),
         "manage-role": lazy("Manage or unmanage"),

@@ -53,6 +53,7 @@ IN_TITLE: Table[type, tuple[str, ...]] = Table(
         commands.ResumeNode: ("failback",),
         commands.StartNode: ("force_quorum", "prevent_quorum", "clear_quarantine"),
         commands.ShutDownNode: ("restart",),
+        commands.SetStorageMaintenance: ("on",),
         commands.MaintainNode: ("on",),
         commands.MaintainCluster: ("on",),
         commands.ManageRole: ("on",),

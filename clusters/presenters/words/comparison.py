@@ -31,6 +31,7 @@ KINDS: dict[str, tuple[str, Promise]] = {
     "witness": ("scale", lazy("Witness")), "network": ("network", lazy("Network")),
     "interface": ("network", lazy("Network adapter")), "disk": ("database", lazy("Disk")),
     "pool": ("stack-2", lazy("Storage pool")), "role": ("box", lazy("Role")), "resource": ("box", lazy("Resource")),
+    "virtual-disk": ("database", lazy("Virtual disk")), "physical-disk": ("database", lazy("Physical disk")),
     "set": ("affiliate", lazy("Set for start order")), "rule": ("affiliate", lazy("Affinity rule")),
 }  # fmt: skip
 """Icon and name of each kind."""

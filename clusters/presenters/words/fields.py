@@ -35,6 +35,7 @@ FIELDS: Table[str, _StrPromise] = Table(
         "survives": lazy("nodes that can fail"),
         "state": lazy("state"),
         "status": lazy("status"),
+        "health": lazy("health status"),
         "paused": lazy("paused"),
         "drain": lazy("drain"),
         "assigned_vote": lazy("assigned vote"),
@@ -204,6 +205,12 @@ def _plain(value: Any) -> str:
     return ", ".join(map(str, value)) if isinstance(value, list | tuple) else str(value)
 
 
+STORAGE_HEALTH = {
+    "healthy": lazy("Healthy"),
+    "warning": lazy("Warning"),
+    "unhealthy": lazy("Unhealthy"),
+    "unknown": lazy("Unknown"),
+}
 VALUES: Table[tuple[str, str], Format] = Table(
     {
         ("cluster", "quorum_model"): text_from(values.QUORUM_MODELS),
@@ -216,6 +223,7 @@ VALUES: Table[tuple[str, str], Format] = Table(
         ("disk", "state"): state_from(states.DISK),
         ("disk", "use"): text_from(values.DISK_USES),
         ("pool", "state"): state_from(states.RESOURCE),
+        **{(kind, "health"): text_from(STORAGE_HEALTH) for kind in ("pool", "virtual-disk", "physical-disk")},
         ("access", "state"): state_from(states.ACCESS),
         ("witness", "type"): text_from(values.WITNESSES),
         ("witness", "state"): state_from(states.RESOURCE),

@@ -47,7 +47,9 @@ COMPARED: Table[str, dict[str, Topic]] = Table({
     ),
     "interface": topics(settings="address network", states="state"),
     "disk": topics(settings="name use role path", hardware="capacity_mb file_system", states="state", owners="owner"),
-    "pool": topics(settings="name", states="state", owners="owner"),
+    "pool": topics(settings="name", states="state health", owners="owner"),
+    "virtual-disk": topics(settings="name", states="health"),
+    "physical-disk": topics(states="health"),
     "role": topics(
         settings="name priority preferred_owners failover_threshold failover_period_h retry_period_s failback "
         "failback_from_h failback_to_h anti_affinity apart_always shares replication_mode",

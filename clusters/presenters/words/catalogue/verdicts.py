@@ -46,7 +46,6 @@ OUTAGES = {
     "verdict-pool-loses-quorum": lazy(
         "The storage pool would have only %(left)s of its %(all)s nodes. All its volumes would go offline."
     ),
-    "verdict-pool-health-unknown": lazy("The console does not read whether the storage pool is healthy."),
     "verdict-other-machines-stop": lazy("These machines on %(node)s are no roles, and would stop: %(machines)s."),
     "verdict-other-machines-unknown": lazy("It is unknown whether %(node)s runs machines that are no roles."),
 }

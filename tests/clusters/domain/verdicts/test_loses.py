@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.commands import PauseNode, ShutDownNode
 from clusters.domain.items import Resource, key_of
 from clusters.domain.messages import say
-from clusters.domain.pools.items import StoragePool, pool_has_quorum
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.requests.judged_forecasts import next_loss_after
 from clusters.domain.states import AccessState, NodeState, Priority, RoleState, WitnessState
 from clusters.domain.values.traits import Trait
@@ -112,23 +112,6 @@ def test_an_open_operation_counts_as_done():
 
 def test_the_nodes_of_one_request_do_not_take_each_others_roles():
     assert verdict_on(cluster(), [PauseNode(name) for name in ("N1", "N2", "N3")]).lost_roles == ("web",)
-
-
-@pytest.mark.parametrize(
-    ("nodes", "has_witness", "survived"),
-    [
-        (2, False, 0),
-        (2, True, 1),
-        (3, False, 1),
-        (3, True, 1),
-        (4, False, 1),
-        (4, True, 2),
-        (5, False, 2),
-        (16, True, 2),
-    ],
-)
-def test_a_pool_survives_as_many_nodes_as_microsoft_says(nodes, has_witness, survived):
-    assert max(away for away in range(nodes) if pool_has_quorum(nodes, nodes - away, has_witness)) == survived
 
 
 @pytest.mark.parametrize(

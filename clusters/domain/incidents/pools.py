@@ -1,0 +1,89 @@
+"""Finds the problems of storage pools. A node that is paused or away, and the repair after it, are none."""
+
+from collections.abc import Iterator
+
+from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.items import Disk, Item, Node, key_of
+from clusters.domain.messages import Message, say
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
+from clusters.domain.pools.maintenance_mode import drives_in_maintenance, nodes_left_in_maintenance
+from clusters.domain.pools.settling import is_stopped, unhealthy_volumes
+from clusters.domain.pools.states import DriveUsage, StorageHealth, StorageJobState, StorageStatus
+from clusters.domain.state import State
+from clusters.domain.states import DiskState, NodeState, ResourceState
+
+DRIVE_RULES = frozenset({RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE})
+POOL_RULES = DRIVE_RULES | {RuleCode.POOL_FAILED, RuleCode.VOLUME_UNHEALTHY}
+
+
+def pool_problems(state: State) -> Iterator[ObjectProblem]:
+    """Return the problems of pools and their disks. Old data opens no incident."""
+    pools = state.all(StoragePool)
+    if not pools:
+        return
+    for pool in pools:
+        has_stopped = is_stopped(pool) and not pool.unread and pool.state is not ResourceState.OFFLINE
+        if has_stopped or pool.state is ResourceState.FAILED:
+            summary = pool.information or say("pool-stopped", name=pool.name)
+            yield _problem(RuleCode.POOL_FAILED, pool, summary, IncidentLevel.CRITICAL)
+    away = {node.id for node in state.all(Node) if node.paused or node.state is not NodeState.UP}
+    if _is_read(RuleCode.DRIVE_FAILED, state):
+        yield from _drive_problems(state, away)
+    if _is_read(RuleCode.VOLUME_UNHEALTHY, state) and not any(map(is_stopped, pools)):
+        yield from _volume_problems(state, away)
+
+
+def is_pool_problem_over(rule: str, item: Item | None, state: State) -> bool:
+    """Return whether the object is certainly free of that problem, if `pool_problems` does not return it."""
+    if isinstance(item, StoragePool):
+        return item.state is ResourceState.ONLINE and not is_stopped(item)
+    if not _is_read(rule, state):
+        return False
+    match item:
+        case PoolVirtualDisk():
+            return item.is_healthy or item.is_detached_on_purpose
+        case PhysicalDisk():
+            return item.health is StorageHealth.HEALTHY
+        case Node():
+            return not drives_in_maintenance(state, item.id)
+    return True
+
+
+def _is_read(rule: str, state: State) -> bool:
+    return not any(pool.unread or (rule in DRIVE_RULES and pool.drives_unread) for pool in state.all(StoragePool))
+
+
+def _drive_problems(state: State, away: set[str]) -> Iterator[ObjectProblem]:
+    for node in nodes_left_in_maintenance(state):
+        yield _problem(RuleCode.STORAGE_MAINTENANCE, node, say("pool-drives-in-maintenance", node=node.id))
+    for drive in state.all(PhysicalDisk):
+        if drive.node in away or (away and not drive.node) or drive.is_in_maintenance:
+            continue
+        facts = {"node": drive.node or "–", "serial": drive.serial or "–"}
+        if drive.is_lost:
+            yield _problem(RuleCode.DRIVE_FAILED, drive, say("incident-drive-lost", **facts))
+        elif StorageStatus.PREDICTIVE_FAILURE in drive.status:
+            yield _problem(RuleCode.DRIVE_FAILED, drive, say("incident-drive-failing", **facts))
+
+
+def _volume_problems(state: State, away: set[str]) -> Iterator[ObjectProblem]:
+    """One cause opens one incident, so a warning counts only if no node, drive or repair explains it."""
+    jobs = {job.state for job in state.all(StorageJob)}
+    drives = (drive for drive in state.all(PhysicalDisk) if drive.usage is not DriveUsage.RETIRED)
+    is_repairing = bool(jobs & {StorageJobState.WAITING, StorageJobState.RUNNING})
+    is_explained = away or is_repairing or any(drive.is_lost or drive.is_in_maintenance for drive in drives)
+    for volume in unhealthy_volumes(state):
+        disk = state.find(Disk, volume.disk)
+        if disk and disk.state is DiskState.FAILED:  # it has an incident of its own
+            continue
+        if volume.is_offline or volume.health is StorageHealth.UNHEALTHY:
+            yield _problem(RuleCode.VOLUME_UNHEALTHY, volume, say("incident-copies-lost"), IncidentLevel.CRITICAL)
+        elif volume.health is StorageHealth.WARNING and not (is_explained or StorageStatus.IN_SERVICE in volume.status):
+            yield _problem(RuleCode.VOLUME_UNHEALTHY, volume, say("incident-copies-not-repaired"))
+
+
+def _problem(
+    rule: RuleCode, item: Item, summary: Message, level: IncidentLevel = IncidentLevel.WARNING
+) -> ObjectProblem:
+    return ObjectProblem(rule.value, key_of(item), item.name, level, summary)

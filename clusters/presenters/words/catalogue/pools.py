@@ -1,0 +1,52 @@
+"""The health of storage pools, and what it means for an outage."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+TEXTS = {
+    "no-storage-pool": lazy("The cluster does not use Storage Spaces Direct."),
+    "storage-degraded": lazy(
+        "The node cannot leave while a volume of the storage pool is degraded. Wait until it has been repaired."
+    ),
+    "no-drives-in-maintenance": lazy("No physical disk of the node is in storage maintenance mode."),
+    "storage-maintenance-ends": lazy("The pool uses the physical disks of the node again, and repairs their copies."),
+    "pool-unread": lazy("The health of the storage pool is unknown. %(why)s"),
+    "verdict-pool-health-unknown": lazy("The health of the storage pool is unknown."),
+    "pool-without-virtual-disks": lazy("The cluster lists no virtual disks, so their health is unknown."),
+    "pool-volume-health-unknown": lazy("The health of the virtual disk %(name)s is unknown."),
+    "pool-drives-unread": lazy("The health of the physical disks is unknown. %(why)s"),
+    "pool-drives-unlisted": lazy("The cluster lists no physical disks of %(node)s, so their health is unknown."),
+    "pool-drive-unknown": lazy("The health or the node of the physical disk %(name)s is unknown."),
+    "pool-stopped": lazy("The storage pool %(name)s is offline, read-only or unhealthy."),
+    "pool-drives-in-maintenance": lazy(
+        "Physical disks of %(node)s are in storage maintenance mode, although the node is not paused."
+    ),
+    "pool-repairing": lazy("The storage pool is repairing or rebalancing its volumes."),
+    "pool-repair-suspended": lazy("A repair of the storage pool is suspended."),
+    "pool-volume-unhealthy": lazy("The virtual disk %(name)s is not healthy."),
+    "verdict-pool-not-settled": lazy("%(why)s Do not drain or restart a node until that has ended."),
+    "verdict-pool-one-node-at-a-time": lazy(
+        "With Storage Spaces Direct, only one node at a time may be out of service."
+    ),
+    "verdict-pool-too-few-copies": lazy(
+        "The volume %(name)s goes offline, because too few current copies of its data remain."
+    ),
+    "verdict-pool-last-copy": lazy(
+        "The volume %(name)s can go offline, because some copies of its data have not been repaired."
+    ),
+    "verdict-pool-copies-unknown": lazy(
+        "Some copies in the storage pool are outdated, and the cluster does not say on which nodes."
+    ),
+    "verdict-pool-layout-unknown": lazy("It is unknown whether the virtual disk %(name)s has copies on several nodes."),
+    "verdict-pool-needs-maintenance-mode": lazy(
+        "This version of Windows needs Enable-StorageMaintenanceMode just before the restart. A patching run does "
+        "that for you."
+    ),
+    "incident-drive-lost": lazy("The disk has failed or cannot be reached. Node: %(node)s. Serial number: %(serial)s."),
+    "incident-drive-failing": lazy("The disk predicts its own failure. Node: %(node)s. Serial number: %(serial)s."),
+    "incident-copies-lost": lazy("Too many copies of its data are missing."),
+    "incident-copies-not-repaired": lazy("Copies of its data are missing or outdated, and no repair is running."),
+}
+
+SENTENCES = Sentences(TEXTS)
