@@ -87,4 +87,4 @@ def _refusal(engine: Engine, command: Command, announced: Collection[str]) -> Me
         announced_stops.proof_of(node, (found for found in machines if found.node == node), now, loss, announced)
         for node in loss.nodes
     )
-    return announced_stops.refusal(loss, proofs, now)
+    return announced_stops.against_leaving(engine.facts, command, ()) or announced_stops.refusal(loss, proofs, now)

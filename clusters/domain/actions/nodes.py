@@ -12,11 +12,12 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
-from clusters.domain.pools.copies import why_drives_unknown
-from clusters.domain.pools.maintenance_mode import drives_in_maintenance
+from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState
+from clusters.domain.verdicts.outage import restart
+from clusters.domain.verdicts.storage import verdict_on_pools
 
 NODE = kinds("node")
 TARGET = Question("target", AnswerKind.NODE, optional=True)
@@ -111,11 +112,19 @@ def vote_effects(state: State, key: Key) -> tuple[Message, ...]:
     return (say("vote-changes-quorum"),)
 
 
-def may_have_drives_in_maintenance(context: ActionContext, key: Key) -> Message:
-    if not has_direct_storage(context.state):
-        return say("no-storage-pool")
-    is_possible = drives_in_maintenance(context.state, key.id) or why_drives_unknown(context.state)
-    return NOTHING if is_possible else say("no-drives-in-maintenance")
+def pool_can_spare_node(context: ActionContext, key: Key) -> Message:
+    if key.id in nodes_in_maintenance(context.state):
+        return say("storage-maintenance-has-started")
+    verdict = verdict_on_pools(context.state, restart(key.id))
+    return next((reason.message for reason in (*verdict.reasons, *verdict.missing)), NOTHING)
+
+
+def only_one_node(state: State, keys: Sequence[Key]) -> Message:
+    return say("verdict-pool-one-node-at-a-time") if len(keys) > 1 else NOTHING
+
+
+def has_pool(context: ActionContext, key: Key) -> Message:
+    return NOTHING if has_direct_storage(context.state) else say("no-storage-pool")
 
 
 ACTIONS = (
@@ -216,6 +225,22 @@ ACTIONS = (
         submenu=POWER,
     ),
     Action(
+        name="start-storage-maintenance",
+        kinds=NODE,
+        group=Group.MORE,
+        place=24,
+        risk=Risk.REVERSIBLE,
+        icon="database",
+        command=commands.SetStorageMaintenance,
+        make=lambda key, answers: commands.SetStorageMaintenance(key.id, on=True),
+        check=first(when.node_in_service, when.node_paused, when.node_not_draining, has_pool, pool_can_spare_node),
+        effects=lambda state, key: (say("storage-maintenance-starts"),),
+        together=only_one_node,
+        applies=lambda state, key: needs_maintenance_step(state),
+        submenu=POWER,
+    ),
+    # Also if no drive is known to be in the mode: drives are read late.
+    Action(
         name="end-storage-maintenance",
         kinds=NODE,
         group=Group.MORE,
@@ -224,7 +249,7 @@ ACTIONS = (
         icon="database",
         command=commands.SetStorageMaintenance,
         make=lambda key, answers: commands.SetStorageMaintenance(key.id, on=False),
-        check=first(when.node_in_service, may_have_drives_in_maintenance),
+        check=first(when.node_in_service, has_pool),
         effects=lambda state, key: (say("storage-maintenance-ends"),),
         applies=lambda state, key: has_direct_storage(state),
         submenu=POWER,

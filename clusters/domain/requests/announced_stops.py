@@ -10,19 +10,22 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from clusters.domain import commands
+from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.editing import disk_changes
 from clusters.domain.editing.share_changes import disks_of
 from clusters.domain.items import Disk, Role
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, is_serving, stops_cluster
 from clusters.domain.requests import harm_gate
 from clusters.domain.requests.out_of_service import stranded_roles
 from clusters.domain.state import State
-from clusters.domain.states import DiskUse, RoleState
+from clusters.domain.states import INTERNAL_ROLES, DiskUse, RoleState
 from clusters.domain.values.tables import Rows
 from clusters.domain.verdicts.loses import loses
-from clusters.domain.verdicts.outage import restart, stop
+from clusters.domain.verdicts.outage import failure, restart, stop
+from clusters.domain.verdicts.pools import LOSES_VOLUMES
+from clusters.domain.verdicts.storage import verdict_on_pools
 from clusters.domain.verdicts.verdict import Limit
 
 LEAVING = (commands.StopNode, commands.EvictNode, commands.ShutDownNode)
@@ -105,14 +108,25 @@ def takes_turns(state: State, command: Command) -> bool:
 
 
 def against_leaving(state: State, command: Command, updating: Collection[str]) -> Message:
-    """Return why a node must stay while the `updating` ones can restart at any moment, or NOTHING."""
+    """Return why a node must stay, or NOTHING. The `updating` ones can restart at any moment."""
     node = command.subject.id
-    if not updating or not takes_turns(state, command) or stops_cluster(state, node):
+    if not takes_turns(state, command) or stops_cluster(state, node):
         return NOTHING
+    if (needed := _needed_by_pool(state, node)) or not updating:
+        return needed
     alone = loses(state, stop(node))
     added = set(loses(state, stop(node), after=[restart(*updating)]).reasons) - set(alone.reasons)
     is_shared = any(reason.limit in (Limit.QUORUM, Limit.STORAGE) for reason in added)
     return say("other-node-installs-updates") if is_shared else NOTHING
+
+
+def _needed_by_pool(state: State, node: str) -> Message:
+    """No dialog announces that roles on all nodes lose their volume, and Windows checks that only before a drain."""
+    for reason in verdict_on_pools(state, failure(node)).reasons:
+        running = (one for one in state.all(Role) if one.type not in INTERNAL_ROLES and one.state not in INACTIVE)
+        if reason.message.code in LOSES_VOLUMES and (reason.roles or any(running)):
+            return say("pool-needs-node", node=node, why=to_parameter([reason.message]))
+    return NOTHING
 
 
 def after_waiting(announced: Iterable[str], earlier: Iterable[Iterable[str]]) -> frozenset[str]:

@@ -21,6 +21,7 @@ from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
 POOL_STOPS = "verdict-pool-loses-quorum"
+LOSES_VOLUMES = frozenset({POOL_STOPS, "verdict-pool-too-few-copies", "verdict-pool-last-copy"})
 NEEDS_MAINTENANCE_MODE = "verdict-pool-needs-maintenance-mode"
 UNREAD_POOL = frozenset({
     "pool-unread", "pool-without-virtual-disks", "pool-volume-health-unknown", "pool-drives-unread",

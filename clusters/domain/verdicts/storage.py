@@ -14,14 +14,21 @@ from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.pools import Pools
-from clusters.domain.verdicts.verdict import Limit, Verdict, no, remark, unknown
+from clusters.domain.verdicts.outage import Outage
+from clusters.domain.verdicts.pools import Absence, Pools
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, remark, unknown
 
 NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
 WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
 NEW_COORDINATOR = "CoordinatorChange"
 """The reason of a pause that lasts two seconds."""
 SERVE_ANY_VOLUME = frozenset({RoleType.SCALE_OUT_FILE_SERVER, RoleType.INFRASTRUCTURE_FILE_SERVER})
+
+
+def verdict_on_pools(state: State, outage: Outage) -> Verdict:
+    """Return only what Storage Spaces Direct says to an outage."""
+    pools = Storage(state).pools
+    return pools.verdict(outage, Absence(frozenset(), frozenset(), has_witness=True)) if pools else YES
 
 
 class Storage:

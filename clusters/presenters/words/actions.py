@@ -24,6 +24,9 @@ ACTIONS: Table[str, ActionText] = Table(
         "shut-down-node": ActionText(lazy("Shut down the node"), lazy("Shut down %(what)s")),
         "restart-node": ActionText(lazy("Restart the node"), lazy("Restart %(what)s")),
         "force-quorum": ActionText(lazy("Start with forced quorum"), lazy("Start %(what)s with forced quorum")),
+        "start-storage-maintenance": ActionText(
+            lazy("Start storage maintenance mode"), lazy("Start storage maintenance mode of %(what)s")
+        ),
         "end-storage-maintenance": ActionText(
             lazy("End storage maintenance mode"), lazy("End storage maintenance mode of %(what)s")
         ),

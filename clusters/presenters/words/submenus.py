@@ -23,6 +23,7 @@ HINTS: Table[str, Promise] = Table(
         "start-node-to-join": lazy("Joins a cluster that runs already"),
         "stop-node": lazy("Roles fail over, and the node leaves the cluster"),
         "force-quorum": lazy("Only if the other nodes cannot be started"),
+        "start-storage-maintenance": lazy("After the drain, just before the restart"),
         "end-storage-maintenance": lazy("The pool uses its physical disks again"),
         "clear-quarantine": lazy("The node can join again immediately"),
         "move-core": lazy("The name and address of the cluster, and its witness"),

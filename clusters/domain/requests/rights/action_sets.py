@@ -34,7 +34,7 @@ OF_RESOURCES = frozenset(
 OF_OTHER_ROLES = frozenset({"stop-role", "move-role", "move-role-best"})
 OF_NODES = frozenset({
     "pause", "pause-drain", "resume", "resume-fail-back", "start-node", "stop-node", "shut-down-node", "restart-node",
-    "node-maintenance-on", "node-maintenance-off", "end-storage-maintenance",
+    "node-maintenance-on", "node-maintenance-off", "start-storage-maintenance", "end-storage-maintenance",
 })  # fmt: skip
 
 IRREVERSIBLE: Members[str] = Members()

@@ -15,8 +15,8 @@ ANNOUNCED_STOPS = {
     ),
     "another-node-is-leaving": lazy("Waiting until another node has left the cluster."),
     "other-node-installs-updates": lazy(
-        "Another node installs updates and can restart at any moment. The cluster has no quorum without both nodes. "
-        "Try again when the updates are installed."
+        "Another node installs updates and can restart at any moment. The quorum or the storage needs one of the two "
+        "nodes. Try again when the updates are installed."
     ),
     "other-machines-lose-disks": lazy(
         "Virtual machines that are not roles also stop if they have files on the disks of the cluster."

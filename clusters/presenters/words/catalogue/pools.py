@@ -9,7 +9,14 @@ TEXTS = {
     "storage-degraded": lazy(
         "The node cannot leave while a volume of the storage pool is degraded. Wait until it has been repaired."
     ),
-    "no-drives-in-maintenance": lazy("No physical disk of the node is in storage maintenance mode."),
+    "storage-maintenance-starts": lazy(
+        "The volumes do without the physical disks of the node. End the mode as soon as the node has restarted."
+    ),
+    "storage-maintenance-has-started": lazy("The physical disks of the node are already in storage maintenance mode."),
+    "pool-needs-node": lazy(
+        "%(node)s keeps running, because roles would lose their storage. %(why)s Wait until the pool is healthy, or "
+        "stop these roles first."
+    ),
     "storage-maintenance-ends": lazy("The pool uses the physical disks of the node again, and repairs their copies."),
     "pool-unread": lazy("The health of the storage pool is unknown. %(why)s"),
     "verdict-pool-health-unknown": lazy("The health of the storage pool is unknown."),
@@ -40,8 +47,7 @@ TEXTS = {
     ),
     "verdict-pool-layout-unknown": lazy("It is unknown whether the virtual disk %(name)s has copies on several nodes."),
     "verdict-pool-needs-maintenance-mode": lazy(
-        "This version of Windows needs Enable-StorageMaintenanceMode just before the restart. A patching run does "
-        "that for you."
+        "In this version of Windows, start storage maintenance mode just before the restart, and end it afterwards."
     ),
     "incident-drive-lost": lazy("The disk has failed or cannot be reached. Node: %(node)s. Serial number: %(serial)s."),
     "incident-drive-failing": lazy("The disk predicts its own failure. Node: %(node)s. Serial number: %(serial)s."),

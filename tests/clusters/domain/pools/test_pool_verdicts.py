@@ -2,12 +2,15 @@
 
 import pytest
 
+from clusters.domain.commands import ShutDownNode, StopNode
 from clusters.domain.messages import say
 from clusters.domain.pools.copies import current_copies
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StoragePool
 from clusters.domain.pools.settling import settling
 from clusters.domain.pools.states import FaultDomain, StorageHealth, StorageJobState
+from clusters.domain.requests.announced_stops import against_leaving
 from clusters.domain.requests.out_of_service import against_restart, refusal
+from clusters.domain.states import RoleState
 from clusters.domain.verdicts.age import marked_as_old
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.margin import margin
@@ -124,7 +127,23 @@ def test_current_copies_are_given_only_if_they_are_certain():
     assert [current_copies(state, state.find(PoolVirtualDisk, "data")) for state in states] == [3, 2, None, None, None]
 
 
-def test_maintenance_mode_can_be_ended_unless_no_drive_is_in_it():
+def test_maintenance_mode_can_be_ended_whatever_is_known_of_the_drives():
     states = (in_maintenance(THREE, "N2-1"), UNKNOWN["unread drives"], THREE)
     codes = [small_cluster.refusal("end-storage-maintenance", state, "node", "N2").code for state in states]
-    assert codes == ["", "", "no-drives-in-maintenance"]
+    assert codes == ["", "", ""]
+
+
+def test_maintenance_mode_starts_only_on_a_paused_node_that_the_pool_can_spare():
+    up = pool_cluster(version="2019")
+    ready = changed(up, "N2", paused=True)
+    states = (ready, up, repairing(ready), paused(up, "N2"), without(ready, PhysicalDisk))
+    refused = [bool(small_cluster.refusal("start-storage-maintenance", state, "node", "N2")) for state in states]
+    assert refused == [False, True, True, True, True]
+
+
+@pytest.mark.parametrize("command", [StopNode("N2"), ShutDownNode("N2", restart=True)])
+@pytest.mark.parametrize("state", [repairing(TWO), paused(TWO, "N3"), pool_cluster(drives=(2, 8, 2, 2))])
+def test_the_gate_keeps_a_node_whose_copies_running_roles_need(state, command):
+    assert against_leaving(state, command, ()).code == "pool-needs-node"
+    assert not against_leaving(changed(state, "files", state=RoleState.OFFLINE), command, ())
+    assert not against_leaving(pulled(TWO, "N2-1"), command, ())
