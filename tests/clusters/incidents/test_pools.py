@@ -1,0 +1,41 @@
+"""The problems of a pool, from the stored state to pages and walls."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from clustermgr.walls.presenters.problems import present_problems
+from clustermgr.walls.presenters.settings import WallSettings
+from clusters.contract.backend import Observation, Source
+from clusters.incidents.worker import IncidentWorker
+from clusters.ledger import lease, ledger
+from clusters.ledger.pace import Pace
+from clusters.models import Incident
+from clusters.presenters.lists.summary import summarize
+from tests.clusters.domain.pools.test_pool_incidents import CASES
+from tests.fixtures.pages import alice, cluster, pretend  # noqa: F401
+from tests.support.responses import text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("case", "title", "advice", "severity"),
+    [
+        ("a pulled drive", "The physical disk N2-1 is not healthy", "Serial number: SN-N2-1", 2),
+        ("left in the mode", "Disks of N2 are in storage maintenance mode", "End storage maintenance mode", 2),
+        ("a failed repair", "The virtual disk Data is not healthy", "Repair-VirtualDisk", 2),
+        ("a read-only pool", "The storage pool S2D on C has failed", "Bring back the missing nodes", 4),
+    ],
+)
+def test_a_problem_is_shown_with_its_remedy(cluster, alice, case, title, advice, severity):  # noqa: F811
+    now = timezone.now()
+    term = lease.acquire(cluster.pk, "a-test", now)
+    ledger.commit(cluster.pk, term, Observation(now, CASES[case][0], sources=(Source("engine", now),)), (), now, Pace())
+    IncidentWorker("a-test").evaluate(now)
+    incident = Incident.objects.get(rule=CASES[case][1].split()[0])
+    assert title in text(alice.get(reverse("cluster", args=[cluster.slug])))
+    assert advice in text(alice.get(reverse("incident", args=[cluster.slug, incident.pk])))
+    assert summarize(cluster).worst_severity["pool"] == severity
+    for masked in (False, True):
+        rows = present_problems([cluster], WallSettings("Wall", "UTC", 1, masked)).rows
+        assert any(incident.name in f"{row.name} {row.text}" for row in rows) != masked
