@@ -15,6 +15,9 @@ class FaultType(StrEnum):
     STORAGE_PATH = "storage-path"  # target "<disk>@<node>", or "<node>" for all its paths
     WITNESS = "witness"
     VOLUME = "volume"  # a disk loses all paths
+    DRIVE = "drive"  # a physical disk of a pool is pulled
+    STORAGE_MAINTENANCE_FAILS = "storage-maintenance-fails"  # a node: only half of its drives enter the mode
+    ENDLESS_REPAIR = "endless-repair"  # the repairs of pools begin again instead of ending
     GUEST_HANG = "guest-hang"  # VM: its heartbeats stop
     GUEST_CRASH = "guest-crash"  # VM: it crashes, which has no end
     GUEST_SERVICE = "guest-service"  # VM: a monitored or clustered service fails repeatedly; params service=
@@ -26,6 +29,9 @@ class FaultType(StrEnum):
     FLAP = "flap"  # a node disconnects and reconnects repeatedly; params seconds=
     RESOURCE_FAILS = "resource-fails"  # a resource fails, and each start fails until the fault ends
     START_FAILS = "start-fails"  # a resource cannot come online; params node= ("" for all nodes)
+
+
+OF_POOLS = (FaultType.DRIVE, FaultType.STORAGE_MAINTENANCE_FAILS, FaultType.ENDLESS_REPAIR)
 
 
 @dataclass(frozen=True, slots=True)

@@ -29,6 +29,10 @@ from clustermgr.backends.simulator.nodes import (
     power,
     starting,
 )
+from clustermgr.backends.simulator.pools import events as pool_events
+from clustermgr.backends.simulator.pools import health as pools
+from clustermgr.backends.simulator.pools import maintenance_mode
+from clustermgr.backends.simulator.pools.building import claim_drives
 from clustermgr.backends.simulator.quorum import witness
 from clustermgr.backends.simulator.roles import (
     dependent_facts,
@@ -56,7 +60,7 @@ def cancel(engine: Engine, key: str) -> None:
 
 WITH_COMMANDS = (
     cluster_commands, core_resources, demo_events, disk_commands, disk_membership, disk_repair, disk_states,
-    faults, network_commands, node_addition, node_commands, patching, role_additions, role_commands,
+    faults, maintenance_mode, network_commands, node_addition, node_commands, patching, role_additions, role_commands,
     role_removal, rules, settings, start_sets, witness,
 )  # fmt: skip
 CLUSTER = Tables(
@@ -65,6 +69,7 @@ CLUSTER = Tables(
         "disk-goes-offline": disk_states.continue_taking_offline,
         "drain-goes-on": drains.continue_drain,
         "drained": node_commands.drained,
+        "drive-retired": pool_events.retire_drive,
         "failback": failback.fail_back,
         "flap": faults.flap,
         "form": forming.form,
@@ -76,12 +81,14 @@ CLUSTER = Tables(
         "outsider-lost": membership.quarantined_lost,
         "patched": patching.patched,
         "paths-given-up": volumes.volume_lost,
+        "pools-checked": volumes.refresh,
         "preempted-retry": placing.preempted_retry,
         "quarantine-over": forming.clear_quarantine,
         "turn": gate.try_again,
         "reconsider": placing.reconsider,
         "regroup": membership.regroup,
         "removal": role_removal.continue_removal,
+        "repairs-advance": pool_events.advance_repairs,
         "resource-failed": failures.resource_failed,
         "resource-offline": role_changes.resource_offline,
         "resource-online": role_changes.resource_online,
@@ -114,7 +121,8 @@ CLUSTER = Tables(
     on_cancel=(cancel, gate.cancel),
     on_role_change=(dependent_facts.update,),
     on_network=(transfers.link_changed,),
-    on_nodes=(network_commands.update_metrics, building.update_hint, volumes.refresh_all_unclustered),
+    on_nodes=(network_commands.update_metrics, building.update_hint, volumes.refresh_all_unclustered, pools.refresh),
+    on_join=(claim_drives,),
     copying=(transfers.copying,),
     on_role_end=(drains.role_ended, rules.role_ended, role_removal.role_ended),
 )

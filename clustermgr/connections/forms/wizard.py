@@ -19,13 +19,14 @@ from clustermgr.connections.services.drafts import WizardDraft
 from clusters.contract.ssh import keys
 from clusters.contract.ssh.keys import NoKey, PrivateKey
 from clusters.credentials import of_clusters as credentials
-from clusters.domain.editing.new_clusters import address_refusal, names_refusal, node_names
+from clusters.domain.editing.new_clusters import address_refusal, names_refusal, node_names, pool_refusal
 from clusters.domain.placement.balancing import Mode
 from clusters.domain.versions.profiles import PROFILES
 from clusters.forms import host_addresses
 from clusters.forms.host_addresses import parse_name
 from clusters.forms.time_zones import own_zone, zones
 from clusters.models import Cluster
+from clusters.presenters.words.pool_layouts import LAYOUT_LABELS
 from clusters.presenters.words.sentences import sentence
 
 SIMULATOR = "simulator"
@@ -132,10 +133,11 @@ class SizeForm(StepForm):
     time_zone = forms.ChoiceField(choices=[(name, name) for name in zones()], required=False)
     node_names = forms.CharField(max_length=5_000, required=False, widget=forms.Textarea)
     address = forms.CharField(max_length=64, required=False)
+    pool = forms.ChoiceField(choices=LAYOUT_LABELS.items(), required=False)
 
     @staticmethod
     def answers(draft: WizardDraft) -> dict[str, Any]:
-        names = ("profile", "nodes", "machines", "node_names", "address")
+        names = ("profile", "nodes", "machines", "node_names", "address", "pool")
         size: dict[str, Any] = {name: draft.options[name] for name in names if name in draft.options}
         return {"profile": "2025", "nodes": 4, "machines": 16, "time_zone": draft.time_zone or own_zone(), **size}
 
@@ -154,6 +156,8 @@ class SizeForm(StepForm):
             self.add_error("node_names", sentence(reason))
         if reason := address_refusal(cleaned.get("address", "")):
             self.add_error("address", sentence(reason))
+        if "nodes" in cleaned and (reason := pool_refusal(cleaned.get("pool", ""), profile, cleaned["nodes"])):
+            self.add_error("pool", sentence(reason))
         return cleaned
 
     def apply(self) -> WizardDraft:
@@ -162,6 +166,7 @@ class SizeForm(StepForm):
         size = {name: self.cleaned_data[name] for name in ("profile", "nodes", "machines")}
         size["node_names"] = ",".join(node_names(self.cleaned_data["node_names"])) or None
         size["address"] = self.cleaned_data["address"] or None
+        size["pool"] = self.cleaned_data["pool"] or None
         sized = self.draft.with_options(sample="sized", began=began, AutoBalancerMode=int(Mode.NEVER), **size)
         return replace(sized, time_zone=self.cleaned_data["time_zone"] or own_zone())
 

@@ -47,7 +47,16 @@ DIFFERENCES = {
     "copy-starts-resources-anywhere": lazy(
         "A resource starts on each of its possible owners, even if software is missing there."
     ),
-    "copy-without-pool-disks": lazy("The physical disks of storage pools are not copied."),
+    "copy-without-pool-disks": lazy(
+        "The drives or layouts of a storage pool are not known, so its drives are not simulated."
+    ),
+    "copy-guesses-repairs": lazy(
+        "Windows does not report which nodes have outdated data of %(names)s. The copy has to guess."
+    ),
+    "copy-bears-other-failures": lazy("Until the repair ends, a volume can survive a failure that stops the real one."),
+    "copy-derives-pool-health": lazy(
+        "The health of the pool follows from its drives. Storage jobs other than repairs are not copied."
+    ),
     "copy-keeps-pool-volumes": lazy("Volumes stay online even if the failed nodes hold all copies of their data."),
     "copy-repeats-changes": lazy(
         "These roles are starting, stopping or moving: %(names)s. The copy begins that step again."

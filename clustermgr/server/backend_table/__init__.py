@@ -104,6 +104,7 @@ class SimulatorStorage:
 SAMPLES: dict[str, Callable[[datetime], Engine]] = {
     "amsterdam": samples.amsterdam,
     "utrecht": samples.utrecht,
+    "rotterdam": samples.rotterdam,
     "large": samples.large,
 }
 

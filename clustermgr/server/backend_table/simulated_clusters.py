@@ -10,7 +10,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.editing.new_clusters import address_refusal, names_refusal, node_names
+from clusters.domain.editing.new_clusters import address_refusal, names_refusal, node_names, pool_refusal
 from clusters.domain.placement.balancing import Mode
 from clusters.domain.text.amounts import is_between
 from clusters.domain.times.periods import FIRST_YEAR, LAST_YEAR
@@ -20,7 +20,7 @@ from clusters.presenters.words.sentences import sentence
 SIZED = "sized"
 BALANCER = "AutoBalancerMode"
 OPTIONS_OF_SAMPLES = ("sample", "began", "loaded", BALANCER)
-OPTIONS = (*OPTIONS_OF_SAMPLES, "profile", "nodes", "machines", "name", "cluster_name", "address", "node_names")
+OPTIONS = (*OPTIONS_OF_SAMPLES, "profile", "nodes", "machines", "name", "cluster_name", "address", "node_names", "pool")
 NODE_PREFIX_LETTERS = 10  # NetBIOS names have 15
 
 
@@ -36,6 +36,7 @@ class Size:
     cluster_name: str = ""
     address: str = ""
     node_names: tuple[str, ...] = ()
+    pool: str = ""  # the layout of its volumes on Storage Spaces Direct
 
 
 def sample(options: Mapping[str, Any], samples: Collection[str]) -> str:
@@ -54,9 +55,10 @@ def size(options: Mapping[str, Any], slug: str) -> Size:
     name = str(options.get("name") or slug.upper()[:NODE_PREFIX_LETTERS].strip("-"))
     address = str(options.get("address") or "")
     names = node_names(str(options.get("node_names") or ""))
-    if reason := names_refusal(names, nodes) or address_refusal(address):
+    pool = str(options.get("pool") or "").strip().lower()
+    if reason := names_refusal(names, nodes) or address_refusal(address) or pool_refusal(pool, profile, nodes):
         raise ValueError(sentence(reason))
-    return Size(name, profile.name, nodes, machines, str(options.get("cluster_name") or ""), address, names)
+    return Size(name, profile.name, nodes, machines, str(options.get("cluster_name") or ""), address, names, pool)
 
 
 def version(options: Mapping[str, Any]) -> Profile:

@@ -15,10 +15,11 @@ from clusters.domain.actions.definition import (
     kinds,
 )
 from clusters.domain.commands import ClearFault, Command, InjectFault
-from clusters.domain.faults import Fault, FaultType, fault_id
+from clusters.domain.faults import OF_POOLS, Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.state import State
 from clusters.domain.versions.profiles import simulated_version
 
@@ -55,6 +56,9 @@ FAULT_DEFINITIONS = (
     FaultDefinition(FaultType.WITNESS, kinds("cluster", "witness"), "scale"),
     FaultDefinition(FaultType.SLOW_NETWORK, kinds("cluster"), "hourglass", (Question("mbit", NUMBER, least=1),)),
     FaultDefinition(FaultType.VOLUME, kinds("disk"), "database-off"),
+    FaultDefinition(FaultType.DRIVE, kinds("physical-disk"), "database-off"),
+    FaultDefinition(FaultType.STORAGE_MAINTENANCE_FAILS, kinds("node"), "ban"),
+    FaultDefinition(FaultType.ENDLESS_REPAIR, kinds("cluster"), "hourglass"),
     FaultDefinition(FaultType.GUEST_HANG, MACHINE, "snowflake"),
     FaultDefinition(FaultType.GUEST_CRASH, MACHINE, "bug"),
     FaultDefinition(
@@ -85,7 +89,7 @@ def _inject(definition: FaultDefinition) -> Action:
     def make(key: Key, answers: Mapping[str, str]) -> Command:
         return InjectFault(fault(definition, key, answers))
 
-    # Between clock and random events (below 100) and the actions that end faults (300).
+    # Between clock and random events (below 100) and the actions that end faults (400).
     place = 100 + 10 * FAULT_DEFINITIONS.index(definition)
     return Action(
         name=f"break-{definition.type}",
@@ -97,6 +101,7 @@ def _inject(definition: FaultDefinition) -> Action:
         command=InjectFault,
         make=make,
         check=_not_active(definition),
+        applies=lambda state, key: definition.type not in OF_POOLS or bool(state.all(PhysicalDisk)),
         effects=_effects(definition),
         questions=definition.questions,
     )
@@ -137,7 +142,7 @@ ACTIONS = (
         name="heal",
         kinds=kinds("fault"),
         group=Group.BREAK,
-        place=300,
+        place=400,
         risk=Risk.HARMLESS,
         icon="arrow-back-up",
         command=ClearFault,
@@ -147,7 +152,7 @@ ACTIONS = (
         name="heal-all",
         kinds=kinds("cluster"),
         group=Group.BREAK,
-        place=310,
+        place=410,
         risk=Risk.HARMLESS,
         icon="circle-check",
         command=ClearFault,

@@ -1,4 +1,4 @@
-"""Checks what users enter for a new simulated cluster: the names of its nodes, and its IP address."""
+"""Checks what users enter for a new simulated cluster: the names of its nodes, its IP address, and its pool."""
 
 import re
 from collections import Counter
@@ -7,10 +7,13 @@ from ipaddress import ip_address, ip_network
 
 from clusters.domain.editing.new_nodes import NAME
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.layouts import LAYOUTS
+from clusters.domain.versions.profiles import PROFILES, Profile
 
 SEPARATORS = re.compile(r"[\s,;]+")
 NODE_ADDRESSES = tuple(ip_network(f"10.{number}.0.0/25") for number in (1, 2, 3))
 """The simulator gives these addresses to the network adapters of the nodes."""
+MAX_POOL_NODES = 16
 
 
 def node_names(text: str) -> tuple[str, ...]:
@@ -28,6 +31,20 @@ def names_refusal(names: Sequence[str], count: int) -> Message:
     if times > 1:
         return say("node-name-twice", name=name)
     return NOTHING if len(names) == count else say("node-names-missing", names=len(names), nodes=count)
+
+
+def pool_refusal(layout: str, profile: Profile, nodes: int) -> Message:
+    """Return why the cluster cannot have Storage Spaces Direct with this layout, or NOTHING. "" means no pool."""
+    wanted = LAYOUTS.get(layout)
+    if wanted is None:
+        return say("no-such-layout", layouts=", ".join(LAYOUTS)) if layout else NOTHING
+    first = PROFILES["2019" if wanted.is_nested else "2016"]
+    if profile.name < first.name:
+        return say("layout-needs-version", version=first.label)
+    if wanted.is_nested:
+        return NOTHING if nodes == wanted.min_nodes else say("layout-needs-two-nodes")
+    fits = wanted.min_nodes <= nodes <= MAX_POOL_NODES
+    return NOTHING if fits else say("layout-needs-nodes", least=wanted.min_nodes, most=MAX_POOL_NODES)
 
 
 def address_refusal(address: str) -> Message:

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from urllib.parse import urlencode
 
@@ -13,6 +13,7 @@ from clusters.domain.actions.permits import Rights, operator_refusal
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Interface, Node, Resource, Role, VolumeAccess, Witness, key_of
 from clusters.domain.keys import Key, dom_id
+from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
 from clusters.models import Cluster, Ledger, LogEntry
@@ -182,11 +183,26 @@ def targets(state: State, node: str) -> tuple[TargetGroup, ...]:
         _group(_("Other guests"), others),
         _group(_("Network connections"), state.all(Interface)),
         _group(_("Disks"), state.all(Disk)),
+        _drives(state, node),
         _group(_("Resources"), resources),
     )
 
 
-def _group(label: str, items: Sequence[Role | Interface | Disk | Resource]) -> TargetGroup:
+def _drives(state: State, node: str) -> TargetGroup:
+    """Return the drives of pools. If there are too many, those of the selected node are among the listed ones."""
+    drives = sorted(state.all(PhysicalDisk), key=lambda drive: (drive.node != node, drive.id))
+    group = _group(_("Physical disks"), [_with_place(state, drive) for drive in drives[:MAX_TARGETS]])
+    return replace(group, more=len(drives) - len(group.options))
+
+
+def _with_place(state: State, drive: PhysicalDisk) -> PhysicalDisk:
+    """Add node and serial number to the name, because Windows names drives after their model."""
+    node = state.find(Node, drive.node)
+    parts = (node.name if node and node.name not in drive.name else "", drive.name, drive.serial)
+    return replace(drive, name=" · ".join(filter(None, parts)))
+
+
+def _group(label: str, items: Sequence[Role | Interface | Disk | Resource | PhysicalDisk]) -> TargetGroup:
     options = sorted(((str(key_of(item)), item.name) for item in items), key=lambda option: option[1])
     return TargetGroup(label, tuple(options[:MAX_TARGETS]), max(0, len(options) - MAX_TARGETS))
 
@@ -234,8 +250,9 @@ def _speeds(slug: str, current: float) -> tuple[Speed, ...]:
 
 def _current_fault(cluster: Cluster, state: State, fault: ActiveFault) -> CurrentFault:
     action = registry.ACTIONS.get(f"break-{fault.type}")
-    resource = state.find(Resource, fault.target)
-    names = {**({resource.id: resource.name} if resource else {}), **names_of(state)}
+    drive = state.find(PhysicalDisk, fault.target)
+    item = _with_place(state, drive) if drive else state.find(Resource, fault.target)
+    names = {**({item.id: item.name} if item else {}), **names_of(state)}
     target = ", ".join(names.get(part, part) for part in fault.target.split("@")) if fault.target else _("Cluster")
     key = Key("fault", fault.id)
     return CurrentFault(

@@ -156,6 +156,13 @@ ACTIONS: Table[str, ActionText] = Table(
             lazy("Slow down the migration network"), hint=lazy("live migrations take longer")
         ),
         "break-volume": ActionText(lazy("Disconnect the volume"), hint=lazy("virtual machines on it pause")),
+        "break-drive": ActionText(lazy("Pull the drive"), hint=lazy("the volumes lose a copy")),
+        "break-storage-maintenance-fails": ActionText(
+            lazy("Make storage maintenance mode fail"), hint=lazy("half of the drives stay in that mode")
+        ),
+        "break-endless-repair": ActionText(
+            lazy("Make storage repairs endless"), hint=lazy("drains are refused during a repair")
+        ),
         "break-guest-hang": ActionText(lazy("Hang the guest"), lazy("Hang %(what)s"), hint=lazy("the heartbeat stops")),
         "break-guest-crash": ActionText(
             lazy("Crash the guest"), lazy("Crash %(what)s"), hint=lazy("restarted on its node")

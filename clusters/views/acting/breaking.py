@@ -14,7 +14,7 @@ from clusters.presenters.pages.copy_origin import copies_of
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
 
-BREAKABLE = ("node", "role", "disk", "interface", "resource", "cluster", "access")
+BREAKABLE = ("node", "role", "disk", "interface", "resource", "cluster", "access", "physical-disk")
 
 
 @require_safe

@@ -51,6 +51,7 @@ def remove(engine: Engine, key: str, command: RemoveDisk) -> None:
         spare = unclustered(disk, disk.id, disk.name)
         engine.put(spare)
         volumes.refresh_unclustered(engine, spare)
+        volumes.refresh_pools(engine)
     engine.finish(key)
 
 

@@ -5,16 +5,26 @@ from collections.abc import Callable
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
 from clustermgr.backends.simulator.nodes import power
+from clustermgr.backends.simulator.pools.drives import simulated_pools
+from clustermgr.backends.simulator.pools.events import pull_drive
 from clustermgr.backends.simulator.roles import failures, transfers
 from clusters.domain.commands import ClearFault, InjectFault
-from clusters.domain.faults import Fault, FaultType, fault_id
+from clusters.domain.faults import OF_POOLS, Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault, Node, Resource
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.states import ResourceState
 
 MOMENTARY = frozenset({FaultType.GUEST_CRASH})
+OF_NODES = (
+    FaultType.POWER,
+    FaultType.ISOLATE,
+    FaultType.FLAP,
+    FaultType.PATCH_FAILS,
+    FaultType.STORAGE_MAINTENANCE_FAILS,
+)
 FLAP_SECONDS = 30
 FULL_SPEED_MB_S = 1100
 
@@ -66,8 +76,12 @@ def _apply(engine: Engine, fault: Fault, on: bool) -> None:
 def no_such_target(engine: Engine, fault: Fault) -> Message:
     """Return why the cluster cannot have the fault, or NOTHING."""
     node = fault.target.partition("@")[2] or fault.target
-    wants_node = (FaultType.POWER, FaultType.ISOLATE, FaultType.FLAP, FaultType.PATCH_FAILS)
-    if fault.type in wants_node and engine.facts.find(Node, node) is None:
+    if fault.type in OF_NODES and engine.facts.find(Node, node) is None:
+        return say("no-such-object", target=fault.target)
+    if fault.type in OF_POOLS and not simulated_pools(engine.facts):
+        return say("no-simulated-drives")
+    is_unknown_drive = fault.type is FaultType.DRIVE and engine.facts.find(PhysicalDisk, fault.target) is None
+    if is_unknown_drive or (fault.type is FaultType.ENDLESS_REPAIR and fault.target):
         return say("no-such-object", target=fault.target)
     return NOTHING if fault.type in engine.tables.faults else say("no-such-fault")
 
@@ -153,6 +167,9 @@ FAULTS: dict[FaultType, Callable[[Engine, Fault, bool], None]] = {
     FaultType.PARTITION: _partition,
     FaultType.STORAGE_PATH: _storage_path,
     FaultType.VOLUME: _volume,
+    FaultType.DRIVE: pull_drive,
+    FaultType.STORAGE_MAINTENANCE_FAILS: no_immediate_effect,
+    FaultType.ENDLESS_REPAIR: no_immediate_effect,
     FaultType.WITNESS: _witness,
     FaultType.SLOW_NETWORK: _slow_network,
     FaultType.FLAP: _flap,

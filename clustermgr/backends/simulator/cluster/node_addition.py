@@ -7,6 +7,7 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
 from clustermgr.backends.simulator.engine.records import Service
 from clustermgr.backends.simulator.nodes import power, starting
+from clustermgr.backends.simulator.pools.building import node_added
 from clusters.domain.commands import AddNode, InjectFault
 from clusters.domain.editing import new_nodes
 from clusters.domain.faults import Fault, FaultType
@@ -33,6 +34,7 @@ def add_node(engine: Engine, key: str, command: AddNode) -> None:
         for network in engine.facts.all(Network):
             if network.id not in command.without_networks:
                 _connect(engine, name, network)
+        node_added(engine, name)
         engine.nodes_changed()
     if command.has_storage:
         power.refresh_all(engine)

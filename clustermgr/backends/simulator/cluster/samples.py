@@ -3,16 +3,23 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from math import ceil
 from zlib import crc32
 
 from clustermgr.backends.simulator.cluster import building
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
+from clustermgr.backends.simulator.pools import building as pools
+from clustermgr.backends.simulator.pools.repairs import HISTORY
 from clustermgr.backends.simulator.storage.spare_disks import add_spare_disks
 from clusters.domain.items import Disk, Network, Node, Resource, Role
 from clusters.domain.states import DiskUse, NetworkUse, RoleType, WitnessKind
 
 GB = 1024
 JITTER = 0.25
+DRIVE_GB = 16_000
+MIN_DRIVES = 4  # of a node
+POOL_RESERVE = 1.25
+HISTORY_GB = 16
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +44,7 @@ class Sample:
     networks: Sequence[tuple[str, NetworkUse, int, int]]
     witness: WitnessKind
     seed: int = 7
+    pool: str = ""  # the layout of the volumes, if they are on Storage Spaces Direct
 
 
 AMSTERDAM = Sample(
@@ -116,8 +124,23 @@ def build(sample: Sample, origin: datetime, tables: Tables) -> Engine:
         building.add_disk(engine, _volume(name, number, size_gb, sample.nodes[number % len(sample.nodes)]))
     disk = "Witness" if sample.witness is WitnessKind.DISK else ""
     building.add_witness(engine, sample.witness, disk)
-    add_spare_disks(engine)
+    if sample.pool:
+        _add_pool(engine, sample)
+    else:
+        add_spare_disks(engine)
     return engine
+
+
+def _add_pool(engine: Engine, sample: Sample) -> None:
+    pool = pools.add_pool(engine, f"S2D on {sample.name}")
+    needed_gb = sum(size_gb for _, size_gb in sample.volumes) * pools.FOOTPRINTS[sample.pool] * POOL_RESERVE
+    drives = max(MIN_DRIVES, ceil(needed_gb / DRIVE_GB / len(sample.nodes)))
+    for node in sample.nodes:
+        pool = pools.add_drives(engine, pool, node, [DRIVE_GB * GB] * drives)
+    for name, size_gb in sample.volumes:
+        pool = pools.add_virtual_disk(engine, pool, name, size_gb * GB, sample.pool, disk=name)
+    if sample.profile != "2016":
+        pools.add_virtual_disk(engine, pool, HISTORY, HISTORY_GB * GB, sample.pool, disk="")
 
 
 def add_file_server(engine: Engine, name: str, owner: str, disk: str) -> None:

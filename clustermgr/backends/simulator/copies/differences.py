@@ -7,9 +7,11 @@ from itertools import combinations
 from clustermgr.backends.simulator.copies.changes import is_leaving
 from clustermgr.backends.simulator.copies.from_state import NEWEST, needs_one_of_two_nodes
 from clustermgr.backends.simulator.engine.engine import Tables
+from clustermgr.backends.simulator.pools.drives import simulated_pools
 from clusters.domain.items import Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import StoragePool
+from clusters.domain.pools.settling import unhealthy_volumes
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, NetworkUse, NodeState, RoleState, WitnessKind
 from clusters.domain.text.name_lists import listed
@@ -70,8 +72,7 @@ def _of_real_objects(state: State, tables: Tables) -> Iterator[CopyDifference]:
         yield CopyDifference(
             say("copy-has-generic-resources", names=listed(others)), say("copy-starts-resources-anywhere")
         )
-    if state.all(StoragePool):
-        yield CopyDifference(say("copy-without-pool-disks"), say("copy-keeps-pool-volumes"))
+    yield from _of_pools(state)
     if not _share_a_network(state):
         yield CopyDifference(say("copy-has-routed-network"), say("copy-keeps-routed-contact"))
     if partial := _partly_mounted(state):
@@ -79,6 +80,16 @@ def _of_real_objects(state: State, tables: Tables) -> Iterator[CopyDifference]:
     if ownerless := [role for role in roles if state.find(Node, role.owner) is None]:
         yield CopyDifference(say("copy-gives-owners", names=listed(ownerless)), matters=False)
     yield CopyDifference(say("copy-without-accounts"), matters=False)
+
+
+def _of_pools(state: State) -> Iterator[CopyDifference]:
+    simulated = {pool.id for pool in simulated_pools(state)}
+    if len(simulated) < len(state.all(StoragePool)):
+        yield CopyDifference(say("copy-without-pool-disks"), say("copy-keeps-pool-volumes"))
+    if unhealthy := [volume for volume in unhealthy_volumes(state) if volume.pool in simulated]:
+        yield CopyDifference(say("copy-guesses-repairs", names=listed(unhealthy)), say("copy-bears-other-failures"))
+    if simulated:
+        yield CopyDifference(say("copy-derives-pool-health"), matters=False)
 
 
 def _share_a_network(state: State) -> bool:

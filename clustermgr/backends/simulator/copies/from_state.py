@@ -5,7 +5,7 @@ from datetime import UTC, datetime, tzinfo
 from random import Random
 
 from clustermgr.backends.simulator.cluster.older_clusters import COMPLETE
-from clustermgr.backends.simulator.copies import changes, faults, networks, nodes, roles, storage
+from clustermgr.backends.simulator.copies import changes, faults, networks, nodes, pools, roles, storage
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
 from clustermgr.backends.simulator.engine.facts import Facts
 from clustermgr.backends.simulator.quorum.witness import NAMES
@@ -32,6 +32,7 @@ def engine_from_state(state: State, at: datetime, tables: Tables, zone: tzinfo =
     nodes.adopt(engine)
     networks.adopt(engine)
     storage.adopt(engine)
+    pools.adopt(engine)
     roles.adopt(engine)
     for adopt in tables.on_copy:
         adopt(engine)

@@ -3,7 +3,9 @@
 from collections import Counter
 from typing import Any
 
+from clustermgr.backends.simulator.cluster.faults import OF_NODES
 from clustermgr.backends.simulator.copies.replacing import Replacements, Rules, each_of, kept, labelled, like_id
+from clustermgr.backends.simulator.pools.repairs import HISTORY
 from clustermgr.backends.simulator.quorum.witness import NAMES
 from clustermgr.backends.simulator.tables import CLUSTER
 from clusters.domain.affinity import AffinityRule
@@ -21,8 +23,9 @@ from clusters.domain.items import (
     VolumeAccess,
     Witness,
 )
-from clusters.domain.messages import Message
-from clusters.domain.pools.items import StoragePool
+from clusters.domain.messages import Message, say
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
+from clusters.domain.pools.states import StorageStatus
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.file_shares import FileShare
@@ -38,6 +41,8 @@ HIDDEN = "…"
 NODE = labelled("node")
 DISK = labelled("disk")
 NETWORK = labelled("network")
+POOL = labelled("pool")
+VIRTUAL_DISK = labelled("volume")
 SITE = labelled("site")
 
 
@@ -90,7 +95,7 @@ def _type(resource: Resource) -> str:
 
 def _properties(names: Replacements, info: ClusterInfo, properties: Any) -> tuple[tuple[str, str], ...]:
     usual = dict(PROFILES[info.profile].properties)
-    numbers = {name: text for name, text in properties if name in usual and text.isdecimal()}
+    numbers = {name: text for name, text in properties if name in (*usual, "S2DEnabled") and text.isdecimal()}
     site = {name: names.label("site", text) for name, text in properties if name == "PreferredSite"}
     return tuple((usual | numbers | site).items())
 
@@ -123,14 +128,25 @@ def _failed_nodes(names: Replacements, role: Role, messages: tuple[Message, ...]
     )
 
 
+def _storage_status(names: Replacements, item: Any, status: tuple[str, ...]) -> tuple[str, ...]:
+    return tuple(word if word.isdecimal() or word in tuple(StorageStatus) else HIDDEN for word in status)
+
+
+def _without_details(names: Replacements, item: Any, message: Message) -> Message:
+    """Keep that a pool was not read, or its old health would count as current."""
+    return say("verdict-pool-health-unknown") if message.params else message
+
+
 def _fault_target(names: Replacements, fault: ActiveFault, target: str) -> str:
     first, at, second = target.rpartition("@")
     if fault.type == FaultType.LINK:
         return f"{names.label('node', first)}@{names.label('network', second)}"
     if fault.type == FaultType.STORAGE_PATH:
         return f"{first if first == '*' else names.label('disk', first)}{at}{names.label('node', second)}"
-    if fault.type in (FaultType.POWER, FaultType.ISOLATE, FaultType.FLAP, FaultType.PATCH_FAILS):
+    if fault.type in OF_NODES:
         return names.label("node", target)
+    if fault.type == FaultType.DRIVE:
+        return names.label("drive", target)
     if fault.type in (FaultType.RESOURCE_FAILS, FaultType.START_FAILS):
         return _resource_id(names, target)
     return names.label("disk", target) if fault.type == FaultType.VOLUME else role_id(names, target)
@@ -167,7 +183,16 @@ RULES: Rules = {
         "name": lambda names, item, _: names.label("disk", item.disk), "disk": DISK, "node": NODE, "reason": kept,
     },
     UnclusteredDisk: {**like_id(DISK), "file_system": kept, "unreachable_from": NODE},
-    StoragePool: {**like_id(labelled("pool")), "owner": NODE},
+    StoragePool: {
+        **like_id(POOL), "owner": NODE, "status": _storage_status, "unread": _without_details,
+        "drives_unread": _without_details,
+    },
+    PoolVirtualDisk: {
+        "name": lambda names, item, name: name if name == HISTORY else names.label("volume", item.id),
+        "id": VIRTUAL_DISK, "pool": POOL, "disk": DISK, "status": _storage_status, "outdated_on": NODE,
+    },
+    PhysicalDisk: {**like_id(labelled("drive")), "pool": POOL, "node": NODE, "status": _storage_status},
+    StorageJob: {**like_id(labelled("job")), "pool": POOL, "virtual_disk": VIRTUAL_DISK},
     Witness: {"id": kept, "name": lambda names, item, _: NAMES.get(item.type, ""), "disk": DISK},
     Role: {
         **like_id(ROLE), "status": kept, "owner": NODE, "target": NODE, "home": NODE, "preferred_owners": NODE,

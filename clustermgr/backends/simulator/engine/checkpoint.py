@@ -19,7 +19,7 @@ from clustermgr.backends.simulator.engine.facts import Facts
 from clustermgr.backends.simulator.engine.journal import Journal
 from clustermgr.backends.simulator.engine.records import Drain, RoleChange, Service, SimulatedJob, Transfer
 from clustermgr.backends.simulator.engine.timeline import Scalar, Timeline
-from clustermgr.backends.simulator.engine.world import World
+from clustermgr.backends.simulator.engine.world import Backlog, PoolDrives, World
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
 from clusters.domain.observing.json_texts import COMPACT, json_texts
@@ -139,7 +139,7 @@ def _copy(value: Any) -> Any:
         return [_copy(part) for part in value]
     if isinstance(value, set):
         return set(value)
-    if isinstance(value, World | Timeline | RoleChange | Drain | Transfer | SimulatedJob):
+    if isinstance(value, World | PoolDrives | Backlog | Timeline | RoleChange | Drain | Transfer | SimulatedJob):
         return type(value)(**{field.name: _copy(getattr(value, field.name)) for field in fields(value)})
     return value
 

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from clustermgr.backends.simulator.engine.engine import Engine
 
-IMMINENT_TIMERS = frozenset({"regroup", "form", "reconsider", "witness", "stop-cluster", "sense", "grace"})
+IMMINENT_TIMERS = frozenset({"regroup", "form", "reconsider", "witness", "stop-cluster", "sense", "grace", "pools"})
 IMMINENT_PREFIXES = (
     "boot:", "join:", "start-", "restart:", "resource:", "drained:", "returns:", "volume:", "isolation:", "outsider:",
     "guest-cluster:", "guest-silent:", "guest-crashed:", "guest-service:", "guest-boots:", "going-offline:", "patch:",
@@ -13,7 +13,7 @@ IMMINENT_PREFIXES = (
 
 def at_rest(engine: Engine, ignored: Collection[str] = ()) -> bool:
     """Return whether no change is in progress or about to start. Random events, long timers (retries, failback windows)
-    and the jobs of the `ignored` tasks do not count."""
+    and the jobs of the `ignored` tasks do not count, nor do the repairs of a pool."""
     if engine.role_changes or engine.transfers or engine.drains or engine.awaiting_providers:
         return False
     if any(job.task not in ignored for job in engine.jobs.values()):

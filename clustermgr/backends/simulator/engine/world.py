@@ -8,6 +8,28 @@ from dataclasses import dataclass, field
 
 
 @dataclass
+class Backlog:
+    """The writes to one virtual disk of a pool that drives have missed."""
+
+    left: dict[str, int] = field(default_factory=dict)  # outdated drive -> bytes to repair
+    absent: set[str] = field(default_factory=set)  # drives that miss further writes since `counted_at`
+    counted_at: int = 0
+    repairing: set[str] = field(default_factory=set)
+    done: int = 0  # bytes that the running job has repaired
+
+
+@dataclass
+class PoolDrives:
+    """The drives of storage pools, by id."""
+
+    pulled: set[str] = field(default_factory=set)
+    retired: set[str] = field(default_factory=set)  # because they were pulled; they are used again when they return
+    in_maintenance: set[str] = field(default_factory=set)
+    backlogs: dict[str, Backlog] = field(default_factory=dict)  # by virtual disk
+    new_nodes: set[str] = field(default_factory=set)  # whose drives are added when they join
+
+
+@dataclass
 class World:
     """Links are "<node>@<network>", paths "<disk>@<node>"; "*" means all of them."""
 
@@ -19,6 +41,8 @@ class World:
     sides: dict[str, list[str]] = field(default_factory=dict)  # partition fault -> nodes on one side of it
     cut_paths: set[str] = field(default_factory=set)
     dead_disks: set[str] = field(default_factory=set)
+    detached_disks: set[str] = field(default_factory=set)  # their pool lacks its quorum, or all copies of some data
+    drives: PoolDrives = field(default_factory=PoolDrives)
     witness_reachable: bool = True
     bandwidth_mb_s: int = 1100  # a migration network with 10 Gbit/s, minus its overhead
     running: dict[str, set[str]] = field(default_factory=dict)  # node -> resources whose process is running there
@@ -38,7 +62,8 @@ class World:
 
     def reaches(self, node: str, disk: str) -> bool:
         """Return whether the node has a working path to the disk."""
-        return disk not in self.dead_disks and not {f"{disk}@{node}", f"*@{node}"} & self.cut_paths
+        has_failed = disk in self.dead_disks or disk in self.detached_disks
+        return not has_failed and not {f"{disk}@{node}", f"*@{node}"} & self.cut_paths
 
     def can_communicate(self, a: str, b: str) -> bool:
         """Return whether two nodes receive each other's heartbeats on any network."""

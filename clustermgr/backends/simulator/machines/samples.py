@@ -14,7 +14,7 @@ from clustermgr.backends.simulator.machines.building import add_machine
 from clustermgr.backends.simulator.machines.lookup import machine_of
 from clusters.domain.items import Disk, GroupSet, Role
 from clusters.domain.placement.balancing import Mode
-from clusters.domain.states import DiskUse, Priority, RoleType
+from clusters.domain.states import DiskUse, Priority, RoleType, WitnessKind
 from vms.domain.hardware import Checkpoint, Firmware, VirtualDisk
 from vms.domain.items import GuestService, OfflineAction, Power, VirtualMachine
 from vms.domain.versions import secure_boot_of
@@ -108,6 +108,12 @@ def utrecht(origin: datetime) -> Engine:
     return _complete(engine)
 
 
+def rotterdam(origin: datetime) -> Engine:
+    """Return a cluster of version 2022 with Storage Spaces Direct: four nodes and a three-way mirror."""
+    nodes = [f"RTD-HV{number:02}" for number in range(1, 5)]
+    return sized(origin, "RTD-CLUSTER01", "2022", len(nodes), 24, node_names=nodes, pool="three-way-mirror")
+
+
 def large(origin: datetime, nodes: int = 64, machines: int = 8000) -> Engine:
     """Return the largest possible cluster, for benchmarks."""
     sample = samples.large(nodes)
@@ -122,11 +128,16 @@ def large(origin: datetime, nodes: int = 64, machines: int = 8000) -> Engine:
 
 def sized(
     origin: datetime, name: str, profile: str, nodes: int, machines: int,
-    cluster_name: str = "", address: str = "", node_names: Sequence[str] = (),
+    cluster_name: str = "", address: str = "", node_names: Sequence[str] = (), pool: str = "",
 ) -> Engine:  # fmt: skip
-    """Return a cluster of the given size; the nodes have enough memory for all machines when one fails."""
+    """Return a cluster of the given size; the nodes have enough memory for all machines when one fails.
+
+    With a layout in `pool`, the volumes are on Storage Spaces Direct, which cannot hold a disk witness.
+    """
     spare = max(1, nodes - 1)
     sample = samples.sized(name, profile, nodes, max(64, 2 * MACHINE_GB * -(-machines // spare)), node_names)
+    if pool:
+        sample = replace(sample, pool=pool, witness=WitnessKind.CLOUD)
     engine = samples.build(sample, origin, VIRTUAL_MACHINES)
     engine.change(engine.facts.cluster, name=cluster_name or name, address=address)
     priorities = (Priority.MEDIUM, Priority.MEDIUM, Priority.HIGH, Priority.LOW)

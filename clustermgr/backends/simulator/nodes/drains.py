@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import Drain
+from clustermgr.backends.simulator.pools import maintenance_mode
 from clustermgr.backends.simulator.quorum import services
 from clustermgr.backends.simulator.roles import moves, role_changes, start_order, status, transfers
 from clustermgr.backends.simulator.roles.free_memory import free_capacity
@@ -48,7 +49,8 @@ def role_ended(engine: Engine, role: str, failure: Message) -> None:
 def _left_later(engine: Engine, role: str) -> None:
     """Update the node that the role may have left after the drain had stopped."""
     for node in engine.facts.all(Node):
-        if node.drain is not DrainState.FAILED:
+        # If all roles have left, the drain has failed because of the storage.
+        if node.drain is not DrainState.FAILED or node.information.code in maintenance_mode.FAILURES:
             continue
         here = [hosted.id for hosted in engine.facts.roles_on(node.id)]
         if not here:
@@ -225,13 +227,14 @@ def _end_when_done(engine: Engine, drain: Drain) -> None:
     with engine.caused_by(drain.why):
         # Disks move last, because a cancelled drain leaves them where they are.
         ownership.move_disks_away(engine, drain.node, remember=drain.remember)
-        state = DrainState.FAILED if drain.failed else DrainState.DRAINED
+        of_pool = NOTHING if drain.failed or drain.afterwards else maintenance_mode.node_drained(engine, drain.node)
+        state = DrainState.FAILED if drain.failed or of_pool else DrainState.DRAINED
         node = engine.change(engine.facts.node(drain.node), drain=state)
-        reason = _reason(engine, drain.failed) if drain.failed else node.information
-        if drain.failed:
+        reason = _reason(engine, drain.failed) if drain.failed else of_pool or node.information
+        if state is DrainState.FAILED:
             engine.log(1677, Key("node", node.id), node.id, node=node.name, why=to_parameter((reason,)))
         services.refresh_node(engine, node.id, reason)
-    failure = say("drain-failed", roles=",".join(drain.failed)) if drain.failed else NOTHING
+    failure = say("drain-failed", roles=",".join(drain.failed)) if drain.failed else of_pool
     if drain.afterwards:
         engine.after(0, f"drained:{drain.node}", "drained", drain.node, drain.afterwards, drain.task)
     else:

@@ -14,8 +14,9 @@ from clustermgr.backends.simulator.nodes import (
     power,
     starting,
 )
+from clustermgr.backends.simulator.pools import maintenance_mode
 from clustermgr.backends.simulator.quorum import services, votes
-from clustermgr.backends.simulator.storage import ownership
+from clustermgr.backends.simulator.storage import ownership, volumes
 from clusters.domain import commands, quorum
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext, Check
@@ -39,6 +40,8 @@ def pause(engine: Engine, key: str, command: commands.PauseNode) -> None:
     refused = _first_refusal(engine, command.node, when.node_in_service, when.node_not_draining)
     if command.target and engine.facts.node(command.target).state is not NodeState.UP:
         refused = refused or say("target-not-up", node=command.target)
+    if command.drain:
+        refused = refused or maintenance_mode.degraded_refusal(engine)
     if refused:
         engine.finish(key, refused)
         return
@@ -46,6 +49,7 @@ def pause(engine: Engine, key: str, command: commands.PauseNode) -> None:
     with engine.caused_by(why):
         engine.change(engine.facts.node(command.node), paused=True)
         services.refresh_node(engine, command.node)
+    volumes.refresh_pools(engine)
     if command.drain:
         drains.begin(engine, Drain(command.node, why, key, command.target))
     else:
@@ -66,6 +70,7 @@ def resume(engine: Engine, key: str, command: commands.ResumeNode) -> None:
         engine.change(node, paused=False, drain=DrainState.NONE, drain_done=0, drain_total=0)
         services.refresh_node(engine, command.node)
         drains.forget_reasons(engine, command.node)
+        maintenance_mode.node_resumed(engine, command.node)
         if command.failback is commands.Failback.IMMEDIATE:
             ownership.return_disks(engine, command.node)
         else:

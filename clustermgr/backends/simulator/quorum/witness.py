@@ -10,6 +10,7 @@ from clusters.domain.items import Disk, Witness
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.states import DiskUse, WitnessKind, WitnessState
 
 HEALTH_CHECK_MS = 5_000
@@ -42,6 +43,13 @@ def health_checked(engine: Engine) -> None:
             engine.log(EVENTS[witness.type], Key("witness", "witness"), engine.facts.cluster.current_host)
         votes.membership_changed(engine)
     engine.after(0, "sense", "sense")
+    _check_pools(engine)
+
+
+def _check_pools(engine: Engine) -> None:
+    """Count the votes of pools again, because the witness breaks their ties."""
+    if engine.facts.all(PhysicalDisk):
+        engine.after(0, "pools", "pools-checked")
 
 
 def cluster_stopped(engine: Engine) -> None:
@@ -62,6 +70,7 @@ def set_witness(engine: Engine, key: str, command: SetWitness) -> None:
         votes.adjust(engine)
     engine.finish(key)
     check_soon(engine)
+    _check_pools(engine)
 
 
 def _refusal(engine: Engine, command: SetWitness) -> Message:

@@ -114,6 +114,7 @@ WRITERS: Writers = {
     commands.InjectFault: _fail,
     commands.ClearFault: lambda _, command: ["heal", *filter(None, (command.type, command.target))],
     commands.ResumeNode: lambda _, command: ["resume", command.node, *FAILBACK_WORDS.get(command.failback, ())],
+    commands.SetStorageMaintenance: lambda _, command: ["storage-maintenance", command.node, switch(command.on)],
     commands.BringOnline: lambda _, command: ["bring-online", command.resource],
     commands.TakeOffline: lambda _, command: ["take-offline", command.resource],
     commands.BringDiskOnline: lambda _, command: ["bring-online", command.disk],

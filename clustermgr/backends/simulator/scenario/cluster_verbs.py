@@ -1,8 +1,9 @@
 """All verbs for clusters."""
 
-from clustermgr.backends.simulator.scenario import command_verbs, role_verbs, setup_verbs, usage
+from clustermgr.backends.simulator.scenario import command_verbs, pool_verbs, role_verbs, setup_verbs, usage
 from clustermgr.backends.simulator.scenario.forms import OWNERS, Form
 from clustermgr.backends.simulator.scenario.observed import hardware_layouts as hardware
+from clustermgr.backends.simulator.scenario.observed import pool_layouts
 from clustermgr.backends.simulator.scenario.observed import role_layouts as roles
 from clustermgr.backends.simulator.scenario.vocabulary import SetUpRows, Vocabulary
 from clusters.domain.commands import COMMANDS
@@ -11,7 +12,8 @@ SETUP: SetUpRows = {
     "node": (Form(("memory", "cpus", "hardware", "site", "vote")), setup_verbs.node),
     "disk": (Form(("size",)), setup_verbs.disk),
     "unclustered-disk": (Form(("size",)), setup_verbs.unclustered_disk),
-    "csv": (Form(("on", "size"), objects={"on": "node"}), setup_verbs.csv),
+    "pool": (Form(("drives", "cache", "size"), max_words=1), pool_verbs.pool),
+    "csv": (Form(("on", "size", "layout"), objects={"on": "node"}), setup_verbs.csv),
     "network": (Form(("use", "speed", "migration")), setup_verbs.network),
     "role": (
         Form(("on", "type", "disk", "online", *setup_verbs.POLICIES), max_words=1, objects={"on": "node", **OWNERS}),
@@ -24,7 +26,7 @@ SETUP: SetUpRows = {
 }
 
 LAYOUTS = (
-    hardware.NETWORK, hardware.NODE, hardware.CSV, hardware.DISK, hardware.UNCLUSTERED_DISK, hardware.POOL,
+    hardware.NETWORK, hardware.NODE, hardware.CSV, hardware.DISK, hardware.UNCLUSTERED_DISK, *pool_layouts.LAYOUTS,
     hardware.WITNESS, hardware.FAULT, roles.RULE, roles.START_SET, roles.ROLE,
 )  # fmt: skip
 

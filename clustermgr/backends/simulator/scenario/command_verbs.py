@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from clustermgr.backends.simulator.cluster.settings import RESOURCE, ROLE
 from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.scenario import pool_verbs
 from clustermgr.backends.simulator.scenario.forms import ANYTHING, OBJECTS, OWNERS, Form, object_id
 from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.scenario.vocabulary import MakeCommands, Rows
@@ -136,6 +137,7 @@ COMMANDS: Rows = {
     "bring-online": (OBJECTS, _resource_or_disk(commands.BringOnline, commands.BringDiskOnline)),
     "take-offline": (OBJECTS, _resource_or_disk(commands.TakeOffline, commands.TakeDiskOffline)),
     "resume": (Form((), RETURN), _resume),
+    "storage-maintenance": (Form(min_words=2, max_words=2), pool_verbs.storage_maintenance),
     "add-node": (
         Form(("memory", "cpus", "hardware", "site", "version", "without", "storage"), objects={"without": "network"}),
         _add_node,

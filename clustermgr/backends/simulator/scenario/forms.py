@@ -8,7 +8,7 @@ from clustermgr.backends.simulator.scenario.language import ScenarioError, Scena
 from clusters.domain.keys import Key
 
 ANY = 1_000_000
-NAMED_KINDS = ("node", "role", "disk", "network", "resource", "set", "guest-service")
+NAMED_KINDS = ("node", "role", "disk", "network", "resource", "set", "guest-service", "pool", "physical-disk")
 POSSIBLE_OWNERS = ("possible", "possible_owners")
 ANYTHING = ("*",)
 """Allows any name of a value; the verb checks it."""

@@ -6,6 +6,7 @@ from typing import Any
 from clustermgr.backends.simulator.cluster import building
 from clustermgr.backends.simulator.cluster.settings import RESOURCE, ROLE, names
 from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.scenario import pool_verbs
 from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.storage.disk_commands import new_volume_path
 from clusters.domain.items import Disk, GroupSet, Network, Node, Resource, Role
@@ -62,6 +63,7 @@ def csv(engine: Engine, line: ScenarioLine) -> None:
             name, name, use=DiskUse.SHARED_VOLUME, owner=owner, capacity_mb=size, path=path, file_system="CSVFS"
         )
         building.add_disk(engine, disk)
+        pool_verbs.put_into_pool(engine, line, name, size)
 
 
 def network(engine: Engine, line: ScenarioLine) -> None:

@@ -9,6 +9,7 @@ from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Resour
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
 from clusters.domain.messages import Message
+from clusters.domain.pools.items import PoolVirtualDisk, StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, ResourceState
 
@@ -29,7 +30,7 @@ class Transcript:
         causes = {transition.key: transition for transition in transitions}
         now = self.engine.state()
         # The cluster first, then its parts, so that a cause is read before its effects.
-        keys = sorted(self.engine.facts.dirty, key=lambda key: (RANKS.get(key.kind, 9), key))
+        keys = sorted(self.engine.facts.dirty, key=lambda key: (RANKS.get(key.kind, len(RANKS)), key))
         lines = [line for key in keys if (line := self._line(key, now, causes.get(key)))]
         self._of_down_nodes.update(key for key in keys if key.kind == "access" and _is_of_down_node(now.get(key)))
         self.before, self.cursor = now, self.engine.journal.count
@@ -56,7 +57,8 @@ class Transcript:
         return f"{self.engine.now / 1000:8.1f}  {key!s:<16} {before} -> {after}{why}".rstrip()
 
 
-RANKS = {kind: rank for rank, kind in enumerate(("cluster", "node", "witness", "network", "disk", "access", "role"))}
+ORDER = ("cluster", "node", "witness", "network", "pool", "virtual-disk", "disk", "access", "role")
+RANKS = {kind: rank for rank, kind in enumerate(ORDER)}
 
 
 def _is_of_down_node(item: Item | None) -> bool:
@@ -75,9 +77,9 @@ def describe(item: Item | None) -> str:
         return f"{item.state} on {item.owner or 'none'}"
     if isinstance(item, Witness):
         return f"{item.state}, vote {item.vote}"
-    if isinstance(item, Resource):
-        return str(item.state)
-    if isinstance(item, Network | VolumeAccess):
+    if isinstance(item, StoragePool | PoolVirtualDisk):
+        return text(item.status)
+    if isinstance(item, Resource | Network | VolumeAccess):
         return str(item.state)
     if item is not None and item.kind == "guest-service":
         return f"{text(getattr(item, 'state', ''))} on {text(getattr(item, 'owner', ''))}"
@@ -120,6 +122,10 @@ KINDS = (
     "unclustered-vm",
     "file",
     "unclustered-disk",
+    "pool",
+    "virtual-disk",
+    "physical-disk",
+    "storage-job",
 )
 
 

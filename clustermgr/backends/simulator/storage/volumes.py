@@ -4,14 +4,15 @@ from collections.abc import Sequence
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import Service
+from clustermgr.backends.simulator.pools import health as pools
 from clustermgr.backends.simulator.quorum import witness
 from clustermgr.backends.simulator.quorum.services import members
 from clustermgr.backends.simulator.roles import failures
-from clustermgr.backends.simulator.storage import pool
 from clusters.domain.items import Disk, Node, Resource, Role, VolumeAccess
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.states import USABLE_ACCESS, AccessState, DiskState, DiskUse, ResourceState
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
@@ -32,11 +33,17 @@ NOT_REPORTED = ("NodeDown", "CoordinatorChange", OFFLINE)  # reported elsewhere,
 
 def refresh(engine: Engine) -> None:
     """Update all disks after a change of paths or membership."""
-    pool.refresh(engine)
+    pools.refresh(engine)
     for disk in engine.facts.all(Disk):
         refresh_disk(engine, disk.id)
     refresh_all_unclustered(engine)
     witness.check_soon(engine)
+
+
+def refresh_pools(engine: Engine) -> None:
+    """Update all disks after a change that matters only to the drives of pools."""
+    if engine.facts.all(PhysicalDisk):
+        refresh(engine)
 
 
 def refresh_all_unclustered(engine: Engine) -> None:
@@ -54,6 +61,7 @@ def refresh_unclustered(engine: Engine, disk: UnclusteredDisk) -> None:
 
 def refresh_disk(engine: Engine, disk_id: str) -> None:
     """Update the owner, the state and each node's access of a disk."""
+    pools.follow_disk(engine, disk_id)
     disk = engine.facts.find(Disk, disk_id)
     if disk is None:
         return
@@ -74,6 +82,8 @@ def refresh_disk(engine: Engine, disk_id: str) -> None:
 
 def node_left(engine: Engine, node: str) -> None:
     """End the access of a node whose Cluster service has stopped. The disks and other nodes stay as they are."""
+    if not members(engine):
+        pools.refresh(engine)
     with engine.caused_by(ChangeReason(Cause.CLUSTER, say("storage-paths"))):
         for disk in engine.facts.all(Disk):
             if disk.use is DiskUse.SHARED_VOLUME:
@@ -115,6 +125,7 @@ def assign(engine: Engine, disk: Disk, role: Role, state: DiskState = DiskState.
     """Assign an available disk to a role. It comes online with the role, also if a user has taken it offline before."""
     for note in ("offline", "drained-from"):
         engine.memo.pop(f"{note}:{disk.id}", None)
+    pools.follow_disk(engine, disk.id)
     engine.change(disk, use=DiskUse.ROLE, role=role.id, owner=role.owner, state=state)
 
 
@@ -151,9 +162,7 @@ def take_over(engine: Engine, disk: Disk, node: str) -> Disk:
 
 
 def _refresh_volume(engine: Engine, disk: Disk) -> None:
-    reaching = (
-        [node for node in members(engine) if engine.world.reaches(node, disk.id)] if pool.is_usable(engine) else []
-    )
+    reaching = [node for node in members(engine) if engine.world.reaches(node, disk.id)]
     if disk.owner not in reaching and reaching:
         disk = take_over(engine, disk, next_owner(engine, disk))
     timer = f"paths:{disk.id}"

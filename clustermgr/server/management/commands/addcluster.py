@@ -63,7 +63,8 @@ OPTIONS = (
     ("--jump-key", "FILE", "separate private key for the jump host; - reads it from standard input"),
     ("--node", "NAME=HOST[:PORT]", "node and its address; NAME=local for this machine"),
     ("--option", "NAME=VALUE",
-     "option of a simulated cluster: sample=sized profile=2025 nodes=4 machines=16, or sample=amsterdam; "
+     "option of a simulated cluster: sample=sized profile=2025 nodes=4 machines=16 [pool=three-way-mirror], "
+     "or sample=amsterdam; "
      "of a real cluster: patch_command='sudo /usr/local/sbin/patch-node'"),
 )  # fmt: skip
 """Options with a value, the form of the value, and the help text. Values with a name can be given several times."""

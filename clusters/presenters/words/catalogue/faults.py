@@ -19,6 +19,13 @@ FORECASTS = {
     "breaks-witness": lazy("The witness stops responding. The cluster counts the votes again."),
     "breaks-slow-network": lazy("Limits the bandwidth of live migrations."),
     "breaks-volume": lazy("No node can reach the disk. Virtual machines on it pause."),
+    "breaks-drive": lazy(
+        "The volumes of the pool lose a copy. After 15 minutes, the pool rebuilds it on other drives if it can."
+    ),
+    "breaks-storage-maintenance-fails": lazy(
+        "Starting storage maintenance mode fails on this node, and leaves half of its drives in that mode."
+    ),
+    "breaks-endless-repair": lazy("Each repair of a volume begins again instead of ending."),
     "breaks-guest-hang": lazy("The guest operating system hangs, and its heartbeat stops."),
     "breaks-guest-crash": lazy("The guest operating system crashes immediately."),
     "breaks-guest-service": lazy("A service in the guest fails, and fails again after each restart."),
@@ -40,6 +47,9 @@ CAUSES = {
     "fault-witness": lazy("Simulated fault: witness."),
     "fault-slow-network": lazy("Simulated fault: slow migration network."),
     "fault-volume": lazy("Simulated fault: disk %(target)s."),
+    "fault-drive": lazy("Simulated fault: drive %(target)s."),
+    "fault-storage-maintenance-fails": lazy("Simulated fault: storage maintenance mode of %(target)s."),
+    "fault-endless-repair": lazy("Simulated fault: repairs of volumes never end."),
     "fault-guest-hang": lazy("Simulated fault: the guest of %(target)s hangs."),
     "fault-guest-crash": lazy("Simulated fault: the guest of %(target)s crashed."),
     "fault-guest-service": lazy("Simulated fault: a service in %(target)s."),
@@ -51,4 +61,11 @@ CAUSES = {
     "repaired-by-user": lazy("Repaired in the break panel."),
 }
 
-SENTENCES = Sentences({**FORECASTS, **CAUSES})
+FAILURES = {
+    "no-simulated-drives": lazy("This fault needs a storage pool whose drives and layouts are known."),
+    "storage-maintenance-failed": lazy(
+        "Only some drives of %(node)s have entered storage maintenance mode. End the mode before you try again."
+    ),
+}
+
+SENTENCES = Sentences({**FORECASTS, **CAUSES, **FAILURES})

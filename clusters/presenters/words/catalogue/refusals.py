@@ -251,6 +251,10 @@ CLUSTER = {
         "Enter a name for each of the %(nodes)s nodes, or leave the field empty. Names entered: %(names)s."
     ),
     "not-an-address": lazy("“%(address)s” is not an IP address."),
+    "no-such-layout": lazy("The layout of the pool must be one of %(layouts)s."),
+    "layout-needs-version": lazy("This storage needs %(version)s or later."),
+    "layout-needs-two-nodes": lazy("Nested resiliency needs exactly two nodes."),
+    "layout-needs-nodes": lazy("This storage needs %(least)s to %(most)s nodes."),
     "address-of-nodes": lazy("The nodes use this range. Choose another address, for example 10.1.0.200."),
     "cluster-name-length": lazy("Enter a name of 1 to %(most)s characters."),
     "cluster-name-in-use": lazy("Another cluster is already called %(name)s. Choose another name."),

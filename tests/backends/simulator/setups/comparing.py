@@ -22,6 +22,7 @@ LISTED = {
     "copy-has-routed-network": {"network", "interface"},
     "copy-without-hardware": {"vm"},
     "copy-redirects-volumes": {"access.state", "access.reason", "disk.state", "disk.owner"},
+    "copy-derives-pool-health": {"virtual-disk.outdated_on"},
     "copy-gives-owners": {"role.owner", "vm.owner"},
 }  # fmt: skip
 """By difference that the page lists: the fields, or kinds of objects, that it explains."""

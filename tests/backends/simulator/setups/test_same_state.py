@@ -30,6 +30,7 @@ def windows():
 ORIGINALS = {
     "amsterdam": lambda: samples.amsterdam(AT).state(),
     "utrecht": lambda: samples.utrecht(AT).state(),
+    "rotterdam": lambda: samples.rotterdam(AT).state(),
     "windows": windows,
 }
 

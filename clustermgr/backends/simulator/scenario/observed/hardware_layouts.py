@@ -16,7 +16,6 @@ from clustermgr.backends.simulator.scenario.observed.layouts import (
 from clustermgr.backends.simulator.scenario.observed.notations import VOTE, choice, reference, references
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Interface, Item, Network, Node, VolumeAccess, Witness
-from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import AccessState, DiskUse, NodeState, WitnessKind
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
@@ -143,7 +142,6 @@ UNCLUSTERED_DISK = VerbLayout(
     usual={"size": 100 * GB, "file_system": "NTFS"},
     always=["size"],
 )
-POOL = VerbLayout("pool", Shape(StoragePool, {"owner": "on"}, {"on": A_NODE}))
 WITNESS = VerbLayout(
     "witness",
     Shape(

@@ -1,0 +1,1 @@
+"""Pools of Storage Spaces Direct: drives, outdated copies, repairs and storage maintenance mode."""
