@@ -10,6 +10,8 @@ from clustermgr.backends.simulator.scenario.language import ScenarioError
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
 from clusters.domain.operations import Phase
+from clusters.domain.pools.items import PhysicalDisk
+from clusters.domain.pools.settling import settling
 from clusters.domain.states import DrainState
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.storm import offers
@@ -47,8 +49,10 @@ STEP_SECONDS, REST_SECONDS = 10, 300  # of the lab's clock: between two observat
 
 
 @asynccontextmanager
-async def storm(seed):
-    lab = Lab.scenario(CLUSTER)
+async def storm(seed, pool_version=""):
+    """With a version, the volumes are on Storage Spaces Direct. One of them bears only one node."""
+    with_pool = CLUSTER.replace("\ncsv vol1", f" profile={pool_version}\npool S2D\ncsv vol1 layout=two-way-mirror")
+    lab = Lab.scenario(with_pool if pool_version else CLUSTER)
     facts = lab.engine.facts
     paths = {vm.id: ids.disk_path(facts, vm, vm.disks[0]) for vm in facts.all(VirtualMachine)}
     lab.view.parents |= {paths[child]: paths[parent] for child, parent in PARENTS.items()}
@@ -69,6 +73,9 @@ class Storm:
         """Take one action. Before and during it, other things happen that stop no machine."""
         console, lab, random = self._console, self._lab, self._random
         self._outside(random.choice(self._repairs() or [self._outside_line()]), REST_SECONDS)
+        drives = sorted(drive.id for drive in lab.engine.facts.all(PhysicalDisk))
+        if drives and settling(lab.engine.facts).is_settled and random.random() < 0.3:
+            self._outside(f"fail drive {random.choice(drives)}", STEP_SECONDS)
         await console.read_everything()
         name, command, announced = self._choose()
         self._disturb()

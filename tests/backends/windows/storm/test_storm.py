@@ -6,14 +6,16 @@ import pytest
 from tests.backends.windows.storm.storm import storm
 
 STORMS = [
-    pytest.param(0, 30, marks=pytest.mark.simulation),
-    *(pytest.param(seed, 200, marks=pytest.mark.storm) for seed in (1, 2, 3)),
+    pytest.param(0, 30, "", marks=pytest.mark.simulation),
+    *(pytest.param(seed, 200, "", marks=pytest.mark.storm) for seed in (1, 2, 3)),
+    pytest.param(4, 60, "2019", marks=pytest.mark.storm),
+    pytest.param(5, 60, "2025", marks=pytest.mark.storm),
 ]
 
 
-@pytest.mark.parametrize(("seed", "steps"), STORMS)
-async def test_the_console_does_no_harm(seed, steps):
-    async with storm(seed) as blowing:
+@pytest.mark.parametrize(("seed", "steps", "pool_version"), STORMS)
+async def test_the_console_does_no_harm(seed, steps, pool_version):
+    async with storm(seed, pool_version) as blowing:
         try:
             for _ in range(steps):
                 await blowing.step()
