@@ -32,7 +32,7 @@ def respond(node: "LabNode", session: Session, steps: list[Step]) -> Iterator[An
     if not session.is_ordinary and (error := role.refusal(steps) or _path_error(node, role, steps)):
         raise error
     for command, _ in steps:
-        if command in module.FUNCTIONS and not session.has_module:
+        if command in node.missing_functions or (command in module.FUNCTIONS and not session.has_module):
             raise errors.unknown_command(command)
         if is_reader and command not in role.commands and command != "Out-Null":
             raise errors.cluster_denied(node.lab.is_german, command)

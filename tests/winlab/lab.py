@@ -52,11 +52,19 @@ class Lab:
 
     @classmethod
     def sized(
-        cls, version: str = "2025", nodes: int = 3, machines: int = 6, name: str = "LAB", *, german: bool = False
+        cls,
+        version: str = "2025",
+        nodes: int = 3,
+        machines: int = 6,
+        name: str = "LAB",
+        *,
+        german: bool = False,
+        pool: str = "",
     ) -> Self:
         """Its nodes are N1, N2, …, and its machines VM-0001, VM-0002, …"""
         names = [f"N{number}" for number in range(1, nodes + 1)]
-        return cls(_calm(samples.sized(_now(), name, version, nodes, machines, node_names=names)), german=german)
+        engine = samples.sized(_now(), name, version, nodes, machines, node_names=names, pool=pool)
+        return cls(_calm(engine), german=german)
 
     @classmethod
     def sample(cls, name: str = "amsterdam", *, german: bool = False) -> Self:

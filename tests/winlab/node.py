@@ -44,6 +44,7 @@ class LabNode(Server):
     has_service_account = True  # the endpoint was written with --account
     refuses_extra_code = False  # that for screens and reports, in a session without the endpoint
     hides_file_system = False  # in the endpoint, from cmdlets that no function calls
+    missing_functions: Collection[str] = ()  # of the module, as in an older endpoint
     has_path_guards = True  # older endpoints have one only for Move-VMStorage
     validation_files: dict[str, bytes] | None = None  # instead of the usual report of Test-WsfcCluster
     log_bytes = 0  # the least size of its cluster log

@@ -9,6 +9,7 @@ from tests.winlab.server.output import Error, Pause, net_object
 from tests.winlab.tables.columns import ROW, Rows, texts_of, time_text
 from tests.winlab.tables.gaps import VIRTUALIZATION, with_gaps
 from tests.winlab.tables.machines import machines_on
+from tests.winlab.tables.pools import disk_tables, pool_tables
 from tests.winlab.versions import W2016
 from tests.winlab.win32 import text_of
 
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
 Results = Mapping[str, Rows | Error]
 """For each table its rows, or why it cannot be read."""
 
-REQUIRED = frozenset({"cluster", "nodes", "networks", "interfaces", "groups", "resources", "parameters"})
+REQUIRED = frozenset({"cluster", "nodes", "networks", "interfaces", "groups", "resources", "parameters", "members"})
 """An error in these ends the call. One in another table becomes a row of the table `problems`."""
 OF_THE_CLUSTER = ("Cluster", "Roles", "Storage", "Machines", "Moves")
 OF_HYPERV = ("Machines", "LocalMachines", "Jobs")
@@ -62,6 +63,16 @@ def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     yield from _answer(node, with_gaps(node, results, is_local=True))
 
 
+def pool(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
+    yield from obstacles(node, "Get-WsfcPool")
+    with node.lab.present():
+        if error := _refusal(node, "Cluster"):
+            raise error
+        begin, results = _begin(node), (disk_tables if parameters.get("Disks") else pool_tables)(node.lab.view)
+    yield from begin
+    yield from _answer(node, with_gaps(node, results, is_local=False))
+
+
 def log(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     name, limits = parameters["Log"], {"After": 0, "Max": 1000, "Hours": 24}
     yield from obstacles(node, "Get-WsfcLog")
@@ -90,7 +101,7 @@ def volume_states(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[An
 
 READS = {
     "Get-WsfcSnapshot": snapshot, "Get-WsfcMachine": machine, "Get-WsfcLog": log, "Get-WsfcErrorText": error_texts,
-    "Get-ClusterSharedVolumeState": volume_states,
+    "Get-ClusterSharedVolumeState": volume_states, "Get-WsfcPool": pool,
 }  # fmt: skip
 
 

@@ -22,6 +22,7 @@ TEXTS = {
     5957: ("A resource vetoed the move", "Eine Ressource hat das Verschieben abgelehnt"),
     5960: ("The resource is locked", "Die Ressource ist gesperrt"),
     5962: ("The node is being drained", "Der Knoten wird gerade ausgeglichen"),
+    5987: ("A clustered space is in a degraded condition", "Ein Clusterspeicherplatz ist beeinträchtigt"),
 }
 
 

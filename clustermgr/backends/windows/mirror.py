@@ -7,6 +7,7 @@ from typing import Protocol
 from clustermgr.backends.windows.reads import Planned, Read, Reply
 from clusters.contract.backend import Reading
 from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 
 
@@ -27,7 +28,7 @@ class Mirror(Protocol):
         had."""
         ...
 
-    def miss(self, read: Read) -> Sequence[Planned]:
+    def miss(self, read: Read, reason: Message = NOTHING) -> Sequence[Planned]:
         """Note that a read has failed, and return other reads that can replace it."""
         ...
 

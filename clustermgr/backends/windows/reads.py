@@ -29,6 +29,12 @@ class Part(StrEnum):
     MACHINE_FILES = "MachineFiles"  # the sizes of the disks of one machine
     LOG = "Log"
     FILES = "Files"  # disks and installation media on the shared volumes. Only operators may read them
+    POOLS = "Pools"  # with their virtual disks and repairs
+    POOL_DISKS = "PoolDisks"  # their physical disks and faults
+
+
+OF_POOLS = (Part.POOLS, Part.POOL_DISKS)
+"""Only clusters with a pool are asked for these."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +62,10 @@ class Read:
                 return "Get-WsfcMachine", {"Id": self.machine, "Files": True}
             case Part.FILES:
                 return "Get-WsfcFile", {"Folder": self.folders} if self.folders else {}
+            case Part.POOLS:
+                return "Get-WsfcPool", {}
+            case Part.POOL_DISKS:
+                return "Get-WsfcPool", {"Disks": True}
             case Part.LOG:
                 return "Get-WsfcLog", {"Log": self.log, "After": self.after}
         return "Get-WsfcSnapshot", {"Part": [self.part.value]} | ({"Group": self.groups} if self.groups else {})

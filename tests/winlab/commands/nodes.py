@@ -28,6 +28,14 @@ def resume(call: Call, failback: str | int = "NoFailback") -> None:
     (failbacks.discard if FAILBACKS[failback] is Failback.NONE else failbacks.add)(call.item.id)
 
 
+@translates("", "Set-WsfcStorageMaintenance")
+def set_storage_maintenance(call: Call, id: str, enabled: bool) -> Command:
+    nodes = {str(number): node for node, number in call.lab.view.node_numbers.items()}
+    if id not in nodes:
+        refuse(say("no-such-node", node=id))
+    return commands.SetStorageMaintenance(nodes[id], enabled)
+
+
 @translates("", "Start-Service")
 def start_service(call: Call, name: str) -> Command | None:
     _check_service(call, name)

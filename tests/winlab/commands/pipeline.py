@@ -128,7 +128,7 @@ def _waits(name: str, parameters: dict[str, Any]) -> bool:
         return bool(parameters.get("Wait"))
     if ORIGINS[name] == "failoverclusters":
         return "Wait" in CMDLETS[name]["params"] and parameters.get("Wait") != 0
-    return ORIGINS[name] == "hyperv" or name == "Stop-Service"
+    return ORIGINS[name] == "hyperv" or name in ("Stop-Service", "Set-WsfcStorageMaintenance")
 
 
 def _end_of(call: Call) -> Iterator[Pause]:

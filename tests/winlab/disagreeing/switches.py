@@ -71,6 +71,15 @@ def _only_own(node: Any, row: dict[str, Any]) -> dict[str, Any] | None:
     return {} if row["HostComputerSystemName"].lower() == node.name.lower() else None
 
 
+def _other_statuses(_node: Any, row: dict[str, Any]) -> dict[str, Any]:
+    """The documented values come as words, and the others with other numbers."""
+    words = {"2": "OK", "3": "Degraded", "11": "In Service", "13": "Lost Communication"}
+    return {
+        "HealthStatus": {0: "Healthy", 1: "Warning", 2: "Unhealthy", 5: "Unknown"}[row["HealthStatus"]],
+        "OperationalStatus": [words.get(status) or str(int(status) + 100) for status in row["OperationalStatus"]],
+    }
+
+
 SWITCHES: dict[str, Switch] = {
     "second-hop": _adding("needs_second_hop", "Move-ClusterVirtualMachineRole"),
     "subscription": _adding("failing", "Watch-WsfcCluster"),
@@ -105,6 +114,10 @@ SWITCHES: dict[str, Switch] = {
         blank("nodes", "DrainErrorCode", "NodeFailbackStatus"), blank("rules", "SoftAntiAffinity")
     ),
     "language": _speak_german,
+    "pool-rights": _adding("empty", "pools", "spaces", "physical"),
+    "pool-statuses": _distorting(*(rows_changed(table, _other_statuses) for table in ("pools", "spaces", "physical"))),
+    "pool-links": _distorting(blank("pooled", "Id"), blank("physical", "Nodes")),
+    "storage-maintenance": _adding("failing", "Set-WsfcStorageMaintenance"),
     "update-task": _adding("failing", "Start-ScheduledTask"),
     "lasting-pause": _distorting(distortions.resuming_after_restart),
     "updating": _adding("failing", "Get-CauRun", "Get-CauReport", "Set-CauClusterRole"),

@@ -50,6 +50,16 @@ COLUMNS = {
     "volumes": "Id Name State OwnerNode Path FaultState MaintenanceMode RedirectedAccess FileSystem Size FreeSpace",
     "access": "Name Node StateInfo FileSystemRedirectedIOReason BlockRedirectedIOReason",
     "available": "Id Name Number Size ConnectedNodes",
+    "members": "Id State",
+    "pools": "Id FriendlyName HealthStatus OperationalStatus Size AllocatedSize IsReadOnly",
+    "spaces": "Id ParentId FriendlyName HealthStatus OperationalStatus DetachedReason Size FootprintOnPool"
+    " ResiliencySettingName NumberOfDataCopies PhysicalDiskRedundancy FaultDomainAwareness",
+    "tiers": "ParentId ResiliencySettingName NumberOfDataCopies PhysicalDiskRedundancy FaultDomainAwareness",
+    "repairs": "Id Name JobState BytesProcessed BytesTotal",
+    "pooled": "ResourceId Id",
+    "physical": "Id ParentId FriendlyName SerialNumber HealthStatus OperationalStatus Size MediaType Usage"
+    " PhysicalLocation Nodes",
+    "faults": "Reason RecommendedActions FaultingObjectDescription FaultingObjectLocation",
     "machines": "Name ElementName EnabledState Heartbeat HostComputerSystemName NumberOfProcessors MemoryUsage"
     " ProcessorLoad UpTime GuestOperatingSystem CreationTime Notes OperationalStatus HealthState ApplicationHealth"
     " ReplicationState ReplicationHealth ReplicationMode",

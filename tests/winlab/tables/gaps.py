@@ -10,6 +10,7 @@ TABLES = {
     ),
     VIRTUALIZATION: ("guests", "jobs"),
     "root/cimv2": ("computer", "diskload", "networkload"),
+    "root/Microsoft/Windows/Storage": ("pools", "repairs", "physical"),
     "root/Microsoft/Windows/SMB": ("shares",),
 }  # fmt: skip
 NAMESPACES = {table: namespace for namespace, tables in TABLES.items() for table in tables}

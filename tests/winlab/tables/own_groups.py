@@ -31,7 +31,7 @@ def own_groups(view: View) -> dict[str, Group]:
             groups[key] = _group(view, role, [disk_resource(disk)], GroupType=SHARED_VOLUME_GROUP)
     for pool in view.state.all(StoragePool):
         key = f"pool/{pool.id}"
-        role = Role(key, ids.group_id(key), state=RoleState(pool.state), owner=host)
+        role = Role(key, ids.group_id(key), state=RoleState(pool.state), owner=pool.owner or host)
         resource = Resource(key, pool.name, key, "storage-pool", pool.state)
         groups[key] = _group(view, role, [resource], GroupType=POOL_GROUP)
     if view.has_cau_role:

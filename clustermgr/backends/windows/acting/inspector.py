@@ -13,7 +13,7 @@ from clustermgr.backends.windows.history.records import Record, parse_records
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.outage import Errors
-from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
 from clustermgr.backends.windows.remoting.causes import shortened
 from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
 from clustermgr.backends.windows.state.answers import TableAnswer
@@ -47,7 +47,7 @@ class Inspector:
 
     async def answers(self, check: Check[Any]) -> list[TableAnswer]:
         """Return the answers to the reads of a check. While the cluster does not respond, this waits for it. Raises
-        Unread if one node does not return what only it knows."""
+        Unread if one node does not return what only it knows, or if the pools cannot be read."""
         while self._observer.interpreter.snapshot is None:  # the stored state says nothing about a call
             await self._observer.interpreter.next_change()
         failures = 0
@@ -60,8 +60,9 @@ class Inspector:
             except RemotingError as error:
                 failures += 1
                 # After a refusal it is asked once more: the machine may have moved to another node.
-                is_final = failures >= (2 if isinstance(error, CallRefused) else MAX_FAILURES)
-                if is_final and any(read.node for read in reads):
+                of_pools = any(read.part in OF_POOLS for read in reads)
+                is_final = failures >= (2 if of_pools or isinstance(error, CallRefused) else MAX_FAILURES)
+                if is_final and (of_pools or any(read.node for read in reads)):
                     raise Unread(error.message) from error
             await self.pause_after(failures)
 

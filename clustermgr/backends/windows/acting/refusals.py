@@ -25,6 +25,7 @@ _REASONS: Mapping[str, Message] = {
     "WsfcScreenRefused": say("windows-refused-screen"),
     "WsfcScreenUnavailable": say("windows-refused-no-picture"),
     "WsfcPointerMissing": say("windows-refused-no-pointer"),
+    "WsfcScaleUnitMissing": say("windows-no-scale-unit"),
     "WsfcJobRefused": say("windows-refused-job"),
     "WsfcServiceRestarted": say("windows-refused-service-restarted"),
     "ClusterEndpointNotRegistered": BY_CODE[1753],

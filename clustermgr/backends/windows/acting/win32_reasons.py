@@ -57,6 +57,7 @@ _REASONS: Mapping[tuple[int, ...], Message] = {
     (5971,): say("windows-refused-affinity"),
     (5984,): say("windows-refused-node-isolated"),
     (5985,): say("windows-refused-node-quarantined"),
+    (5987,): say("storage-degraded"),
 }
 BY_CODE: Mapping[int, Message] = {code: reason for codes, reason in _REASONS.items() for code in codes}
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from clustermgr.backends.windows.checks.findings import CLUSTER, MACHINES
-from clustermgr.backends.windows.gaps.expected import Expected
+from clustermgr.backends.windows.gaps.expected import Expected, shows_pools
 from clustermgr.backends.windows.gaps.explaining import explained
 from clustermgr.backends.windows.gaps.finding import Gap, gaps_in
 from clustermgr.backends.windows.options import Settings
@@ -39,6 +39,8 @@ class Completeness:
             return AccessFinding(CLUSTER, AccessVerdict.FAILED, error.message)
         try:
             gaps += await self._gaps(session, Part.MACHINES, limit_s=OTHERS_SECONDS) if with_machines else []
+            if shows_pools(self._snapshot):
+                gaps += await self._gaps(session, Part.POOLS, limit_s=OTHERS_SECONDS)
         except RemotingError as error:
             if not gaps:  # the console then asks each node for its own machines
                 return AccessFinding(CLUSTER, AccessVerdict.WARNING, error.message)

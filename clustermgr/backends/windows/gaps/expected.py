@@ -2,10 +2,10 @@
 
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import Record, host_name, records_of
-from clustermgr.backends.windows.tables import Tables
+from clustermgr.backends.windows.tables import Tables, rows_of
 
 ONLINE = 2
-NEVER_EMPTY = ("nodes", "networks", "interfaces", "groups", "types", "host", "computer")
+NEVER_EMPTY = ("nodes", "networks", "interfaces", "groups", "types", "host", "computer", "pools")
 OF_MACHINES = ("machines", "hardware")
 OF_COUNTERS = ("diskload", "networkload")
 
@@ -52,6 +52,13 @@ class Expected:
             case Part.LOAD if filled.isdisjoint(OF_COUNTERS) and self.runs_machines(node):
                 return OF_COUNTERS
         return ()
+
+
+def shows_pools(snapshot: Tables) -> bool:
+    """Return whether the part Cluster has a storage pool, or says that there must be one."""
+    is_enabled = any(row.get("Name") == "S2DEnabled" and row.get("Value") for row in rows_of(snapshot, "cluster"))
+    resources = records_of(snapshot["resources"]) if "resources" in snapshot else []
+    return is_enabled or any(row.lookup("Type") == "storage pool" for row in resources)
 
 
 def _storage_tables(online: list[Record]) -> tuple[str, ...]:

@@ -7,6 +7,7 @@ from clustermgr.backends.windows.reads import Part
 MS_CLUSTER = r"root\MSCluster"
 CIMV2 = r"root\cimv2"
 VIRTUALIZATION = r"root\virtualization\v2"
+STORAGE = r"root\Microsoft\Windows\Storage"
 HYPERV_ADMINISTRATORS = "Hyper-V Administrators"
 
 
@@ -26,10 +27,17 @@ SETTINGS = Origin("settings", VIRTUALIZATION, HYPERV_ADMINISTRATORS)
 ACCESS = Origin("access", is_optional=True)
 COUNTERS = Origin("counters", CIMV2, "Performance Monitor Users", is_optional=True)
 ALL_MACHINES = Origin("all-machines", r"root\HyperVCluster\v2", HYPERV_ADMINISTRATORS, is_optional=True)
-OF_PARTS = {Part.STORAGE: Origin("storage", MS_CLUSTER), Part.HOST: SETTINGS, Part.LOAD: COUNTERS}
+OF_PARTS = {
+    Part.STORAGE: Origin("storage", MS_CLUSTER),
+    Part.HOST: SETTINGS,
+    Part.LOAD: COUNTERS,
+    Part.POOLS: Origin("pools", STORAGE, is_optional=True),
+    Part.POOL_DISKS: Origin("physical-disks", STORAGE, is_optional=True),
+}
 OF_TABLES = {
     "machines": STATES,
     "access": ACCESS,
+    "faults": Origin("faults", STORAGE, is_optional=True),
     "computer": Origin("computer", CIMV2),
     "system": Origin("system", CIMV2),
     "shares": Origin("shares", r"root\Microsoft\Windows\SMB"),

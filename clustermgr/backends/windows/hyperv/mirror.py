@@ -16,6 +16,7 @@ from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS, ClusterMirr
 from clustermgr.backends.windows.state.records import guid, host_name
 from clustermgr.backends.windows.state.resources import MACHINE
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
@@ -54,7 +55,7 @@ class HyperVMirror(ClusterMirror):
         self._snapshot = None
         return planned
 
-    def miss(self, read: Read) -> Sequence[Planned]:
+    def miss(self, read: Read, reason: Message = NOTHING) -> Sequence[Planned]:
         facts = self.facts
         host = host_name(read.node)
         self._snapshot = None
@@ -69,7 +70,7 @@ class HyperVMirror(ClusterMirror):
             case Part.MOVES | Part.JOBS:
                 self._machines.moves.plan(SETTLE_SECONDS)
                 self._machines.jobs.plan(host, SETTLE_SECONDS)
-        return super().miss(read)
+        return super().miss(read, reason)
 
     def details(self, role: str) -> Sequence[Read]:
         if not role:  # the page for a new machine

@@ -13,6 +13,7 @@ from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
 from clustermgr.backends.windows.state.targets import Moving
 from clustermgr.backends.windows.state.updating import Checked
 from clustermgr.backends.windows.tables import Malformed, rows_of
+from clusters.domain.messages import NOTHING, Message
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +21,7 @@ class Missed:
     """A read that has failed."""
 
     read: Read
+    reason: Message = NOTHING
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,8 +151,8 @@ class Interpreter:
             case Missed(read) if read.part is Part.LOG:
                 self._history.miss(read)
                 return ()
-            case Missed(read):
-                return self._mirror.miss(read)
+            case Missed(read, reason):
+                return self._mirror.miss(read, reason)
         assert isinstance(news, Reply)
         planned = () if news.read.part is Part.LOG else self._mirror.take(news)
         self._has_cluster = self._has_cluster or news.read.part is Part.CLUSTER

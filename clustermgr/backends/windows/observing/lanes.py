@@ -12,6 +12,8 @@ from clustermgr.backends.windows.reads import Part, Read
 MAX_NODES = 4  # that are read at the same time
 MAX_IN_A_ROW = 8  # reads of one node; then others get their turn
 CLUSTER = Lane("", Part.CLUSTER)
+POOL_DISKS = Lane("", Part.POOL_DISKS)
+SLOW_SECONDS = 3.0  # nothing waits for a read of physical disks that takes longer
 
 
 class Lanes:
@@ -22,6 +24,7 @@ class Lanes:
         self._carry_out = carry_out
         self._is_connected = is_connected
         self._running: dict[Lane, asyncio.Task[None]] = {}
+        self._began: dict[Lane, float] = {}
         self._changed = asyncio.Event()
 
     def plan(self, read: Read, after_s: float = 0.0) -> None:
@@ -38,7 +41,9 @@ class Lanes:
 
     def is_idle(self, for_s: float) -> bool:
         """Return whether no read runs, and none begins within this time."""
-        return not self._running and all(at > time.monotonic() + for_s for _, at in self._waiting())
+        now = time.monotonic()
+        awaited = any(lane != POOL_DISKS or now - self._began[lane] < SLOW_SECONDS for lane in self._running)
+        return not awaited and all(at > now + for_s for _, at in self._waiting())
 
     def cancel_cluster_reads(self) -> None:
         """Cancel the reads that any node can answer, except for the complete one."""
@@ -58,6 +63,7 @@ class Lanes:
                 self._changed.clear()
                 lane, at = min(self._waiting(), key=lambda entry: entry[1], default=(CLUSTER, math.inf))
                 if (wait_s := at - time.monotonic()) <= 0:
+                    self._began[lane] = time.monotonic()
                     self._running[lane] = tasks.create_task(self._work(lane))
                     self._running[lane].add_done_callback(self._release)
                     continue

@@ -8,7 +8,7 @@ from typing import Any
 
 from clustermgr.backends.windows.history.history import History
 from clustermgr.backends.windows.mirror import Mirror
-from clustermgr.backends.windows.observing.interpreter import Interpreter, Result, Stopped
+from clustermgr.backends.windows.observing.interpreter import Interpreter, Missed, Result, Stopped
 from clustermgr.backends.windows.observing.reader import Reader
 from clustermgr.backends.windows.observing.start_turns import start_in_turn
 from clustermgr.backends.windows.observing.timing import Timing
@@ -16,7 +16,7 @@ from clustermgr.backends.windows.observing.updating import UpdatingReader
 from clustermgr.backends.windows.observing.watch import Watch
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.outage import Errors
-from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Planned, Read, Reply
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.causes import shortened
 from clustermgr.backends.windows.remoting.errors import RemotingError
@@ -25,12 +25,14 @@ from clustermgr.backends.windows.tables import Table
 from clusters.contract.backend import MAIN_SOURCE, Source
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.settling import settling
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 
 OF_THE_CLUSTER = (Part.CLUSTER, Part.STORAGE, Part.MACHINES, Part.ROLES)
 OF_EACH_NODE = (Part.HOST, Part.LOG, Part.LOAD)
 SHORT_WATCH_SECONDS = 15
+REPAIR_FACTOR = 3  # an unsettled pool is read after so many times `poll_s`: Windows announces nothing about it
 POLLING_FACTOR = 4  # without notifications, the pause between complete reads is so many times as long as one
 
 
@@ -105,7 +107,7 @@ class Observer:
         """Read the cluster and all its nodes now, also those that have failed lately."""
         self._reader.lanes.timetable.end_pauses()
         self._reader.reports_first_failure = True
-        self._plan(*OF_THE_CLUSTER)
+        self._plan(*OF_THE_CLUSTER, *OF_POOLS)
         for node in self._nodes:
             self._plan(*OF_EACH_NODE, node=node.name)
 
@@ -185,6 +187,9 @@ class Observer:
             self._watch = Watch(address, self._pool, self._timing, self._notified)
             self._watching = self._begin(self._follow(self._watch))
             self._plan(Part.STORAGE, Part.MACHINES, Part.ROLES)
+        else:  # a node can restart unnoticed now
+            for part in OF_POOLS:
+                self.interpreter.add(Missed(Read(part)))
 
     async def _follow(self, watch: Watch) -> None:
         if self._short_watches > 1:  # each new watch costs complete reads
@@ -231,6 +236,9 @@ class Observer:
         if self.interpreter.snapshot:
             self._follow_nodes(self.interpreter.snapshot.state.all(Node))
             self.updating.notice_role()
+            storage = settling(self.state)
+            if not (storage.is_settled or storage.is_unknown):
+                self._plan(Part.POOLS, after_s=REPAIR_FACTOR * self._timing.poll_s)
         self._reader.plan(result.planned)
         self._reader.reports_first_failure &= not self.is_idle
         self._unreadable = NOTHING if result.has_cluster else self._unreadable
@@ -240,6 +248,8 @@ class Observer:
                 self._unreadable = error
                 if address := self._reader.choice.current:
                     self._reader.choice.avoid(address)
+            elif read.part in OF_POOLS:
+                self.interpreter.add(Missed(read, error))
             self._reader.status.record(read, error)
             if not read.node:
                 self._plan(Part.CLUSTER if read.part is Part.GROUPS else read.part, after_s=self._poll_s())
@@ -257,6 +267,7 @@ class Observer:
                 self._plan(*OF_EACH_NODE, node=name)
         before = reader.running_nodes
         reader.running_nodes = frozenset(map(str.casefold, running))
+        reader.pool_choice.avoid(reader.running_nodes - before if before else ())
         reader.lanes.cancel_node_reads(before - reader.running_nodes)
         self._pool.end_idle(before - reader.running_nodes)
         reader.status.keep_nodes(running)

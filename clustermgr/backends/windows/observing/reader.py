@@ -14,12 +14,13 @@ from clustermgr.backends.windows.observing.freshness import Freshness
 from clustermgr.backends.windows.observing.interpreter import Interpreter, Missed
 from clustermgr.backends.windows.observing.lanes import CLUSTER, Lanes
 from clustermgr.backends.windows.observing.node_choice import NodeChoice
+from clustermgr.backends.windows.observing.pool_reads import PoolNodeChoice, has_pools
 from clustermgr.backends.windows.observing.requests import Outcome, Requests
 from clustermgr.backends.windows.observing.source_status import SourceStatus
 from clustermgr.backends.windows.observing.timetable import lane_of
 from clustermgr.backends.windows.observing.timing import DEFAULT_LIMIT_SECONDS, LIMITS_SECONDS, Timing
 from clustermgr.backends.windows.options import Address, Settings
-from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Planned, Read, Reply
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, Unexpected
 from clustermgr.backends.windows.remoting.pool import SessionPool
 from clusters.domain.messages import say
@@ -28,7 +29,8 @@ MAX_GROUPS = 200  # for more roles, a complete read is faster
 MAX_RECONNECT_SECONDS = 10.0
 MAX_INCOMPLETE_SECONDS = 300.0  # until a read that lacked data is repeated
 CHANGES = "changes"  # the line of the session that reads changed roles
-REST_FACTORS = {Part.CLUSTER: 1, Part.STORAGE: 1, Part.MACHINES: 1, Part.ROLES: 10}
+LINES = {Part.GROUPS: CHANGES, Part.POOL_DISKS: "physical disks"}
+REST_FACTORS = {Part.CLUSTER: 1, Part.STORAGE: 1, Part.MACHINES: 1, Part.ROLES: 10, Part.POOLS: 3, Part.POOL_DISKS: 1}
 """After a read, its lane rests so many times as long: a flood of notifications must not keep the node busy."""
 CHANGED_GROUPS = Read(Part.GROUPS)
 """In the timetable: the roles that have changed until it begins."""
@@ -43,6 +45,7 @@ class Reader:
         searched: Callable[[float, int], None], changed: Callable[[], None],
     ) -> None:  # fmt: skip
         self.choice = NodeChoice(settings, pool)
+        self.pool_choice = PoolNodeChoice(self.choice)
         self.lanes = Lanes(self._carry_out, lambda: self.choice.current is not None)
         self.freshness = Freshness()
         self.status = SourceStatus(settings)
@@ -100,6 +103,9 @@ class Reader:
         elif read.node and read.node.casefold() not in self.running_nodes:
             self._interpreter.add(Missed(read))
             self.requests.answer(read, next(self._order), Lost(say("windows-node-not-running", node=read.node)))
+        elif read.part in OF_POOLS and not ((seen := self._interpreter.snapshot) and has_pools(seen.state)):
+            self.status.forget(read)
+            self.requests.answer(read, next(self._order), None)
         elif read.part is Part.LOG and not read.log:  # all logs of the node, each after its last known event
             self.plan(map(Planned, await self._interpreter.log_reads(read.node)))
             self.lanes.plan(read, self._timing.intervals_s[Part.LOG])
@@ -138,19 +144,26 @@ class Reader:
         if self.requests.groups(1):
             self.lanes.plan(CHANGED_GROUPS)
 
+    def _address_for(self, read: Read) -> Address | None:
+        if read.node:
+            return self._settings.address(read.node)
+        return self.pool_choice.best() if read.part in OF_POOLS else self.choice.current
+
     async def _read(self, read: Read) -> None:
-        address = self._settings.address(read.node) if read.node else self.choice.current
+        address = self._address_for(read)
         order = next(self._order)
         try:
             if address is None:
                 raise Lost(say("windows-node-without-address", node=read.node))
-            line = CHANGES if read.part is Part.GROUPS else ""
+            line = LINES.get(read.part, "")
             limit_s = LIMITS_SECONDS.get(read.part, DEFAULT_LIMIT_SECONDS)
             is_first = read.node and read.part in self._timing.intervals_s and _source(read) not in self._took_s
             async with first_read_turn() if is_first else nullcontext():
                 began = time.monotonic()
                 tables = await self._pool.read(address, read, limit_s, line)
         except RemotingError as error:
+            if address and read.part in OF_POOLS:
+                self.pool_choice.note_failure(address, error)
             self._fail(read, error)
             self.requests.answer(read, order, error)
         except asyncio.CancelledError:
@@ -182,11 +195,13 @@ class Reader:
         if self.status.record_reply(read, reply.tables, node):
             self._changed()
         if incomplete := self.status.incomplete_replies(read):
+            if read.part in OF_POOLS:
+                self.pool_choice.avoid([node])
             retry_s = self._timing.retry_after_s(incomplete, MAX_INCOMPLETE_SECONDS)
             self.lanes.plan(read, max(retry_s, usual_s / self._timing.share_of_time))
 
     def _fail(self, read: Read, error: RemotingError) -> None:
-        self._interpreter.add(Missed(read))
+        self._interpreter.add(Missed(read, error.message))
         retry_s = self._timing.retry_after_s(failures := self._count_failure(read))
         if read.part in self._timing.intervals_s:
             self.lanes.plan(read, retry_s)

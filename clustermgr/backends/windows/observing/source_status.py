@@ -9,15 +9,21 @@ from clustermgr.backends.windows.gaps.expected import Expected
 from clustermgr.backends.windows.gaps.explaining import explained
 from clustermgr.backends.windows.gaps.finding import Gap, gaps_in
 from clustermgr.backends.windows.options import Settings
-from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
 from clustermgr.backends.windows.tables import Tables
 from clusters.contract.backend import VITAL, Source
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 
-SOURCES = {Part.STORAGE: "storage", Part.MACHINES: "machines", Part.ROLES: "roles", Part.CLUSTER: "settings"}
+SOURCES = {
+    Part.STORAGE: "storage",
+    Part.MACHINES: "machines",
+    Part.ROLES: "roles",
+    Part.CLUSTER: "settings",
+    **dict.fromkeys(OF_POOLS, "pools"),
+}
 OF_NODES = (Part.HOST, Part.LOCAL_MACHINES, Part.LOAD, Part.LOG)
 """Other reads of a node fail in normal operation, for example when a machine has just moved away."""
-OPTIONAL = (Part.MACHINES, Part.LOAD, Part.LOG)
+OPTIONAL = (Part.MACHINES, Part.LOAD, Part.LOG, *OF_POOLS)  # a pool itself says that it is unread
 
 
 class SourceStatus:
@@ -59,6 +65,11 @@ class SourceStatus:
         before = errors.get((read.part, read.log), NOTHING)
         errors[read.part, read.log] = error
         return before != error
+
+    def forget(self, read: Read) -> None:
+        """Remove the source of a part that the cluster no longer has."""
+        self._errors.pop(SOURCES[read.part], None)
+        self._gaps.pop(SOURCES[read.part], None)
 
     def keep_nodes(self, nodes: Collection[str]) -> None:
         """Forget all other nodes. The state itself shows that they are down."""
@@ -109,6 +120,8 @@ def _with_consequence(source: str, error: Message) -> Message:
             return say("windows-node-outdated", node=node, why=why)
         case "storage", _, _:
             return say("windows-storage-outdated", why=why)
+        case "pools", _, _:
+            return say("windows-pools-outdated", why=why)
         case "machines", _, _:
             return say("windows-machines-outdated", why=why)
     return say("windows-settings-outdated", why=why)

@@ -13,6 +13,8 @@ INTERVALS_SECONDS = {
     Part.HOST: 900.0,
     Part.LOAD: 60.0,
     Part.LOG: 600.0,
+    Part.POOLS: 30.0,
+    Part.POOL_DISKS: 300.0,
 }
 LIMITS_SECONDS = {
     Part.GROUPS: 20.0,
@@ -21,6 +23,7 @@ LIMITS_SECONDS = {
     Part.ROLES: 300.0,
     Part.HOST: 180.0,
     Part.FILES: 300.0,
+    Part.POOL_DISKS: 300.0,
 }
 DEFAULT_LIMIT_SECONDS = 60.0
 MAX_RETRY_SECONDS = 60.0

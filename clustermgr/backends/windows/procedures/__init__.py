@@ -28,6 +28,7 @@ MODULES = (
     "nodes.shutdowns",
     "nodes.starts",
     "nodes.stops",
+    "nodes.storage_maintenance",
     "nodes.updates",
     "updating",
     "validation_report",

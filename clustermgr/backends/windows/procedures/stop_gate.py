@@ -12,6 +12,7 @@ from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.hypervisors import Inventory, inventories
+from clustermgr.backends.windows.procedures.pool_health import read_pools
 from clustermgr.backends.windows.state.records import NO_RECORD
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.commands import Command
@@ -83,7 +84,9 @@ async def require_only_roles(run: Run, command: Command) -> None:
 
 
 async def _pass(run: Run, command: Command, announced: frozenset[str]) -> datetime:
-    await run.search()
+    view = await run.search()
+    if isinstance(command, LEAVING) and not view.errors:
+        await read_pools(run, with_drives=False)  # a person may stop a node whose storage cannot be read
     refuse(announced_stops.against_leaving(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
     state = await _with_possible_owners(run, command, announced)
     return await _require(run, command, announced_stops.still_announced(state, command, announced))

@@ -9,6 +9,7 @@ from clustermgr.backends.windows.tables import incomplete_tables
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import Message, say
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
@@ -31,7 +32,8 @@ def gaps_in(state: State, replies: Sequence[Reply]) -> Iterator[Message]:
     """Yield what is missing, and could change what the cluster survives."""
     complete = _complete_tables(replies)
     yield from (gap for gap, tables in OF_CLUSTER.items() if tables - complete[""])
-    if state.all(Disk) and (OF_STORAGE - complete[""] or any(Storage(state).unread.values())):
+    lacks_disks = state.all(Disk) and (OF_STORAGE - complete[""] or any(Storage(state).unread.values()))
+    if lacks_disks or any(pool.unread or pool.drives_unread for pool in state.all(StoragePool)):
         yield say("recording-lacks-storage")
     if state.all(VirtualMachine):
         yield from _of_machines(state, complete)

@@ -123,6 +123,7 @@ try {
     $running = @($nodes | Where-Object { $_.State -ne 1 })  # 1: down
     Write-Host "Reading the disks, and $($running.Count) of $($nodes.Count) nodes. Nodes that are down are left out..."
     $visits = @(Start-Visit cluster $env:COMPUTERNAME) + @($running | ForEach-Object { Start-Visit node $_.Name })
+    if (Get-Row $calls[0] resources | Where-Object { $_.Type -eq 'Storage Pool' }) { $visits += Start-Visit pools $env:COMPUTERNAME }
     Wait-Visit $visits
 
     Write-Host 'Writing the file...'

@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 
 from clustermgr.backends.windows.module_code import module_text
-from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
 from clustermgr.backends.windows.recorder.module_parts import needed_code
 from clustermgr.backends.windows.selftest.anonymising import anonymiser, harmless_values, pseudonyms
 from clustermgr.backends.windows.selftest.anonymising.ip_addresses import RANGES
@@ -22,6 +22,7 @@ ORIGIN = "# `make recorder` writes this file from clustermgr/backends/windows/re
 PLANS = {
     "first": [Read(Part.CLUSTER)],
     "cluster": [Read(part) for part in CLUSTER_PARTS],
+    "pools": [Read(part) for part in OF_POOLS],
     "node": [*map(Read, NODE_PARTS), *(Read(Part.LOG, log=log) for log in LOGS)],
     "machine": [Read(Part.MACHINE), Read(Part.MACHINE_FILES)],
 }

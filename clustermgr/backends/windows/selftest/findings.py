@@ -11,6 +11,7 @@ from clustermgr.backends.windows.selftest.machine_findings import (
     migration_finding,
 )
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit
+from clustermgr.backends.windows.selftest.pool_findings import pool_findings
 from clustermgr.backends.windows.selftest.read_findings import read_finding, rights_finding
 from clustermgr.backends.windows.tables import rows_of
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
@@ -41,6 +42,7 @@ def _of_cluster(measurements: Measurements) -> Iterator[AccessFinding]:
         yield read_finding(measurements.last, has_machines)
     yield machine_list_finding(measurements, main)
     yield migration_finding(measurements)
+    yield from pool_findings(main)
 
 
 def _logon(settings: Settings) -> Message:

@@ -3,7 +3,8 @@
 import asyncio
 from itertools import islice
 
-from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.gaps.expected import shows_pools
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.errors import WrongPassword
 from clustermgr.backends.windows.selftest.listener import Listener, listening
@@ -60,6 +61,8 @@ class Procedure:
         measurements.main = reader.visit
         measurements.subscription = listener.subscription
         await reader.read([*map(Read, CLUSTER_PARTS), Read(Part.GROUPS, groups=self._sample_roles())])
+        if (first := reader.visit.call(Part.CLUSTER)) and shows_pools(first.tables):
+            await reader.read(map(Read, OF_POOLS))
         self._progress(AFTER_CLUSTER)
         await self._read_nodes()
         await self._listen(reader, listener)

@@ -11,7 +11,14 @@ from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
 
 FRAME = frozenset({"begin", "problems", "end"})
-SLOW_SECONDS = {Part.GROUPS: 1.5, Part.MOVES: 2.0, Part.JOBS: 2.0, Part.LOAD: 5.0, Part.ROLES: 30.0}
+SLOW_SECONDS = {
+    Part.GROUPS: 1.5,
+    Part.MOVES: 2.0,
+    Part.JOBS: 2.0,
+    Part.LOAD: 5.0,
+    Part.ROLES: 30.0,
+    Part.POOL_DISKS: 60.0,
+}
 DEFAULT_SLOW_SECONDS = 10.0
 HYPER_V_PARTS = frozenset({Part.MACHINES, Part.HOST, Part.LOCAL_MACHINES, Part.JOBS, Part.LOAD})
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from clustermgr.backends.windows.reads import Part, Read, Reply
-from clustermgr.backends.windows.state.records import NO_RECORD, Record, host_name, records_of
+from clustermgr.backends.windows.state.records import NO_RECORD, Record, host_name, records_of, safe_text
 from clustermgr.backends.windows.tables import Malformed, incomplete_tables
 
 MODULE_VERSION = 1
@@ -47,6 +47,10 @@ class TableAnswer:
     def is_complete(self, table: str) -> bool:
         """Return whether the node could read the whole table. It may say that this Windows has no such objects."""
         return table in self._tables and table not in self._incomplete
+
+    def problem(self, table: str) -> str:
+        """Return what Windows says about an incomplete table, or ""."""
+        return safe_text(" ".join(self._incomplete.get(table, "").split())).rstrip(".")
 
     def is_unsupported(self, table: str) -> bool:
         """Return whether this version of Windows has no such objects."""

@@ -3,31 +3,30 @@
 from collections.abc import Collection, Sequence
 
 from clustermgr.backends.windows.mirror import Snapshot
-from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Planned, Read, Reply
 from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.cluster import core_group, update_cluster
 from clustermgr.backends.windows.state.disks import Disks, witness_resource
 from clustermgr.backends.windows.state.editions import edition_remarks
 from clustermgr.backends.windows.state.facts import TABLES, Facts
-from clustermgr.backends.windows.state.groups import CORE, POOL, UPDATING, Differences, Group, Member
+from clustermgr.backends.windows.state.groups import CORE, POOL, UPDATING, Differences, Group
 from clustermgr.backends.windows.state.networks import update_networks
 from clustermgr.backends.windows.state.nodes import Usage, node_of, with_usage
 from clustermgr.backends.windows.state.plans import SOON_SECONDS
-from clustermgr.backends.windows.state.resources import error_of, has_other_intervals, resources_of, state_of
+from clustermgr.backends.windows.state.pools.mirror import PoolMirror
+from clustermgr.backends.windows.state.resources import has_other_intervals, resources_of
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest, role_of
 from clustermgr.backends.windows.state.rules import remove_deleted_members, update_rules
 from clustermgr.backends.windows.state.shares import NAMES, Folders
 from clustermgr.backends.windows.state.stopped import stopped
 from clusters.domain.items import Disk, Node, Resource, Role
-from clusters.domain.pools.items import StoragePool
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 
 SETTLE_SECONDS = 5.0
 """Reads that take long wait for further changes."""
 RETRY_SECONDS = 60.0
-
-POOL_TYPE = "storage pool"
 
 
 class ClusterMirror:
@@ -45,6 +44,7 @@ class ClusterMirror:
         self.folders = Folders(last_seen.all(Disk))
         self._usage = Usage(last_seen.all(Role))
         self._disks = Disks(self.facts)
+        self._pools = PoolMirror(self.facts)
         self._with_names: set[str] = set()  # roles that may have shares
         self._was_stopped = last_seen.cluster.has_quorum is False
 
@@ -79,11 +79,13 @@ class ClusterMirror:
     def stop(self) -> None:
         self.begin(stopped(self.facts.draft))
 
-    def miss(self, read: Read) -> Sequence[Planned]:
+    def miss(self, read: Read, reason: Message = NOTHING) -> Sequence[Planned]:
         if read.part is Part.GROUPS:
             self.facts.plans.add(Read(Part.CLUSTER), SOON_SECONDS)
         elif read.part is Part.HOST and self.facts.has_cluster:
             self.facts.plan_on(self.facts.node_id(read.node), Part.HOST, RETRY_SECONDS)
+        elif read.part in OF_POOLS:
+            self._pools.miss(read, reason)
         return self.facts.plans.pop()
 
     def details(self, role: str) -> Sequence[Read]:
@@ -144,8 +146,7 @@ class ClusterMirror:
         types = {group.type for group in (*groups, *differences.values()) if group}
         if part in (Part.CLUSTER, Part.HOST) or any(noted) or types & {CORE, UPDATING}:
             update_cluster(facts, core_group(facts), answer.began)
-        if part is Part.CLUSTER or POOL in types:
-            _update_pools(facts)
+        self._pools.take(answer, has_other_resources=part is Part.CLUSTER or POOL in types)
         if part is Part.HOST:
             return set(self._with_names)
         return self._roles_on(changed) if changed or part is Part.CLUSTER else set()
@@ -251,15 +252,3 @@ class ClusterMirror:
         if is_different and role.type is RoleType.FILE_SERVER and role.state in (RoleState.ONLINE, RoleState.PARTIAL):
             facts.plan_on(role.owner, Part.HOST)  # only the owner lists the shares
         return [resource.id for resource in resources]
-
-
-def _update_pools(facts: Facts) -> None:
-    groups = (group for group in facts.groups.by_id.values() if group.type == POOL)
-    pools = [_pool(facts, group, member) for group in groups for member in group.of_type(POOL_TYPE)]
-    facts.draft.replace_all(StoragePool, pools)
-
-
-def _pool(facts: Facts, group: Group, member: Member) -> StoragePool:
-    state = state_of(member)
-    owner = facts.node_id(group.row.text("OwnerNode"))
-    return StoragePool(member.id, member.row.text("Name") or member.id, state, owner, error_of(member.row, state))

@@ -17,6 +17,7 @@ ISOLATED = 1
 QUARANTINED = 2
 DRAIN_FAILED = 16
 AVOID_PLACEMENT = 32
+SPACE_DEGRADED = 5987  # Win32
 RETURNING = 1
 RETURN_FAILED = 3
 SITE = "site:"
@@ -100,6 +101,8 @@ def _information(row: Record, state: NodeState, drain: DrainState) -> Message:
         return say("windows-node-quarantined")
     if drain is DrainState.FAILED or _flags(row) & DRAIN_FAILED:
         code = row.number("DrainErrorCode", UNLIMITED)
+        if code is not None and code & 0xFFFF == SPACE_DEGRADED:  # also as an HRESULT
+            return say("storage-degraded")
         return say("windows-drain-error", error=code) if code else say("windows-drain-failed")
     return NOTHING
 

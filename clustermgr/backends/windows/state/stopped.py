@@ -3,7 +3,7 @@
 from clustermgr.backends.windows.state.draft import Draft
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
-from clusters.domain.messages import NOTHING
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
@@ -34,7 +34,8 @@ def stopped(draft: Draft) -> State:
     for disk in draft.all(Disk):
         draft.put(updated(disk, state=DiskState.OFFLINE))
     for pool in draft.all(StoragePool):
-        draft.put(updated(pool, state=ResourceState.OFFLINE, information=NOTHING))
+        unread = say("windows-pool-cluster-stopped")
+        draft.put(updated(pool, state=ResourceState.OFFLINE, information=NOTHING, unread=unread, drives_unread=unread))
     for access in draft.all(VolumeAccess):
         draft.put(updated(access, state=AccessState.UNAVAILABLE, reason="NodeDown"))
     for witness in draft.all(Witness):

@@ -187,6 +187,31 @@ ASSUMPTIONS = {
         lazy("The console refuses patching."),
         lazy("Use the updates of Azure Local."),
     ),
+    "pool-rights": Assumption(
+        lazy("The account sees storage pools."),
+        lazy("Their health is unknown; patching waits."),
+        CHECK_RIGHTS,
+        confirmed_by="self-test-pools-linked",
+        refuted_by=("windows-pool-not-listed",),
+    ),
+    "pool-statuses": Assumption(
+        lazy("Storage statuses have the published numbers."),
+        lazy("Words work too. Other numbers stop patching."),
+        REPORT,
+        refuted_by=("self-test-pool-status-unknown",),
+    ),
+    "pool-links": Assumption(
+        lazy("Pool disks name their nodes and resources."),
+        lazy("Volumes are matched by name; verdicts are unknown."),
+        REPORT,
+        confirmed_by="self-test-pools-linked",
+        refuted_by=("self-test-pools-unlinked",),
+    ),
+    "storage-maintenance": Assumption(
+        lazy("Storage maintenance mode works remotely."),
+        lazy("Patching stops before the restart."),
+        lazy("Install the updates on the node itself."),
+    ),
     "update-task": Assumption(
         lazy("The update task starts remotely."),
         lazy("Patching fails with Windows' error."),

@@ -7,6 +7,9 @@ from clusters.presenters.words.sentences import Sentences
 SUBJECTS = {
     "cluster": lazy("the configuration of the cluster"),
     "storage": lazy("the disks and volumes"),
+    "pools": lazy("the storage pools"),
+    "physical-disks": lazy("the physical disks of the storage pools"),
+    "faults": lazy("the faults of the Health Service"),
     "access": lazy("the access of nodes to shared volumes"),
     "states": lazy("the states of its virtual machines"),
     "all-machines": lazy("the virtual machines of the other nodes"),

@@ -23,6 +23,7 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState
 
 NODE_PAUSED = 5070  # Win32
+DEGRADED = "storage-degraded"
 ENDED = "ended"
 TO_BE_CANCELLED = "to be cancelled"
 MAX_REASONS = 3
@@ -124,7 +125,8 @@ def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
     if not view.expect(has_begun or is_settled):
         return ""
     if node.drain is DrainState.FAILED and (view.is_late or before.drain is not DrainState.FAILED):
-        raise Failed(_failure(view.state, command, staying) if staying else node.information)
+        is_about_roles = staying and node.information.code != DEGRADED
+        raise Failed(_failure(view.state, command, staying) if is_about_roles else node.information)
     if not view.is_late:
         return ""
     if not node.paused:

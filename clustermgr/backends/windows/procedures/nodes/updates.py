@@ -15,6 +15,7 @@ from clustermgr.backends.windows.procedures.nodes.membership import has_left, is
 from clustermgr.backends.windows.procedures.nodes.shutdowns import SLOWER as SLOWER_SHUTDOWN
 from clustermgr.backends.windows.procedures.nodes.shutdowns import Position, read_joins, send_shutdown
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
+from clustermgr.backends.windows.procedures.pool_health import read_pools
 from clustermgr.backends.windows.procedures.stop_gate import UPDATING, stop_gate
 from clustermgr.backends.windows.state.editions import against_windows_update
 from clustermgr.maintenance.domain.patching import updates
@@ -29,7 +30,8 @@ from clustermgr.maintenance.domain.patching.updates import (
 )
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
-from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.pools.settling import settling
 from clusters.domain.requests.out_of_service import against_restart, is_emptied
 from clusters.domain.values.node_states import IN_SERVICE
 
@@ -108,7 +110,7 @@ class _Rounds:
                 return say("windows-updates-node-down", node=node.id)
             if not is_emptied(state, node):
                 return say("windows-updates-need-drain", node=node.id)
-            return against_restart(state, node.id)
+            return await _unknown_storage(self._run) or against_restart(self._run.state, node.id)
 
         reason = await self._run.step(self._name(name), refusal)
         if self._run.remember(self._name(f"{name} cancelled"), lambda: self._run.is_cancel_requested):
@@ -234,6 +236,12 @@ class _Rounds:
 
     def _name(self, step: str) -> str:
         return f"round {self.installation.round}: {step}"
+
+
+async def _unknown_storage(run: Run) -> Message:
+    unread = await read_pools(run)
+    storage = settling(run.state)
+    return unread or (storage.why if storage.is_unknown else NOTHING)
 
 
 def _result(found: TaskState, report: Report) -> int:

@@ -19,7 +19,8 @@ from clustermgr.backends.windows.selftest.anonymising.pseudonyms import Pseudony
 from clustermgr.backends.windows.tables import Row, Table
 
 FREE_TEXTS = frozenset(
-    "Notes Message Description Location ErrorDescription GuestOperatingSystem Category Keywords".split()
+    "Notes Message Description Location ErrorDescription GuestOperatingSystem Category Keywords "
+    "Reason RecommendedActions FaultingObjectDescription FaultingObjectLocation PhysicalLocation SerialNumber".split()
 )
 """Columns with sentences. No other value refers to them."""
 SENTENCE = re.compile(r" [^ ,;]+ [^ ,;]+ [^ ]")  # four words in a row

@@ -28,6 +28,8 @@ COLUMNS = {
     NUMBER: "nodes.Id StatusInformation ResourceSpecificData1 LastOperationStatusCode IPv6PrefixLengths Size FreeSpace "
     "TotalSize FileSize SizeOfSystemFiles MemoryUsage MemoryCapacity MemoryStartup MemoryMinimum MemoryMaximum UpTime "
     "OperationalStatus ReadBytesPersec WriteBytesPersec BytesReceivedPersec BytesSentPersec Timestamp_Sys100NS",
+    r"\d{1,20}": "members.Id AllocatedSize FootprintOnPool BytesProcessed BytesTotal",
+    "Simple|Mirror|Parity": "ResiliencySettingName",
     TIME: "Time CreationTime cluster.Value",
     VERSION: "PowerShell IntegrationServicesVersion",
     IDENTIFIER: "cluster.Name problems.Table log.Names EventProperty FaultState",

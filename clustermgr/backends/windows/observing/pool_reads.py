@@ -1,0 +1,45 @@
+"""Whether the storage pools are read, and on which node."""
+
+import math
+import time
+from collections.abc import Iterable
+
+from clustermgr.backends.windows.observing.node_choice import NodeChoice
+from clustermgr.backends.windows.options import Address
+from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
+from clusters.domain.messages import say
+from clusters.domain.pools.items import StoragePool
+from clusters.domain.pools.resilience import has_direct_storage
+from clusters.domain.state import State
+
+AVOID_SECONDS = 900.0
+
+
+def has_pools(state: State) -> bool:
+    return bool(state.all(StoragePool)) or has_direct_storage(state)
+
+
+class PoolNodeChoice:
+    """Any node answers for the pools, but one that has just started can take minutes."""
+
+    def __init__(self, choice: NodeChoice) -> None:
+        self._choice = choice
+        self._avoided_at: dict[str, float] = {}
+
+    def avoid(self, nodes: Iterable[str]) -> None:
+        self._avoided_at |= dict.fromkeys(map(str.casefold, nodes), time.monotonic())
+
+    def best(self) -> Address | None:
+        recently = time.monotonic() - AVOID_SECONDS
+
+        def avoided_at(address: Address) -> float:
+            return max(self._avoided_at.get(address.name.casefold(), -math.inf), recently)
+
+        active = (address for address in self._choice.candidates() if address.name.casefold() in self._choice.active)
+        return min(active, key=avoided_at, default=self._choice.current)
+
+    def note_failure(self, address: Address, error: RemotingError) -> None:
+        """Prefer the other nodes. If the endpoint is too old, the error gets that as its reason."""
+        self.avoid([address.name])
+        if isinstance(error, CallRefused) and error.error_id == "CommandNotFoundException":
+            error.message = say("windows-pool-needs-endpoint")

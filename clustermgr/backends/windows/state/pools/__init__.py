@@ -1,0 +1,1 @@
+"""Storage pools, with their virtual disks, physical disks and repairs."""
