@@ -42,7 +42,9 @@ def main() -> None:
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("python -m tests.winlab", description=__doc__)
     source = parser.add_mutually_exclusive_group()
-    source.add_argument("--sample", choices=("amsterdam", "large"), help="a demo cluster instead of a size")
+    source.add_argument(
+        "--sample", choices=("amsterdam", "rotterdam", "large"), help="a demo cluster instead of a size"
+    )
     source.add_argument("--scenario", type=Path, help="the cluster that the first block of this file creates")
     source.add_argument("--clusters", type=_positive, default=1, help="number of clusters of this size")
     parser.add_argument("--version", type=_version, default="2025", help=f"of Windows Server: {', '.join(BUILDS)}")

@@ -68,8 +68,8 @@ class Lab:
 
     @classmethod
     def sample(cls, name: str = "amsterdam", *, german: bool = False) -> Self:
-        """`name`: "amsterdam" or "large"."""
-        return cls(_calm({"amsterdam": samples.amsterdam, "large": samples.large}[name](_now())), german=german)
+        """`name`: "amsterdam", "rotterdam" (with a pool) or "large"."""
+        return cls(_calm(getattr(samples, name)(_now())), german=german)
 
     @classmethod
     def scenario(cls, text: str, *, german: bool = False) -> Self:

@@ -124,6 +124,8 @@ class UpdateTask:
         message, node = f"{failed} of {count} updates failed." if failed else "", engine.facts.find(Node, self.node)
         if not found.restarts:
             self._end(20 if failed else 10 if count else 0, message)
+        elif dict(engine.facts.cluster.properties).get("S2DEnabled") == "1":
+            self._end(12, message)
         elif found.restarts_itself and node and is_emptied(engine.state(), node) and not self._has_machines(engine):
             self._end(11, message)
             self._begin(engine, "restart")

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from clustermgr.backends.simulator.scenario.language import ScenarioError
 from clusters.domain.items import Disk, GroupSet, Network, Node, Resource, Role
 from clusters.domain.messages import Message
+from clusters.domain.pools.items import PoolVirtualDisk, StoragePool
 from clusters.domain.states import INTERNAL_ROLES
 from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
@@ -23,6 +24,8 @@ REFERENCES = {
     **dict.fromkeys(("disk", "volume"), Disk),
     **dict.fromkeys(("depends_on", "depends_on_any"), Resource),
     "network": Network,
+    "pool": StoragePool,
+    "virtual_disk": PoolVirtualDisk,
 }
 """The fields that contain ids, with the kind of their objects."""
 UNORDERED = frozenset({"depends_on", "depends_on_any", "possible_owners", "unreachable_from"})

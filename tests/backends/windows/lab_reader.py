@@ -4,7 +4,8 @@ from collections import deque
 from itertools import count
 
 from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
-from clustermgr.backends.windows.reads import Part, Read, Reply
+from clustermgr.backends.windows.observing.pool_reads import has_pools
+from clustermgr.backends.windows.reads import OF_POOLS, Part, Read, Reply
 from clustermgr.backends.windows.tables import parse_tables
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -51,6 +52,7 @@ class LabReader:
         self.follow_events()
         self.read(Read(Part.CLUSTER))
         self.read(*map(Read, (Part.STORAGE, Part.MACHINES, Part.ROLES, Part.MOVES)))
+        self.read(*map(Read, OF_POOLS if has_pools(self.state) else ()))
         nodes = [node.name for node in self.state.nodes() if node.state in IN_SERVICE]
         self.read(*(Read(part, node) for node in nodes for part in (Part.HOST, Part.LOAD)))
         self.read(*dict.fromkeys(read for role in self.state.all(Role) for read in self.mirror.details(role.id)))

@@ -129,6 +129,7 @@ OTHER_DRAIN = Allowed("Windows shows neither arriving roles nor a repeated drain
 DISK_WITNESS = Allowed("in Windows, a disk witness and its disk are one resource", _witness_differs_from_its_disk)
 
 UNREPORTED = {
+    "virtual-disk.outdated_on": WITHOUT_SOURCE,
     **dict.fromkeys(("host-offer", "node.cpus", "node.hardware", "node.memory_mb"), UNREAD_NODE),
     **dict.fromkeys(("vm.boot_order", "vm.checkpoints.has_memory", "vm.disks.size_mb"), UNREAD_MACHINE),
     **dict.fromkeys(("vm.disks.used_mb", "vm.dvd", "vm.secure_boot"), UNREAD_MACHINE),
@@ -219,7 +220,7 @@ ONLY_IN_WINDOWS = {
         (
             "cluster.properties.Description", "cluster.properties.Domain", "cluster.properties.RecentEventsResetTime",
             "cluster.read_only_properties", "cluster.remarks",
-            "disk.number", "disk.path", "resource.setting", "vm.adapters.mac",
+            "disk.number", "disk.path", "pool.faults", "resource.setting", "vm.adapters.mac",
             "vm.created_at", "vm.disks.path", "vm.firmware", "vm.has_tpm", "vm.integration_services",
             "vm.processor_compatibility", "vm.remarks", "vm.start_delay_s", "vm.uuid", "vm.warnings",
         ),

@@ -33,6 +33,7 @@ function global:shutdown.exe { $Windows.Down = $args -join ' ' }
 function global:Get-Service($Name) { if ($(if ($Name -eq 'vmms') { $Windows.Machines } else { $Windows.Node })) { [pscustomobject]@{ Status = 'Running' } } }
 function global:Get-VM { if ($Windows.Machines -eq 'lost') { throw 'no connection' }; $Windows.Machines | ForEach-Object { [pscustomobject]@{ State = $_ } } }
 function global:Get-ClusterNode { if ($Windows.Node -eq 'lost') { throw 'no connection' }; [pscustomobject]@{ Name = 'N1'; State = $Windows.Node } }
+function global:Get-Cluster { [pscustomobject]@{ S2DEnabled = $Windows['Direct'] } }
 function global:Get-ClusterGroup { $Windows.Groups | ForEach-Object { [pscustomobject]@{ OwnerNode = [pscustomobject]@{ Name = $_[0] }; State = $_[1] } } }
 
 Copy-Item "$product/powershell/Install-Updates.ps1" $folder
@@ -63,13 +64,14 @@ Test-Update 'restart, no cluster' "11 11 ended [a 2]  $down" 'a' @{ Restart = $t
 Test-Update 'restart, node is up' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Up' }
 Test-Update 'restart, node still runs a role' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Paused'; Groups = @(@('N2', 'Online'), @('N1', 'Online')) }
 Test-Update 'restart, node is drained' "11 11 ended [a 2]  $down" 'a' @{ Restart = $true; Node = 'Paused'; Groups = @(@('N2', 'Online'), @('N1', 'Offline')) }
+Test-Update 'restart, Storage Spaces Direct' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Paused'; Direct = 1 }
 Test-Update 'restart, no answer from the cluster' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'lost' }
 Test-Update 'restart, a machine that is no role runs' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Paused'; Machines = 'Off', 'Running' }
 Test-Update 'restart, machines are off or saved' "11 11 ended [a 2]  $down" 'a' @{ Restart = $true; Node = 'Paused'; Machines = 'Off', 'Saved' }
 Test-Update 'restart, no answer from Hyper-V' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Paused'; Machines = 'lost' }
 Test-Update 'restart from before' "11 11 ended []  $down" 'a' @{ Before = $true }
 Test-Update 'restart from before, and no updates' '12 12 ended []' @() @{ Before = $true; Node = 'Up' }
-foreach ($name in 'New-Object', 'shutdown.exe', 'Get-ClusterNode', 'Get-ClusterGroup', 'Get-VM') { Remove-Item "function:$name" }
+foreach ($name in 'New-Object', 'shutdown.exe', 'Get-ClusterNode', 'Get-Cluster', 'Get-ClusterGroup', 'Get-VM') { Remove-Item "function:$name" }
 
 # ---- install.ps1 and uninstall.ps1 with functions instead of Windows' registration ---------------------------------
 

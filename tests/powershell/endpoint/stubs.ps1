@@ -76,6 +76,9 @@ function New-StubModule([string]$Folder) {
         [System.IO.File]::Copy("$Folder/Stubs.dll", "$Folder/$name/Stubs.dll")  # PowerShell imports the same file only once
         [System.IO.File]::WriteAllText("$Folder/$name/$name.psd1", "@{ RootModule = 'Stubs.dll'; ModuleVersion = '1.0'; CmdletsToExport = '$($parts[$name] -join "', '")' }")
     }
+    [void][System.IO.Directory]::CreateDirectory("$Folder/Storage")
+    [System.IO.File]::WriteAllText("$Folder/Storage/Storage.psm1", 'function Get-StorageFaultDomain { [pscustomobject]@{ FriendlyName = "2" } }
+        function Enable-StorageMaintenanceMode { }; function Disable-StorageMaintenanceMode { }')
     $wmi = 'function Get-CimInstance { param($Namespace, $Query, $ClassName) if ($Query -like "*Physical Disk*") { [pscustomobject]@{ Id = 1 } }
             if ($Query -like "*ConcreteJob*") { [pscustomobject]@{ InstanceID = "55555555-5555-4555-8555-555555555555"; JobType = 307 } } }',
         'function Invoke-CimMethod { [pscustomobject]@{ ReturnValue = 0 } }',

@@ -5,7 +5,7 @@ $ErrorActionPreference = 'Stop'
 [cultureinfo]::CurrentCulture = 'tr-TR'  # with a decimal comma, and another capital i
 $env:COMPUTERNAME = 'N1'
 . "$PSScriptRoot/../module/stubs.ps1"
-Import-Cluster ([System.IO.File]::ReadAllText("$PSScriptRoot/../module/cluster.txt"))
+Import-ClusterWithPool
 $folder = [System.IO.Path]::GetDirectoryName($Script)
 
 function global:Get-VMSwitch {

@@ -29,7 +29,7 @@ def resume(call: Call, failback: str | int = "NoFailback") -> None:
 
 
 @translates("", "Set-WsfcStorageMaintenance")
-def set_storage_maintenance(call: Call, id: str, enabled: bool) -> Command:
+def set_storage_maintenance(call: Call, id: str, enabled: bool) -> Command:  # noqa: A002
     nodes = {str(number): node for node, number in call.lab.view.node_numbers.items()}
     if id not in nodes:
         refuse(say("no-such-node", node=id))

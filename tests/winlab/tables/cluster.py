@@ -27,6 +27,7 @@ RULE_TYPES = {RuleType.SAME_SITE: 1, RuleType.SAME_NODE: 2, RuleType.DIFFERENT_S
 TRIGGERS = {"delay": 1, "online": 2}
 SITE = 1000
 NO_NODE_AVAILABLE = 5036
+SPACE_DEGRADED = 5987
 ELSEWHERE = ("MoveTypeThreshold", "MaximumVirtualMachineMigrations", "RootMemoryReserved")  # not of Get-Cluster
 
 
@@ -122,9 +123,10 @@ def _node(view: View, node: Node, is_failing_back: bool) -> Row:
         domains = [f"Site:{node.site}"] if node.site else None
         row = row._replace(StatusInformation=NODE_FLAGS.get(node.state, 0), FaultDomain=domains)
     if view.build >= W2022:
+        error = SPACE_DEGRADED if node.information.code == "storage-degraded" else NO_NODE_AVAILABLE
         row = row._replace(
             StatusInformation=row.StatusInformation or DRAIN_FLAGS.get(node.drain, 0),
-            DrainErrorCode=NO_NODE_AVAILABLE if node.drain is DrainState.FAILED else 0,
+            DrainErrorCode=error if node.drain is DrainState.FAILED else 0,
             NodeFailbackStatus=0 if node.id not in view.failbacks else 1 if is_failing_back else 2,
         )
     return row

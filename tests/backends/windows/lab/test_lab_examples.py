@@ -2,15 +2,18 @@
 
 import pytest
 
+from clusters.domain.pools.maintenance_mode import drives_in_maintenance
 from tests.backends.windows.lab.example_calls import EXAMPLES, PIPELINES, example_lab, send_example
 from tests.backends.windows.lab.example_effects import EFFECTS
 from tests.winlab import binding
+from tests.winlab.lab import Lab
 from tests.winlab.server.output import Error
 
 NOT_IN_LAB = {
     "set-resource: name and own monitor": "SeparateMonitor",
 }
 WITH_FILES = {"read-cluster-log", "validate"}  # they change nothing, and are tested with their files
+WITH_POOL = {"set-storage-maintenance: start": True, "set-storage-maintenance: end": False}
 NOT_IN_2012_R2 = {
     "set-vm: static memory": "the machine is running",
     "set-vm: new adapter": "the machine is running",
@@ -32,7 +35,7 @@ def test_powershell_binds_every_example():
 
 
 def test_every_example_is_tested():
-    assert sorted([*EFFECTS, *NOT_IN_LAB, *WITH_FILES]) == sorted(EXAMPLES)
+    assert sorted([*EFFECTS, *NOT_IN_LAB, *WITH_FILES, *WITH_POOL]) == sorted(EXAMPLES)
     assert len(EXAMPLES) == len(PIPELINES["commands"])
 
 
@@ -56,6 +59,14 @@ def test_the_lab_says_what_it_cannot_carry_out(name):
         send_example(example_lab(), name)
     assert raised.value.error_id == "NotInLab"
     assert NOT_IN_LAB[name] in raised.value.text
+
+
+def test_the_examples_for_a_pool_have_their_effects():
+    lab = Lab.sized("2019", machines=1, pool="three-way-mirror")
+    lab.run("drain N2\nsettle")
+    for name, is_on in WITH_POOL.items():
+        send_example(lab, name)
+        assert bool(drives_in_maintenance(lab.engine.facts, "N2")) is is_on
 
 
 def prepare(lab, effect):

@@ -56,7 +56,9 @@ def busy_parts():
     lab = Lab.scenario(BUSY)
     events = lab.nodes["N1"].subscriptions["test"] = deque()
     lab.run(lab.script.blocks[0].lines)
-    return every_part(lab) + [json.loads(text) for text in texts_of("events", list(events))]
+    pooled = Lab.sized(nodes=4, machines=1, pool="mirror-accelerated-parity")
+    pooled.run("fail power N4\nrun 5m")
+    return every_part(lab) + every_part(pooled) + [json.loads(text) for text in texts_of("events", list(events))]
 
 
 def types_by_column(parts):
@@ -134,6 +136,8 @@ def test_values_fit_the_classes_of_windows():
         ("machines-of-node", "Get-WsfcMachine", {}),
         ("machine", "Get-WsfcMachine", {"Id": ""}),
         ("machine-files", "Get-WsfcMachine", {"Id": "", "Files": True}),
+        ("pools", "Get-WsfcPool", {}),
+        ("pool-disks", "Get-WsfcPool", {"Disks": True}),
         ("log", "Get-WsfcLog", {"Log": "System"}),
     ],
 )

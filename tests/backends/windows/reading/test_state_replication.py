@@ -62,7 +62,9 @@ def test_a_stopped_cluster_has_no_healthy_replication_and_no_pool_online():
 
 def test_a_pool_is_no_role_and_follows_its_group():
     observed = Observed().take_snapshot(with_pool())
-    assert observed.state.all(StoragePool) == (StoragePool(POOL, "Pool 1", ResourceState.ONLINE, "2"),)
+    (pool,) = observed.state.all(StoragePool)
+    assert (pool.id, pool.name, pool.state, pool.owner) == (POOL, "Pool 1", ResourceState.ONLINE, "2")
+    assert (pool.health, pool.unread.code) == ("unknown", "windows-pool-being-read")
     assert observed.state.find(Role, GROUP) is None
     observed.take_groups(with_pool(4), GROUP)
     assert observed.find(StoragePool, POOL).state is ResourceState.FAILED

@@ -13,7 +13,7 @@ READ = "self-test-read"
 
 @pytest.mark.slow
 async def test_healthy_cluster_passes_and_is_only_read(winlab):
-    lab = winlab(nodes=2, machines=4)
+    lab = winlab(nodes=2, machines=4, pool="two-way-mirror")
     measurements = await measure(lab)
     found = codes(measurements)
     assert not report(measurements).has_failed
@@ -26,7 +26,14 @@ async def test_healthy_cluster_passes_and_is_only_read(winlab):
         "self-test-versions", "self-test-has-rights", "self-test-counters-found",
     ]  # fmt: skip
     commands = {name for node in lab.nodes.values() for steps in node.calls for name, _parameters in steps}
-    assert commands <= {"Get-WsfcSnapshot", "Get-WsfcMachine", "Get-WsfcLog", "Watch-WsfcCluster", "Measure-Object"}
+    assert commands <= {
+        "Get-WsfcSnapshot",
+        "Get-WsfcMachine",
+        "Get-WsfcPool",
+        "Get-WsfcLog",
+        "Watch-WsfcCluster",
+        "Measure-Object",
+    }
 
 
 @pytest.mark.simulation

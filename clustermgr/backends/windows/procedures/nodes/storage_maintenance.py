@@ -84,7 +84,7 @@ async def _change(run: Run, name: str, node: str, *, on: bool) -> Message:
     is_reached = _has_started if on else _has_ended
     end = time.monotonic() + run.timing.unanswered_s
     while not (unread := await read_pools(run)):
-        if is_reached(run.state, node):
+        if is_reached(run.state, node) and (not failure or _is_understood(run.state, node)):
             return NOTHING
         if failure or time.monotonic() >= end:
             break
@@ -105,4 +105,12 @@ def _has_started(state: State, node: str) -> bool:
 
 def _has_ended(state: State, node: str) -> bool:
     """A lost drive would return in the mode, so it counts too. So does one whose node is unknown."""
-    return not any(one.is_in_maintenance for one in (*_drives(state, node), *_drives(state, "")))
+    drives = _drives(state, node)
+    have_returned = not drives or not all(one.is_lost for one in drives)
+    return have_returned and not any(one.is_in_maintenance for one in (*drives, *_drives(state, "")))
+
+
+def _is_understood(state: State, node: str) -> bool:
+    """A status that the console does not know may be the mode."""
+    drives = (*_drives(state, node), *_drives(state, ""))
+    return all(one.status and set(StorageStatus).issuperset(one.status) for one in drives)

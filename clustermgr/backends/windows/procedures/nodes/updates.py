@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Ende
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE
+from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.nodes import update_task as task
 from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member
 from clustermgr.backends.windows.procedures.nodes.shutdowns import SLOWER as SLOWER_SHUTDOWN
@@ -30,7 +31,8 @@ from clustermgr.maintenance.domain.patching.updates import (
 )
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
-from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.pools.settling import settling
 from clusters.domain.requests.out_of_service import against_restart, is_emptied
 from clusters.domain.values.node_states import IN_SERVICE
@@ -92,7 +94,7 @@ class _Rounds:
         if result == task.NEEDS_RESTART:
             await self._require("may restart")
             self._was_down = False
-            is_accepted = await send_shutdown(run, self._name("restart"), node, self._gate, restart=True)
+            is_accepted = await send_shutdown(run, self._name("restart"), node, self._restart_gate, restart=True)
         if result in (task.RESTARTS, task.NEEDS_RESTART):
             await self._restart(position, is_accepted=is_accepted)
         elif result not in (task.UP_TO_DATE, task.INSTALLED):
@@ -110,13 +112,19 @@ class _Rounds:
                 return say("windows-updates-node-down", node=node.id)
             if not is_emptied(state, node):
                 return say("windows-updates-need-drain", node=node.id)
-            return await _unknown_storage(self._run) or against_restart(self._run.state, node.id)
+            return await _against_restart(self._run, node.id)
 
         reason = await self._run.step(self._name(name), refusal)
         if self._run.remember(self._name(f"{name} cancelled"), lambda: self._run.is_cancel_requested):
             raise Cancelled(say("windows-updates-cancelled", node=self._node.id))
         if reason:
             raise Failed(reason)
+
+    async def _restart_gate(self) -> datetime:
+        """A stored step says nothing about the storage after the console has been away."""
+        if has_direct_storage(self._run.state):
+            refuse(await _against_restart(self._run, self._node.id))
+        return await self._gate()
 
     async def _before(self) -> Before:
         found = await (self._read() if self.installation.round > 1 else task.read_task(self._run, self._node.id))
@@ -238,10 +246,10 @@ class _Rounds:
         return f"round {self.installation.round}: {step}"
 
 
-async def _unknown_storage(run: Run) -> Message:
+async def _against_restart(run: Run, node: str) -> Message:
     unread = await read_pools(run)
     storage = settling(run.state)
-    return unread or (storage.why if storage.is_unknown else NOTHING)
+    return unread or (storage.why if storage.is_unknown else against_restart(run.state, node))
 
 
 def _result(found: TaskState, report: Report) -> int:
