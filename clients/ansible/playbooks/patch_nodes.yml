@@ -31,6 +31,7 @@
     clustermgr.console.node_drained:
       force: "{{ patch_force | default(false) }}"
       only_if_safe: true
+      timeout: 10800 # includes two hours for the repair of Storage Spaces Direct
       ignore_refusals: "{{ patch_ignore_refusals | default([]) }}"
   vars:
     reason: "{{ patch_reason | default('Patching') }}"
@@ -64,16 +65,40 @@
       become: false
       when: patch_restart | default(false) | bool
 
-    - name: Restart the node
-      clustermgr.console.action:
-        name: restart-node
-        objects: ["{{ console_id }}"]
-        # The console then checks again at the start. It cannot leave out single checks.
-        only_if_safe: "{{ not patch_force | default(false) | bool and not patch_ignore_refusals | default([]) }}"
-        reason: "{{ reason }}"
+    - name: Restart the node, in storage maintenance mode if Storage Spaces Direct needs that
       delegate_to: localhost
       become: false
       when: patch_restart | default(false) | bool
+      vars:
+        needs_mode: "{{ drained.needs_storage_maintenance | default(false) and not ansible_check_mode }}"
+      block:
+        - name: Start storage maintenance mode
+          clustermgr.console.action:
+            name: start-storage-maintenance
+            objects: ["{{ console_id }}"]
+            reason: "{{ reason }}"
+          when: needs_mode | bool
+          register: started
+          failed_when: started is failed and started.code | default('') != 'storage-maintenance-has-started'
+
+        - name: Restart the node
+          clustermgr.console.action:
+            name: restart-node
+            objects: ["{{ console_id }}"]
+            # The console then checks again at the start. It cannot leave out single checks.
+            only_if_safe: "{{ not patch_force | default(false) | bool and not patch_ignore_refusals | default([]) }}"
+            reason: "{{ reason }}"
+      always:
+        - name: End storage maintenance mode, also after a failure
+          clustermgr.console.action:
+            name: end-storage-maintenance
+            objects: ["{{ console_id }}"]
+            reason: "{{ reason }}"
+          when: needs_mode | bool
+          register: ended
+          until: ended is not failed # the node may still be restarting
+          retries: 120
+          delay: 15
 
     - name: Resume the node, unless it was paused before
       clustermgr.console.node_drained:

@@ -7,6 +7,7 @@ from django.utils import timezone
 from pydantic import Field
 
 from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN
+from clustermgr.maintenance.domain.patching.repairs import against_leaving
 from clustermgr.maintenance.services import checks_for_programs
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.finding import find
@@ -15,6 +16,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.messages import say
+from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.requests.scopes import Scope
 from clusters.presenters.words.names import names_of
 
@@ -27,6 +29,12 @@ class PatchingCheck(Output):
     verdict: Annotated[VerdictValue, Field(description="Whether the drain and the restart of the node lose anything.")]
     ask_again: Annotated[
         bool, Field(description="The console is still reading Cluster-Aware Updating. Ask again in a second.")
+    ]
+    waits_for_storage: Annotated[
+        bool, Field(description="A run would wait: the volumes of Storage Spaces Direct are not known to be healthy.")
+    ]
+    needs_storage_maintenance: Annotated[
+        bool, Field(description="Start storage maintenance mode before the restart, and end it afterwards.")
     ]
 
 
@@ -57,5 +65,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
             refusals=refusals,
             verdict=verdict_json(verdict, names),
             ask_again=ask_again,
+            waits_for_storage=bool(against_leaving(state, checked.id)),
+            needs_storage_maintenance=needs_maintenance_step(state),
         )
     )

@@ -16,6 +16,10 @@ from clusters.api.tasks.shared_fields import message_or_null
 from clusters.presenters.words.names import Names
 
 Decision = Literal["confirm", "skip", "retry", "go-on", "pause", "resume", "stop", "end"]
+Stage = Literal[
+    "waiting", "draining", "storage-maintenance", "drained", "patching", "restarting", "returning", "repairing", "done",
+    "failed", "skipped",
+]  # fmt: skip
 Method = Literal["wait", "restart", "command"]
 Status = Literal["scheduled", "running", "waiting", "paused", "stopping", "succeeded", "incomplete"]
 
@@ -29,11 +33,16 @@ class PatchingUpdate(Output):
 class PatchingNode(Output):
     id: str
     name: str
-    stage: Literal["waiting", "draining", "drained", "patching", "restarting", "returning", "done", "failed", "skipped"]
+    stage: Stage
     is_patched: Annotated[bool, Field(description="The node is back in service after it was patched.")]
     needs_decision: bool
     decisions: Annotated[list[Decision], Field(description="What can be decided about this node now.")]
     message: Annotated[MessageOut | None, Field(description="What the node waits for, or why it has failed.")]
+    storage_maintenance: Annotated[
+        Literal["unused", "on", "due", "ending", "off", "left"],
+        Field(description="due: the run ends the mode as soon as it can. left: a person has to end it."),
+    ]
+    storage_problem: Annotated[MessageOut | None, Field(description="Why the run cannot end that mode now.")]
     began_at: datetime | None
     restarted_at: datetime | None
     finished_at: datetime | None
@@ -55,6 +64,7 @@ class PatchingRun(Output):
     progress: Annotated[int, Field(description="In percent.")]
     detail: str
     message: Annotated[MessageOut | None, Field(description="Why the console has paused the run.")]
+    waits_for_storage_since: Annotated[datetime | None, Field(description="After two hours, the run is paused.")]
     method: Method
     unattended: bool
     fail_back: bool
@@ -81,6 +91,7 @@ def describe_run(slug: str, row: Row, names: Names) -> PatchingRun:
         "progress": 100 * steps_done(run) // (len(run.nodes) * STEPS or 1),
         "detail": run_summary(run, names, has_ended),
         "message": message_or_null(run.message, names),
+        "waits_for_storage_since": None if has_ended else run.storage_wait_since,
         "method": "command" if run.runs_command else "restart" if run.restarts else "wait",
         "unattended": run.unattended,
         "fail_back": run.fails_back,
@@ -104,7 +115,7 @@ def status_of(run: Run, has_ended: bool) -> Status:
     """Return the state of the run in one word."""
     if has_ended:
         return "succeeded" if run.nodes and all(work.was_patched for work in run.nodes) else "incomplete"
-    if any(map(_needs_decision, run.nodes)):
+    if run.mode_problem or any(map(_needs_decision, run.nodes)):
         return "waiting"
     if run.paused or run.stopping:
         return "paused" if run.paused else "stopping"
@@ -127,6 +138,8 @@ def _node(run: Run, work: NodeWork, has_ended: bool, names: Names) -> PatchingNo
         "needs_decision": not has_ended and _needs_decision(work),
         "decisions": [] if has_ended else cast(list[Decision], list(choices.for_node(run, work))),
         "message": message_or_null(work.message, names),
+        "storage_maintenance": work.storage_mode.phase.value,
+        "storage_problem": message_or_null(work.storage_mode.problem, names),
         "began_at": began_at,
         "restarted_at": restarted_at,
         "finished_at": finished_at,

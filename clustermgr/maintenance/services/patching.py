@@ -11,14 +11,14 @@ from asgiref.sync import async_to_sync
 from django.db import transaction
 from django.utils import timezone
 
+from clustermgr.maintenance.domain.patching.mode_ending import not_ended
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
+from clustermgr.maintenance.domain.patching.requests import Request, RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
 from clustermgr.maintenance.domain.patching.steps import (
-    RequestResult,
     continue_run,
     continue_unseen,
     leaving_nodes,
-    requests,
 )
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clustermgr.maintenance.models import PatchingRun
@@ -35,6 +35,7 @@ from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.approvals import Topic
 from clusters.domain.requests.out_of_service import against_command, against_start, version_without_drain
 from clusters.domain.state import State
@@ -73,6 +74,8 @@ def start(
         raise approvals.AwaitsApproval(approvals.store(cluster, user, _proposal(cluster, state, run, now), reason))
     if version_without_drain(state):  # the cluster does not know which roles were on the node
         run = replace(run, fails_back=False)
+    if has_direct_storage(state):
+        run = replace(run, at_once=1)
     with transaction.atomic():
         row = RUNS.start(cluster, run, user, reason, now)  # first, because its lock keeps new operations out
         if refusal := _against_other_updates(cluster, state, run, now):
@@ -234,18 +237,20 @@ def _request(row: PatchingRun, run: Run, results: Mapping[str, RequestResult]) -
             continue
         try:
             RUNS.request(row, request.command, request.token)
-            RUNS.change(row, partial(_with_message, node=request.node, message=NOTHING))
+            RUNS.change(row, partial(_with_message, request=request, message=NOTHING))
         except Denied:
             RUNS.change(row, partial(_paused_for, why=requesters.why_not(row)))
             return
         except Refused as refused:
             # Another operation uses the node. The next step tries again.
-            RUNS.change(row, partial(_with_message, node=request.node, message=refused.message))
+            RUNS.change(row, partial(_with_message, request=request, message=refused.message))
 
 
-def _with_message(run: Run, node: str, message: Message) -> Run:
-    changed = (replace(work, message=message) if work.node == node else work for work in run.nodes)
-    return replace(run, nodes=tuple(changed))
+def _with_message(run: Run, request: Request, message: Message) -> Run:
+    work = next(work for work in run.nodes if work.node == request.node)
+    if not request.ends_mode:
+        return run.with_node(replace(work, message=message))
+    return run.with_node(replace(work, storage_mode=not_ended(work, message))) if message else run
 
 
 def _results(row: PatchingRun) -> Mapping[str, RequestResult]:

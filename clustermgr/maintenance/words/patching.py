@@ -56,6 +56,26 @@ PATCHING = {
     "patching-is-open": lazy("Another patching run of this cluster is in progress. Open it and stop it first."),
 }
 
+STORAGE = {
+    "patching-waits-for-storage": lazy("Waiting until all volumes are healthy. %(why)s"),
+    "patching-repair-too-long": lazy(
+        "The run is paused, because it has waited %(hours)s hours for healthy volumes. Check the pool for lost or slow "
+        "disks. Then resume the run to wait again, or stop it."
+    ),
+    "patching-mode-ends": lazy("Storage maintenance mode must end on %(node)s first."),
+    "patching-mode-unreachable": lazy(
+        "The disks of %(node)s may still be in storage maintenance mode. The run can end the mode only when the node "
+        "responds."
+    ),
+    "patching-mode-not-ended": lazy(
+        "The run could not end storage maintenance mode on %(node)s, and will try again. %(why)s"
+    ),
+    "patching-mode-until-resumed": lazy(
+        "The disks of %(node)s stay in storage maintenance mode while the node is paused. Check that the node will not "
+        "restart, then resume it."
+    ),
+}
+
 COMMAND = {
     "patch-command-not-set": lazy("This cluster has no patch command. A superuser can set one on the Connection page."),
     "patch-command-needs-drain": lazy("Roles may be running on %(node)s. Drain it before its patch command runs."),
@@ -92,4 +112,4 @@ ENTERED = {
     ),
 }
 
-SENTENCES = Sentences({**PATCHING, **COMMAND, **ENTERED}, {("patch-command-failed", "output"): legible})
+SENTENCES = Sentences({**PATCHING, **STORAGE, **COMMAND, **ENTERED}, {("patch-command-failed", "output"): legible})

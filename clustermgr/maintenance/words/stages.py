@@ -10,10 +10,12 @@ from clusters.presenters.words.states import StateMark
 STAGES = {
     PatchingStage.WAITING: ("queued", "calm", lazy("Waiting")),
     PatchingStage.DRAINING: ("drain", "work", lazy("Draining")),
+    PatchingStage.STORAGE_MAINTENANCE: ("maint", "work", lazy("Starting storage maintenance mode")),
     PatchingStage.DRAINED: ("warn", "warn", lazy("Waiting for you")),
     PatchingStage.PATCHING: ("busy", "work", lazy("Installing updates")),
     PatchingStage.RESTARTING: ("busy", "work", lazy("Restarting")),
     PatchingStage.RETURNING: ("busy", "work", lazy("Roles return")),
+    PatchingStage.REPAIRING: ("queued", "work", lazy("Waiting for repair")),
     PatchingStage.DONE: ("good", "calm", lazy("Patched")),
     PatchingStage.FAILED: ("crit", "crit", lazy("Failed")),
     PatchingStage.SKIPPED: ("off", "calm", lazy("Skipped")),
@@ -35,6 +37,8 @@ def stage_mark(run: Run, work: NodeWork) -> StateMark:
         return StateMark("drain", "work", _("Drained"))
     if work.needs_person and work.stage is not PatchingStage.FAILED:
         return StateMark("warn", "warn", _("Waiting for you"))
+    if work.storage_mode.is_ending and work.stage is PatchingStage.RETURNING:
+        return StateMark("maint", "work", _("Ending storage maintenance mode"))
     is_skipped = work.stage is PatchingStage.DONE and not work.was_patched
     of_stage = STAGES[PatchingStage.SKIPPED if is_skipped else work.stage]
     shape, tone, word = STEPS[work.installation.step] if work.installation else of_stage

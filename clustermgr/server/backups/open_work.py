@@ -11,7 +11,7 @@ from clustermgr.alerts.models import AlertMessage, Silence
 from clustermgr.connections.domain import step_results
 from clustermgr.connections.models import ActionTestRun
 from clustermgr.connections.services import action_tests
-from clustermgr.maintenance.domain.patching.run import hold
+from clustermgr.maintenance.domain.patching.run import RESTORED, hold
 from clustermgr.maintenance.domain.validation.run import abandon
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching, validation
@@ -42,7 +42,7 @@ def end_operations_as_unknown(restore: Restore) -> Iterator[str]:
 
 def hold_patching_runs(restore: Restore) -> Iterator[str]:
     for row in _not_known_as_ended(PatchingRun, restore):
-        if not patching.RUNS.change(row, partial(hold, why=say("patching-restored"))).has_ended:
+        if not patching.RUNS.change(row, partial(hold, why=RESTORED)).has_ended:
             yield f"{row.cluster.slug}: patching run {row.pk} is paused. Check the nodes, then resume or stop it."
 
 

@@ -2,6 +2,8 @@
 
 import pytest
 
+from tests.clients.ansible_collection.cluster_api import ClusterApi
+
 pytestmark = pytest.mark.clients
 
 
@@ -20,6 +22,18 @@ def test_six_nodes_are_patched_one_by_one_while_their_machines_run(ansible, clus
     assert {
         machine["name"]: (machine["owner"], machine["started_at"]) for machine in cluster.items("machines")
     } == before
+
+
+@pytest.mark.thorough
+def test_a_pool_of_2019_gets_storage_maintenance_mode_and_time_for_its_repairs(ansible, served, add_cluster):
+    size = {"sample": "sized", "profile": "2019", "nodes": 3, "machines": 2, "pool": "three-way-mirror"}
+    cluster = ClusterApi(served.url, served.token, add_cluster(**size, began="2026-01-05T08:00+00:00"))
+    cluster.wait_until_observed()
+    cluster.set_clock(100)
+    ansible.patch(cluster.id, "-e", "patch_restart=true")
+    steps = ("pause-drain", "start-storage-maintenance", "restart-node", "end-storage-maintenance", "resume-fail-back")
+    operations = [one for one in reversed(cluster.items("operations")) if one["reason"] == "Patching"]
+    assert [(one["action"], one["status"]) for one in operations] == [(step, "succeeded") for step in steps] * 3
 
 
 @pytest.mark.parametrize("has_nodes", [True, False])

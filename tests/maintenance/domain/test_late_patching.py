@@ -5,8 +5,9 @@ from datetime import timedelta
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import DECISIONS, PatchingStage, hold
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, continue_unseen, requests
+from clustermgr.maintenance.domain.patching.steps import continue_run, continue_unseen
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.commands import ResumeNode
 from clusters.domain.items import key_of

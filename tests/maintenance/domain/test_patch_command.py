@@ -4,8 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import DECISIONS, PatchingStage, Run
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
+from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.updates import Installation, UpdateOutcome, WindowsUpdate, with_installation
 from clusters.domain import codec
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode

@@ -5,8 +5,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, PatchingStage, Run
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
+from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.messages import NOTHING, say

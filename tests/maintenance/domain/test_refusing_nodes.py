@@ -2,8 +2,8 @@
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.requests import RequestResult
 from clustermgr.maintenance.domain.patching.run import DECISIONS
-from clustermgr.maintenance.domain.patching.steps import RequestResult
 from clusters.domain.messages import say
 from tests.maintenance.domain.test_patching import Site, run_of, stages
 

@@ -2,8 +2,9 @@
 
 import pytest
 
+from clustermgr.maintenance.domain.patching.requests import RequestResult
 from clustermgr.maintenance.domain.patching.run import DECISIONS
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run
+from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.updates import Installation, with_installation
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState

@@ -113,11 +113,11 @@ class Task:
                 raise self._late(f"These operations continue in the console: {', '.join(running)}.")
         return operations
 
-    def pause(self, why: str) -> None:
+    def pause(self, why: str, seconds: float = POLL_S) -> None:
         """Wait a moment before the cluster is read again. Fail with this sentence if the time is over."""
         if time.monotonic() >= self._ends_at:
             raise self._late(why)
-        time.sleep(POLL_S)
+        time.sleep(max(0, min(seconds, self._ends_at - time.monotonic())))
 
     def _late(self, why: str) -> Failure:
         return Failure(f"The time limit of {self.params['timeout']} s has passed. {why}", code="timeout")

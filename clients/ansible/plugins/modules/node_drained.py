@@ -14,6 +14,7 @@ description:
     would lose its quorum without the node, if its roles do not fit elsewhere, if Cluster-Aware Updating is in progress,
     or if a role stays on the node. So the next task can restart the node.
   - For a node that is drained already, the task only checks. Repeat it before a restart, and drain one node at a time.
+  - With Storage Spaces Direct, the task waits until all volumes are healthy, for at most O(timeout).
   - If somebody else is draining the node, the task waits for that and is not C(changed).
   - Before a node is resumed, the task waits until it has joined the cluster, as after a restart.
 extends_documentation_fragment: clustermgr.console.connection
@@ -76,6 +77,10 @@ verdict:
   description: Whether it is safe. C(answer) is V(yes), V(no) or V(unknown), with C(reasons), C(missing) and C(remarks).
   type: dict
   returned: if the node was checked
+needs_storage_maintenance:
+  description: Whether storage maintenance mode must be started before a restart, and ended afterwards.
+  type: bool
+  returned: if the node was checked
 forecast:
   description: What the cluster expects as the result.
   type: list
@@ -102,6 +107,7 @@ ARGUMENTS = {
     "ignore_refusals": {"type": "list", "elements": "str", "default": []},
     "reason": {},
 }
+RETRY_S = 60
 MEMBER = ("up", "paused")
 ABSENT = ("node-down", "node-joining", "node-unknown", "node-isolated")  # refusals while a node restarts
 
@@ -118,10 +124,8 @@ def drain(task: Task, node: Json) -> Json:
         return node
     node = after_drain(task, node)
     if not is_drained(node):
-        require_ready(task, node)
-        # The console then checks again at the start. It cannot leave out single checks.
-        is_checked = task.params["only_if_safe"] and not (task.params["force"] or task.params["ignore_refusals"])
-        task.act("pause-drain", [node["id"]], only_if_safe=is_checked or None, **task.values("target"))
+        while not try_to_drain(task, node):
+            task.pause(f"Windows refuses to drain {node['name']} while a volume is degraded.", RETRY_S)
         if task.is_check:
             return node
         node = after_drain(task, task.get("nodes", node["id"]))
@@ -132,18 +136,33 @@ def drain(task: Task, node: Json) -> Json:
     return node
 
 
+def try_to_drain(task: Task, node: Json) -> bool:
+    """Return False after error 5987, which means that a repair has to end first."""
+    require_ready(task, node)
+    # The console then checks again at the start. It cannot leave out single checks.
+    is_checked = task.params["only_if_safe"] and not (task.params["force"] or task.params["ignore_refusals"])
+    try:
+        task.act("pause-drain", [node["id"]], only_if_safe=is_checked or None, **task.values("target"))
+    except Failure as failure:
+        if task.is_check or failure.fields.get("code") != "storage-degraded":
+            raise
+        return False
+    return True
+
+
 def require_ready(task: Task, node: Json) -> None:
     """Fail if the console's own patching run would not take the node out of service now."""
     ignored = {code.strip() for code in task.params["ignore_refusals"]}
     while not task.params["force"] and task.params["only_if_safe"] is not False:
         answer = task.get("patching-check", node["id"])
         task.result["verdict"] = answer.get("verdict")
+        task.result["needs_storage_maintenance"] = answer.get("needs_storage_maintenance", False)
         found = (*answer["refusals"], *against_verdict(task, answer))
         refusals = [refusal for refusal in found if refusal["code"] not in ignored]
         if not refusals:
             return
         why = f"{node['name']} must stay in service. {' '.join(map(sentence, refusals))}"
-        if not answer["ask_again"]:
+        if not answer["ask_again"] and (task.is_check or not answer.get("waits_for_storage")):
             raise Failure(why, code=refusals[0]["code"])
         task.pause(why)
 

@@ -2,8 +2,9 @@
 
 from clustermgr.backends.simulator import gate
 from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import Run
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
+from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.operations import ENDINGS, Phase
 
 STEP_MS = 5_000

@@ -1,6 +1,6 @@
 """The decisions that make sense for an open patching run now, by their names in `DECISIONS`."""
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import PREPARING, NodeWork, PatchingStage, Run
 
 ABOUT_NODES = ("confirm", "skip", "retry", "go-on")
 
@@ -19,7 +19,7 @@ def for_node(run: Run, work: NodeWork) -> tuple[str, ...]:
     if work.needs_person:
         # The updates may be installed although the command has failed.
         return ("retry", "confirm", "go-on") if work.stage is PatchingStage.PATCHING else ("retry", "go-on")
-    return ("skip",) if work.stage is (PatchingStage.DRAINING if run.stopping else PatchingStage.WAITING) else ()
+    return ("skip",) if work.stage in (PREPARING if run.stopping else {PatchingStage.WAITING}) else ()
 
 
 def is_in_effect(run: Run, decision: str, work: NodeWork | None) -> bool:

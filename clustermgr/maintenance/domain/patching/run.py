@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 
+from clustermgr.maintenance.domain.patching.storage_mode import UNUSED, ModePhase, StorageMode
 from clustermgr.maintenance.domain.patching.updates import Installation, WindowsUpdate, merged
 from clusters.domain.messages import NOTHING, Message, say
 
@@ -17,25 +18,30 @@ class PatchingStage(StrEnum):
 
     WAITING = "waiting"  # for its turn
     DRAINING = "draining"
+    STORAGE_MAINTENANCE = "storage-maintenance"  # its drives enter that mode
     DRAINED = "drained"  # a person patches it and confirms that
     PATCHING = "patching"  # the patch command is running on it
     RESTARTING = "restarting"  # until it is back in service
     RETURNING = "returning"  # it is resumed, and its roles move back
+    REPAIRING = "repairing"  # it is in service, and the copies on its drives are brought up to date
     DONE = "done"
     FAILED = "failed"
     SKIPPED = "skipped"
 
 
-IN_WORK = frozenset(
+PREPARING = frozenset({PatchingStage.DRAINING, PatchingStage.STORAGE_MAINTENANCE})
+OUT_OF_SERVICE = frozenset(
     {
-        PatchingStage.DRAINING,
+        *PREPARING,
         PatchingStage.DRAINED,
         PatchingStage.PATCHING,
         PatchingStage.RESTARTING,
         PatchingStage.RETURNING,
     }
 )
+IN_WORK = OUT_OF_SERVICE | {PatchingStage.REPAIRING}
 ENDED = frozenset({PatchingStage.DONE, PatchingStage.FAILED, PatchingStage.SKIPPED})
+RESTORED = say("patching-restored")
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +59,8 @@ class NodeWork:
     `attempt` numbers the requests of a stage. `has_left`: the node was out of service since it was drained, and
     `left_at` is when this was seen. `message` says what the node waits for, or why it failed; `needs_person`: the run
     waits for a decision about it. `installations`: what its patch commands have reported of their updates.
+    `refused_at`: when Windows refused its step for a degraded volume. `settled_at`: since when its repair looks
+    complete.
     """
 
     node: str
@@ -65,6 +73,9 @@ class NodeWork:
     needs_person: bool = False
     message: Message = NOTHING
     installations: tuple[Installation, ...] = ()
+    storage_mode: StorageMode = UNUSED
+    refused_at: datetime | None = None
+    settled_at: datetime | None = None
 
     @property
     def updates(self) -> tuple[WindowsUpdate, ...]:
@@ -83,7 +94,7 @@ class NodeWork:
     @property
     def was_patched(self) -> bool:
         """Return whether the node is back in service after it was patched."""
-        before_return = {step.stage for step in self.reached[-3:-2]}
+        before_return = [step.stage for step in self.reached if step.stage is not PatchingStage.REPAIRING][-3:-2]
         came_back_late = PatchingStage.FAILED in before_return and self.has_left
         return self.stage is PatchingStage.DONE and (PatchingStage.RESTARTING in before_return or came_back_late)
 
@@ -103,6 +114,10 @@ class NodeWork:
         return self.reached[-1].at if self.reached else None
 
     @property
+    def previous_stage(self) -> PatchingStage | None:
+        return next((step.stage for step in self.reached[-2:-1]), None)
+
+    @property
     def restarted_at(self) -> datetime | None:
         """When the node restarted, or None if no restart was seen."""
         requested = [step.at for step in self.reached if step.stage is PatchingStage.RESTARTING]
@@ -113,6 +128,9 @@ class NodeWork:
         """Return the node with the latest report of its present patch command."""
         earlier = (found for found in self.installations if found.attempt != len(self.reached))
         return replace(self, installations=(*earlier, replace(installation, attempt=len(self.reached))))
+
+    def with_mode(self, phase: ModePhase) -> "NodeWork":
+        return replace(self, storage_mode=self.storage_mode.at(phase))
 
     def observed(self, is_up: bool, now: datetime) -> "NodeWork":
         """Return the node after it was seen in or out of service."""
@@ -142,7 +160,8 @@ class Run:
     patch command there. `unattended`: the run continues after a failure until a third of the nodes have failed;
     `accepted_failures` had failed when a user resumed it. `stopping`: no further node begins. `blocked_since`: none of
     the waiting nodes can begin since then, and no other is in work. `is_held`: the run is paused, and requests nothing
-    even for the nodes in work. `active_at`: when it last followed an operation or a restart, or a user decided."""
+    but the end of storage maintenance mode. `active_at`: when it last followed an operation, a restart or a repair, or
+    a user decided."""
 
     nodes: tuple[NodeWork, ...]
     begins_at: datetime
@@ -158,6 +177,7 @@ class Run:
     decisions: tuple[Decided, ...] = ()
     runs_command: bool = False
     blocked_since: datetime | None = None
+    storage_wait_since: datetime | None = None
     has_warned_of_updating: bool = False  # it was paused once because Cluster-Aware Updating could not be read
     is_held: bool = False
     active_at: datetime | None = None
@@ -175,8 +195,19 @@ class Run:
         return len(self.nodes)
 
     @property
+    def in_work(self) -> list[NodeWork]:
+        return [work for work in self.nodes if work.stage in IN_WORK]
+
+    @property
+    def mode_problem(self) -> Message:
+        """Why storage maintenance mode cannot be ended on a node, or NOTHING."""
+        return next(filter(None, (work.storage_mode.problem for work in self.nodes)), NOTHING)
+
+    @property
     def has_ended(self) -> bool:
         """Return whether all nodes have ended, or will not begin any more, and no decision about one is open."""
+        if any(work.storage_mode.is_open for work in self.nodes):
+            return False
         if self.stopping:
             return all(node.stage in ENDED or node.stage is PatchingStage.WAITING for node in self.nodes)
         return all(node.stage in ENDED and not node.needs_person for node in self.nodes)
@@ -216,7 +247,7 @@ def confirm(run: Run, node: str, now: datetime) -> Run:
 def skip(run: Run, node: str, now: datetime) -> Run:
     """Leave the node out. One that is drained already is put back into service."""
     work = _node(run, node)
-    if work is None or work.stage in ENDED or work.stage in (PatchingStage.PATCHING, PatchingStage.RETURNING):
+    if work is None or work.stage in (*ENDED, PatchingStage.PATCHING, PatchingStage.RETURNING, PatchingStage.REPAIRING):
         return run
     return run.with_node(
         work.at(PatchingStage.SKIPPED if work.stage is PatchingStage.WAITING else PatchingStage.RETURNING, now)
@@ -244,7 +275,7 @@ def go_on(run: Run, node: str, now: datetime) -> Run:
     work = _node(run, node)
     if work is None or not work.needs_person:
         return run
-    if work.stage is PatchingStage.DRAINING:
+    if work.stage in PREPARING:
         return run.with_node(work.at(PatchingStage.RETURNING, now))
     failed = work if work.stage is PatchingStage.FAILED else work.at(PatchingStage.FAILED, now)
     return run.with_node(replace(failed, needs_person=False, message=work.message))
@@ -258,6 +289,7 @@ def pause(run: Run, node: str, now: datetime) -> Run:
 def resume(run: Run, node: str, now: datetime) -> Run:
     """Continue a paused run, also if it was paused because too many nodes have failed."""
     failed = sum(work.stage is PatchingStage.FAILED for work in run.nodes)
+    run = replace(run, storage_wait_since=None) if run.paused else run
     return replace(run, paused=False, is_held=False, message=NOTHING, accepted_failures=failed, blocked_since=None)
 
 
@@ -265,19 +297,23 @@ def stop(run: Run, node: str, now: datetime) -> Run:
     """Begin no further node, and end the run when the nodes in work are back in service."""
     if run.is_held:  # it was too late for their restart
         for work in run.nodes:
-            run = skip(run, work.node, now) if work.stage is PatchingStage.DRAINING else run
+            run = skip(run, work.node, now) if work.stage in PREPARING else run
     return replace(run, stopping=True, paused=False, is_held=False, message=NOTHING)
 
 
 def end(run: Run, node: str, now: datetime) -> Run:
-    """End the run now. Nodes in work stay as they are."""
-    left = (
-        replace(work.at(PatchingStage.FAILED, now), message=say("patching-ended-early", node=work.node))
-        if work.stage in IN_WORK
-        else work
-        for work in run.nodes
-    )
-    return replace(stop(run, node, now), nodes=tuple(left))
+    """End the run now. Nodes in work stay paused. The run still ends the storage maintenance mode that it has started
+    as a step, unless it has reported that it cannot."""
+    return replace(stop(run, node, now), nodes=tuple(_ended_early(work, now) for work in run.nodes))
+
+
+def _ended_early(work: NodeWork, now: datetime) -> NodeWork:
+    mode = work.storage_mode
+    if mode.is_open and (mode.problem or mode.is_by_drain):
+        work = work.with_mode(ModePhase.LEFT)
+    if work.stage in OUT_OF_SERVICE:
+        return replace(work.at(PatchingStage.FAILED, now), message=say("patching-ended-early", node=work.node))
+    return work.at(PatchingStage.DONE, now) if work.stage is PatchingStage.REPAIRING else work
 
 
 def _as_activity(decision: Decision) -> Decision:

@@ -1,21 +1,41 @@
-"""Continues a patching run: which node begins, what each one waits for, and what to request for it.
+"""Continues a patching run: which node begins, and what each one waits for.
 
 The run stops no node if the cluster would lose its quorum, and drains none whose roles no other node could take. A run
 that is late waits for a person.
 """
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 from fractions import Fraction
 
+from clustermgr.maintenance.domain.patching import mode_start, repairs
 from clustermgr.maintenance.domain.patching.lateness import held_for_delay, is_late, noted_as_active
+from clustermgr.maintenance.domain.patching.mode_ending import follow_modes, with_unreachable_modes
 from clustermgr.maintenance.domain.patching.other_updating import held_back
-from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.requests import (
+    NEVER_SENT,
+    RequestResult,
+    Results,
+    ask,
+    requests,
+    stage_requests,
+    while_refused,
+)
+from clustermgr.maintenance.domain.patching.run import (
+    ENDED,
+    IN_WORK,
+    OUT_OF_SERVICE,
+    PREPARING,
+    NodeWork,
+    PatchingStage,
+    Run,
+)
 from clustermgr.maintenance.domain.patching.updates import separated
-from clusters.domain.commands import Command, Failback, PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import Node
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import Message, say
+from clusters.domain.placement import backups
+from clusters.domain.pools.maintenance_mode import needs_maintenance_step
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.out_of_service import against_restart, is_emptied, refusal
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
@@ -25,14 +45,10 @@ from clusters.domain.verdicts.loses import Judge
 LEAVES_WITHIN = timedelta(minutes=3)
 """A node that a person or the patch command has patched and that is still in service after this time needs no
 restart."""
-ACCEPTED_WITHIN = timedelta(minutes=3)
-"""If the cluster refuses the patch command for longer, the run asks a person."""
 WITHOUT_RESULT = frozenset({"outcome-unknown", "deadline-passed"})
 """Messages of operations that have ended without a result."""
 MAY_RESTART = WITHOUT_RESULT | {"windows-result-unread", "windows-node-still-running"}
 """After these messages, a node that installs Windows updates may still restart at any moment."""
-NEVER_SENT = "windows-never-sent"
-"""The message of an operation that a restart of the console has ended before its first call."""
 REFUSES_LOGONS = "windows-refuses-after-restart"
 """The message of a restart after which the node is in service, but does not let the console in."""
 MAY_REFUSE_LOGONS = frozenset({REFUSES_LOGONS, "windows-node-still-running"})
@@ -41,28 +57,6 @@ BLOCKED_WITHIN = timedelta(minutes=15)
 """If no waiting node can begin for longer, they count as failed, or the run asks a person."""
 MAX_FAILED_SHARE = Fraction(1, 3)
 """An unattended run pauses when so many of its nodes have failed."""
-
-
-@dataclass(frozen=True, slots=True)
-class Request:
-    """A command for a node of the run. The same `token` always means the same request."""
-
-    node: str
-    command: Command
-    token: str
-
-
-@dataclass(frozen=True, slots=True)
-class RequestResult:
-    """The state of a request: still open, or ended with or without success."""
-
-    is_open: bool
-    succeeded: bool = False
-    message: Message = NOTHING
-
-
-Results = Mapping[str, RequestResult]
-"""By the token of the request. A request that is not stored yet is missing."""
 
 
 def continue_run(run: Run, state: State, results: Results, now: datetime) -> Run:
@@ -80,12 +74,12 @@ def continue_unseen(run: Run, state: State, results: Results, now: datetime) -> 
     """Return the run of a cluster that does not respond. `state` is the last known one."""
     if is_late(run, now, state.cluster.speed) and not _is_at_rest(run):
         run = held_for_delay(run)
-    return _without_pending_restarts(run, results, now)
+    return with_unreachable_modes(_without_pending_restarts(run, results, now))
 
 
 def _without_pending_restarts(run: Run, results: Results, now: datetime) -> Run:
     """If the run is held, take back the restarts that are not requested yet. Their nodes pass all checks again."""
-    pending = {request.node for request in _needed_requests(run) if request.token not in results}
+    pending = {request.node for request in stage_requests(run) if request.token not in results}
     for work in run.nodes:
         if run.is_held and work.node in pending and work.stage in (PatchingStage.PATCHING, PatchingStage.RESTARTING):
             run = run.with_node(work.at(PatchingStage.DRAINING, now))
@@ -99,11 +93,27 @@ def _is_at_rest(run: Run) -> bool:
 
 
 def _is_at_work(run: Run, results: Results) -> bool:
+    if repairs.waiting_node(run) or _waits_for_backup(run):
+        return not run.is_held
     is_open = any(results[request.token].is_open for request in requests(run) if request.token in results)
     return is_open or any(work.stage is PatchingStage.RESTARTING and not work.needs_person for work in run.nodes)
 
 
+def _waits_for_backup(run: Run) -> bool:
+    if run.paused or run.in_work:
+        return False
+    return any(
+        work.message.code == "waits-for-backup" and work.stage not in ENDED and not work.needs_person
+        for work in run.nodes
+    )
+
+
 def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
+    run = repairs.with_time_limit(_advance_nodes(run, state, results, now), now)
+    return follow_modes(run, state, results, now)
+
+
+def _advance_nodes(run: Run, state: State, results: Results, now: datetime) -> Run:
     run = _without_pending_restarts(run, results, now)
     for number, work in enumerate(run.nodes):
         after = _continue(run, work, state, results, now)
@@ -134,42 +144,32 @@ def _paused_if_refusing(run: Run, number: int, results: Results) -> Run:
     return run
 
 
-def requests(run: Run) -> Iterator[Request]:
-    """Yield what has to be requested now, also if it was requested already."""
-    return iter(()) if run.is_held else _needed_requests(run)
-
-
-def _needed_requests(run: Run) -> Iterator[Request]:
-    for number, work in enumerate(run.nodes):
-        command = _command(run, work)
-        if command and not work.needs_person:
-            yield Request(work.node, command, f"{number}-{work.stage}-{len(work.reached)}-{work.attempt}")
-
-
-def _command(run: Run, work: NodeWork) -> Command | None:
-    match work.stage:
-        case PatchingStage.DRAINING:
-            return PauseNode(work.node, before_updates=run.runs_command)
-        case PatchingStage.PATCHING:
-            return PatchNode(work.node, run.return_minutes)
-        case PatchingStage.RESTARTING if run.restarts and not work.has_left:
-            return ShutDownNode(work.node, restart=True)
-        case PatchingStage.RETURNING:
-            return ResumeNode(work.node, Failback.IMMEDIATE if run.fails_back else Failback.NONE)
-    return None
-
-
 def _continue(run: Run, work: NodeWork, state: State, results: Results, now: datetime) -> NodeWork:
     node = state.find(Node, work.node)
     if node is None:
         has_ended = work.stage in ENDED
         return work if has_ended else _failed(run, work, say("patching-node-removed", node=work.node), now)
-    token = next((request.token for request in _needed_requests(run) if request.node == work.node), "")
+    token = next((request.token for request in stage_requests(run) if request.node == work.node), "")
     result = results.get(token)
+    is_up = node.state in IN_SERVICE
+    if token and result is None and is_up and mode_start.lacks_mode(work, state):
+        return work.at(PatchingStage.STORAGE_MAINTENANCE, now)
+    if result and result.message.code == NEVER_SENT:
+        return replace(work, attempt=work.attempt + 1)
+    if work.stage is PatchingStage.STORAGE_MAINTENANCE and is_up and not node.paused:
+        return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
+    return _continue_stage(run, work, node, state, result, now)
+
+
+def _continue_stage(
+    run: Run, work: NodeWork, node: Node, state: State, result: RequestResult | None, now: datetime
+) -> NodeWork:
     is_up = node.state in IN_SERVICE
     match work.stage:
         case PatchingStage.DRAINING if not work.needs_person and not run.is_held:
             return _drain(run, work, node, state, result, now)
+        case PatchingStage.STORAGE_MAINTENANCE if not work.needs_person and not run.is_held:
+            return mode_start.start_mode(run, work, state, result, _other_leaving(run, state, node.id), now)
         case PatchingStage.DRAINED:
             work = work.observed(is_up, now)
             return work.at(PatchingStage.RESTARTING, now) if work.is_patched else work
@@ -178,7 +178,9 @@ def _continue(run: Run, work: NodeWork, state: State, results: Results, now: dat
         case PatchingStage.RESTARTING:
             return _restart(run, work.observed(is_up, now), node, result, now)
         case PatchingStage.RETURNING if not work.needs_person:
-            return _return(run, work, node, result, now)
+            return _return(run, work, node, state, result, now)
+        case PatchingStage.REPAIRING:
+            return repairs.follow_repair(run, work, state, now)
         # It came back late, or its drain failed in an unattended run: roles may run there again.
         case PatchingStage.FAILED if is_up and node.paused and _may_return(run, work):
             return work.at(PatchingStage.RETURNING, now)
@@ -186,23 +188,33 @@ def _continue(run: Run, work: NodeWork, state: State, results: Results, now: dat
 
 
 def _may_return(run: Run, work: NodeWork) -> bool:
-    was_draining = [step.stage for step in work.reached[-2:-1]] == [PatchingStage.DRAINING]
+    if work.message.code == "patching-ended-early":
+        return False
+    was_draining = work.previous_stage in PREPARING
     return work.message.code == "patching-node-not-returned" if work.has_left else run.unattended and was_draining
 
 
 def _drain(run: Run, work: NodeWork, node: Node, state: State, result: RequestResult | None, now: datetime) -> NodeWork:
     others = _other_leaving(run, state, node.id)
     if result is None:  # not accepted yet, and maybe never
-        reason = refusal(state, node.id, others)
+        reason = repairs.storage_wait(run, state, node.id, now) or refusal(state, node.id, others)
         return replace(work.at(PatchingStage.WAITING, now), message=reason) if reason or _is_drained(node) else work
     if result.is_open:
         return work
+    if result.message.code == repairs.DEGRADED.code:
+        return repairs.refused(work.at(PatchingStage.WAITING, now), now)
+    work = replace(work, refused_at=None)
     if not result.succeeded:
-        return _ask(run, work, result.message, now)
-    if run.after_drain is PatchingStage.DRAINED:  # after the run was stopped, nobody has to patch the node any more
+        return ask(run, work, result.message, now)
+    # After the run was stopped, nobody has to patch the node any more.
+    if run.after_drain is PatchingStage.DRAINED and (run.stopping or not has_direct_storage(state)):
         return work.at(PatchingStage.RETURNING if run.stopping else PatchingStage.DRAINED, now)
     if not node.paused:
         return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
+    if needs_maintenance_step(state):
+        return work.at(PatchingStage.STORAGE_MAINTENANCE, now)
+    if work.storage_mode.is_ending:  # the node is about to be resumed
+        return work
     if reason := against_restart(state, node.id, others):
         return replace(work, message=reason)
     return work.at(run.after_drain, now)
@@ -213,9 +225,8 @@ def _patch(run: Run, work: NodeWork, node: Node, result: RequestResult | None, n
     is_up = node.state in IN_SERVICE
     if result is None and is_up and not node.paused:
         return work.at(PatchingStage.WAITING, now)  # a user has resumed it, so roles may be running on it
-    if result is None:  # the message says why the request is refused
-        is_late = now - (work.since or now) >= ACCEPTED_WITHIN
-        return _ask(run, work, work.message, now) if work.message and is_late else work
+    if result is None:
+        return while_refused(run, work, now)
     message, installation = separated(result.message)
     if installation:
         work = replace(work.with_installation(installation), message=message)
@@ -226,22 +237,22 @@ def _patch(run: Run, work: NodeWork, node: Node, result: RequestResult | None, n
         return (
             restarting.at(PatchingStage.RETURNING, now) if installation else restarting
         )  # it has followed its restarts
-    if message.code == NEVER_SENT:
-        return replace(work, attempt=work.attempt + 1)
     why = say("patch-command-unknown", node=node.id) if message.code in WITHOUT_RESULT else message
     if work.installation and message.code in MAY_RESTART:  # it stays in work, also in an unattended run
         return replace(work, needs_person=True, message=why)
-    return _ask(run, work, why, now)
+    return ask(run, work, why, now)
 
 
-def _return(run: Run, work: NodeWork, node: Node, result: RequestResult | None, now: datetime) -> NodeWork:
+def _return(
+    run: Run, work: NodeWork, node: Node, state: State, result: RequestResult | None, now: datetime
+) -> NodeWork:
     if result and not result.is_open:
-        return work.at(PatchingStage.DONE, now) if result.succeeded else _ask(run, work, result.message, now)
+        return repairs.after_return(work, state, now) if result.succeeded else ask(run, work, result.message, now)
     if result:
         return work
     if node.state not in IN_SERVICE:
         return _fail_if_late(run, work.observed(is_up=False, now=now), now)
-    return work if node.paused else work.at(PatchingStage.DONE, now)  # a user has resumed it
+    return work if node.paused else repairs.after_return(work, state, now)  # a user has resumed it
 
 
 def _restart(run: Run, work: NodeWork, node: Node, result: RequestResult | None, now: datetime) -> NodeWork:
@@ -254,7 +265,7 @@ def _restart(run: Run, work: NodeWork, node: Node, result: RequestResult | None,
     if run.restarts and result and (result.succeeded or result.message.code == REFUSES_LOGONS):
         work = replace(work, has_left=True)  # the restart may be too short to be seen
     if result and not result.is_open and not result.succeeded and not work.has_left:
-        return _ask(run, work, result.message, now)
+        return ask(run, work, result.message, now)
     if is_up and (work.has_left or (not run.restarts and waited >= LEAVES_WITHIN)):
         return work.at(PatchingStage.RETURNING, now)
     return _fail_if_late(run, work, now)
@@ -266,36 +277,31 @@ def _fail_if_late(run: Run, work: NodeWork, now: datetime) -> NodeWork:
     return work
 
 
-def _ask(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
-    """Return the node with a question to a person. In an unattended run, it has failed."""
-    if run.unattended:
-        return replace(work.at(PatchingStage.FAILED, now), message=message)
-    return replace(work, needs_person=True, message=message)
-
-
 def _failed(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
     return replace(work.at(PatchingStage.FAILED, now), message=message, needs_person=not run.unattended)
 
 
 def _begin_next(run: Run, state: State, now: datetime) -> Run:
-    in_work = sum(work.stage in IN_WORK for work in run.nodes)
+    in_work = len(run.in_work)
     judge = None
     for work in run.nodes:
         if work.stage is not PatchingStage.WAITING:
             continue
-        if in_work >= run.at_once:
+        if in_work >= (1 if has_direct_storage(state) else run.at_once):
             break
         judge = judge or Judge(state)
-        if reason := refusal(state, work.node, _other_leaving(run, state, work.node), judge):
+        if reason := (
+            repairs.storage_wait(run, state, work.node, now)
+            or refusal(state, work.node, _other_leaving(run, state, work.node), judge)
+            or backups.drain_wait(state, work.node)
+        ):
             run = run.with_node(replace(work, message=reason))
             continue
         if held := held_back(run, work, state, now):
             return held
         node = state.find(Node, work.node)
-        first = PatchingStage.DRAINING
-        if node and (_is_drained(node) or is_emptied(state, node)):  # since before the run
-            first = run.after_drain
-        run = run.with_node(work.at(first, now))
+        is_drained = node is not None and (_is_drained(node) or is_emptied(state, node))  # since before the run
+        run = repairs.without_waits(run).with_node(mode_start.begun(run, work, state, now, is_drained=is_drained))
         in_work = in_work + 1
     return run
 
@@ -303,14 +309,14 @@ def _begin_next(run: Run, state: State, now: datetime) -> Run:
 def _check_progress(run: Run, now: datetime) -> Run:
     """Let nodes fail, or ask about them, if none of them could begin for a while."""
     waiting = [work for work in run.nodes if work.stage is PatchingStage.WAITING]
-    if not waiting or any(work.stage in IN_WORK for work in run.nodes):
+    if not waiting or run.in_work or repairs.waiting_node(run):
         for work in waiting:
             run = run.with_node(replace(work, needs_person=False))
         return replace(run, blocked_since=None)
     run = replace(run, blocked_since=run.blocked_since or now)
-    if now - (run.blocked_since or now) >= BLOCKED_WITHIN:
+    if now - (run.blocked_since or now) >= (backups.MAX_WAIT if _waits_for_backup(run) else BLOCKED_WITHIN):
         for work in waiting:
-            run = run.with_node(_ask(run, work, work.message, now))
+            run = run.with_node(ask(run, work, work.message, now))
     return run
 
 
@@ -320,7 +326,7 @@ def _is_drained(node: Node) -> bool:
 
 def leaving_nodes(run: Run, state: State) -> tuple[str, ...]:
     """Return the nodes that may restart at any moment."""
-    return tuple(work.node for work in run.nodes if work.stage in IN_WORK or _may_still_restart(work, state))
+    return tuple(work.node for work in run.nodes if work.stage in OUT_OF_SERVICE or _may_still_restart(work, state))
 
 
 def _may_still_restart(work: NodeWork, state: State) -> bool:

@@ -24,5 +24,5 @@ def _reason(run: Run) -> Message:
         return run.message
     waiting = next((work for work in run.nodes if work.waits_for_person), None)
     if waiting is None:
-        return NOTHING
+        return run.mode_problem
     return waiting.message or say("incident-patching-drained", node=waiting.node)

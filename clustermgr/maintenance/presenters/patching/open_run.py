@@ -27,7 +27,7 @@ def open_patching(cluster: Cluster) -> StateLink | None:
     figures = {"done": sum(work.was_patched for work in run.nodes), "total": len(run.nodes)}
     if run.stopping:
         mark = StateMark("maint", "work", _("Patching %(done)s/%(total)s: stopping") % figures)
-    elif run.is_held or any(work.waits_for_person for work in run.nodes):
+    elif run.is_held or run.mode_problem or any(work.waits_for_person for work in run.nodes):
         mark = StateMark("warn", "warn", _("Patching %(done)s/%(total)s: waiting for you") % figures)
     elif run.paused:
         mark = StateMark("maint", "work", _("Patching %(done)s/%(total)s: paused") % figures)

@@ -13,11 +13,13 @@ from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.patching.earlier_runs import time_left
 from clustermgr.maintenance.presenters.patching.questions import DECISIONS, Button, Buttons, Question, present_question
 from clustermgr.maintenance.presenters.patching.report import Figure, explanation, figures, times
+from clustermgr.maintenance.presenters.patching.storage import StorageBanner, left_in_mode, repair_of, storage_banner
 from clustermgr.maintenance.presenters.patching.updates import NodeUpdates, present_updates
 from clustermgr.maintenance.services.patching import run_of
 from clustermgr.maintenance.words.stages import STAGES, stage_mark
 from clusters.domain.items import Node
-from clusters.domain.messages import NOTHING
+from clusters.domain.messages import NOTHING, say
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Cluster
@@ -40,6 +42,7 @@ ORDER = (
 )
 STEPS = len(ORDER)
 """Of each node, for the progress bar."""
+PART_OF = {PatchingStage.STORAGE_MAINTENANCE: PatchingStage.DRAINING, PatchingStage.REPAIRING: PatchingStage.RETURNING}
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +55,7 @@ class NodeLine:
     times: tuple[datetime | None, ...]
     text: str
     took: str
+    repair: tuple[datetime | None, str]
     button: Button | None
 
 
@@ -90,6 +94,8 @@ class RunDetails:
     meters: tuple[Meter, ...]
     plan_href: str
     sheet_href: str
+    has_pool: bool
+    storage: StorageBanner | None
 
 
 def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
@@ -104,7 +110,7 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
     return RunDetails(
         title=_("%(done)s of %(total)s nodes are patched") % {"done": patched, "total": len(run.nodes)},
         summary=run_summary(run, names, has_ended),
-        mark=_mark(run, bool(asking) or run.is_held, has_ended),
+        mark=_mark(run, bool(asking or run.mode_problem) or run.is_held, has_ended),
         started_by=requester(row),
         started_at=row.requested_at,
         began_at=min((reached.at for work in run.nodes for reached in work.reached), default=None),
@@ -116,7 +122,10 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
         buttons=() if has_ended else tuple(map(buttons.button, choices.for_run(run))),
         nodes=tuple(_line(run, work, cluster.slug, buttons, has_ended) for work in run.nodes),
         updates=present_updates(run, names),
-        remaining=tuple(_remaining(work, state, names) for work in run.nodes if has_ended and not work.was_patched),
+        remaining=(
+            *left_in_mode(run, names),
+            *(_remaining(work, state, names) for work in run.nodes if has_ended and not work.was_patched),
+        ),
         log=tuple(sorted(_log(run, names), key=lambda entry: entry.at, reverse=not has_ended)),
         has_ended=has_ended,
         figures=tuple(figures(cluster, run)) if has_ended and run.nodes else (),
@@ -124,12 +133,14 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
         meters=() if has_ended else tuple(memory_meter(node) for node in state.nodes()),
         plan_href=reverse("patching", args=[cluster.slug]),
         sheet_href=reverse("patching-sheet", args=[cluster.slug, row.pk]),
+        has_pool=has_direct_storage(state),
+        storage=None if has_ended else storage_banner(cluster, run, state, names),
     )
 
 
 def steps_done(run: Run) -> int:
     """Return how far the run is. Each node has `STEPS` steps."""
-    return sum(STEPS if work.stage in ENDED else ORDER.index(work.stage) for work in run.nodes)
+    return sum(STEPS if work.stage in ENDED else ORDER.index(PART_OF.get(work.stage, work.stage)) for work in run.nodes)
 
 
 def _left(run: Run) -> str:
@@ -156,8 +167,10 @@ def run_summary(run: Run, names: Names, has_ended: bool) -> str:
         return _("The run has ended.")
     if run.message != NOTHING:
         return sentence(run.message, names)
+    if not run.in_work and (in_mode := [work.node for work in run.nodes if work.storage_mode.is_open]):
+        return sentence(say("patching-mode-ends", node=in_mode[0]), names)
     if run.stopping:
-        nodes = [names.get(work.node, work.node) for work in run.nodes if work.stage in IN_WORK]
+        nodes = [names.get(work.node, work.node) for work in run.in_work]
         return _("Stopping after %(nodes)s. No further node begins.") % {"nodes": ", ".join(nodes)}
     if asking := [names.get(work.node, work.node) for work in run.nodes if work.waits_for_person]:
         return _("The run continues after your decision about %(nodes)s.") % {"nodes": ", ".join(asking)}
@@ -193,6 +206,7 @@ def _line(run: Run, work: NodeWork, slug: str, buttons: Buttons, has_ended: bool
         times=times(work),
         text=explanation(run, work, buttons.names),
         took=duration(last - first) if first and last and work.stage is PatchingStage.DONE else "",
+        repair=repair_of(work),
         button=None if has_ended else _node_button(run, work, buttons),
     )
 

@@ -17,6 +17,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.out_of_service import against_command, against_start, patching_verdict, refusal
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
@@ -75,6 +76,7 @@ class Plan:
     earlier: tuple[EarlierRun, ...]
     answer: str
     usual: str
+    has_pool: bool
 
 
 def present_plan(cluster: Cluster, state: State, selected: Collection[str]) -> Plan:
@@ -99,6 +101,7 @@ def present_plan(cluster: Cluster, state: State, selected: Collection[str]) -> P
                        row.ended_at is None, _result(row))
             for row in rows
         ),
+        has_pool=has_direct_storage(state),
         answer=_answer(planned),
         usual=_("A node usually takes %(time)s.") % {"time": duration(before.usual)} if before.usual else "",
     )  # fmt: skip

@@ -9,6 +9,8 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.maintenance.domain.patching.choices import for_node
 from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clusters.domain.items import Node
+from clusters.domain.messages import say
+from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
 from clusters.domain.requests.out_of_service import against_restart_now
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Cluster
@@ -92,6 +94,9 @@ def _install(cluster: Cluster, work: NodeWork, node: Node | None, buttons: Butto
         verdict = verdict_on_restart(cluster, node.id)
         if reason := against_restart_now(state_of(cluster), node, verdict):
             text = sentence(reason, buttons.names)
+            mark = StateMark("warn", "warn", _("Do not restart yet"))
+        elif needs_maintenance_step(state_of(cluster)) and node.id not in nodes_in_maintenance(state_of(cluster)):
+            text = sentence(say("verdict-pool-needs-maintenance-mode"), buttons.names)
             mark = StateMark("warn", "warn", _("Do not restart yet"))
         elif verdict.missing:
             text = f"{sentence(verdict.missing[0].message, buttons.names)} {text}"

@@ -3,8 +3,9 @@
 from datetime import UTC, datetime
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
+from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
-from clustermgr.maintenance.domain.patching.steps import RequestResult, continue_run, requests
+from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.contract.backend import Question
 from clusters.domain.items import Node
 from clusters.domain.operations import ENDINGS, Phase

@@ -1,0 +1,98 @@
+"""The operations that a patching run needs now, and their results."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
+from clusters.domain.commands import (
+    Command,
+    Failback,
+    PatchNode,
+    PauseNode,
+    ResumeNode,
+    SetStorageMaintenance,
+    ShutDownNode,
+)
+from clusters.domain.messages import NOTHING, Message
+
+ACCEPTED_WITHIN = timedelta(minutes=3)
+"""If the cluster refuses a step for longer, the run asks a person."""
+NEVER_SENT = "windows-never-sent"
+"""The message of an operation that a restart of the console has ended before its first call."""
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """A command for a node of the run. The same `token` always means the same request."""
+
+    node: str
+    command: Command
+    token: str
+    ends_mode: bool = False  # it ends storage maintenance mode, and belongs to no stage
+
+
+@dataclass(frozen=True, slots=True)
+class RequestResult:
+    """The state of a request: still open, or ended with or without success."""
+
+    is_open: bool
+    succeeded: bool = False
+    message: Message = NOTHING
+
+
+Results = Mapping[str, RequestResult]
+"""By the token of the request. A request that is not stored yet is missing."""
+
+
+def requests(run: Run) -> Iterator[Request]:
+    """Yield what has to be requested now, also if it was requested already."""
+    for number, work in enumerate(run.nodes):
+        mode = work.storage_mode
+        if mode.phase is ModePhase.ENDING:
+            command = (
+                ResumeNode(work.node, Failback.NONE) if mode.is_by_drain else SetStorageMaintenance(work.node, on=False)
+            )
+            yield Request(work.node, command, ending_token(number, work), ends_mode=True)
+    if not run.is_held:
+        yield from stage_requests(run)
+
+
+def ending_token(number: int, work: NodeWork) -> str:
+    return f"{number}-end-mode-{work.storage_mode.attempt}"
+
+
+def stage_requests(run: Run) -> Iterator[Request]:
+    for number, work in enumerate(run.nodes):
+        command = _command(run, work)
+        if command and not work.needs_person:
+            yield Request(work.node, command, f"{number}-{work.stage}-{len(work.reached)}-{work.attempt}")
+
+
+def _command(run: Run, work: NodeWork) -> Command | None:
+    match work.stage:
+        case PatchingStage.DRAINING:
+            return PauseNode(work.node, before_updates=run.runs_command)
+        case PatchingStage.STORAGE_MAINTENANCE if work.storage_mode.is_on:
+            return SetStorageMaintenance(work.node, on=True)
+        case PatchingStage.PATCHING:
+            return PatchNode(work.node, run.return_minutes)
+        case PatchingStage.RESTARTING if run.restarts and not work.has_left:
+            return ShutDownNode(work.node, restart=True)
+        case PatchingStage.RETURNING if work.storage_mode.is_by_drain or not work.storage_mode.is_open:
+            return ResumeNode(work.node, Failback.IMMEDIATE if run.fails_back else Failback.NONE)
+    return None
+
+
+def ask(run: Run, work: NodeWork, message: Message, now: datetime) -> NodeWork:
+    """Return the node with a question to a person. In an unattended run, it has failed."""
+    if run.unattended:
+        return replace(work.at(PatchingStage.FAILED, now), message=message)
+    return replace(work, needs_person=True, message=message)
+
+
+def while_refused(run: Run, work: NodeWork, now: datetime) -> NodeWork:
+    """Return the node whose request is not accepted yet. Its message says why."""
+    is_late = now - (work.since or now) >= ACCEPTED_WITHIN
+    return ask(run, work, work.message, now) if work.message and is_late else work

@@ -1,0 +1,73 @@
+"""What the page of a run says about Storage Spaces Direct: the repair, and disks that stay in maintenance mode."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.utils.translation import gettext as _
+
+from clustermgr.maintenance.domain.patching import repairs
+from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
+from clusters.domain.pools.copies import why_drives_unknown
+from clusters.domain.pools.settling import settling
+from clusters.domain.state import State
+from clusters.models import Cluster
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.names import Names
+from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.states import StateMark
+
+
+@dataclass(frozen=True, slots=True)
+class StorageBanner:
+    """The content of `maintenance/patching/storage.html`."""
+
+    mark: StateMark
+    text: str
+    asks_at: datetime | None = None
+
+
+def storage_banner(cluster: Cluster, run: Run, state: State, names: Names) -> StorageBanner | None:
+    """Return None unless the run waits for the storage."""
+    if run.mode_problem:
+        mark = StateMark("warn", "warn", _("Storage maintenance mode has not ended"))
+        return StorageBanner(mark, sentence(run.mode_problem, names))
+    if run.storage_wait_since is None:
+        return None
+    storage = settling(state)
+    why = sentence(storage.why or why_drives_unknown(state), names)
+    if run.is_held:
+        return StorageBanner(StateMark("warn", "warn", _("The storage is not ready")), why) if why else None
+    if repairs.waiting_node(run) is None:
+        return None
+    word = _("Waiting for the state of the pool") if storage.is_unknown else _("Waiting for repair")
+    asks_at = run.storage_wait_since + timedelta(hours=repairs.MAX_REPAIR_HOURS)
+    return StorageBanner(StateMark("queued", "work", word), f"{why} {_what_follows(run, names)}".strip(), asks_at)
+
+
+def _what_follows(run: Run, names: Names) -> str:
+    stages = (PatchingStage.STORAGE_MAINTENANCE, PatchingStage.WAITING)
+    node = next((work.node for stage in stages for work in run.nodes if work.stage is stage), None)
+    if node is None:
+        return _("The run ends when all volumes are healthy.")
+    text = _("The run continues with %(node)s when all volumes are healthy.")
+    return "" if run.paused else text % {"node": names.get(node, node)}
+
+
+def repair_of(work: NodeWork) -> tuple[datetime | None, str]:
+    """Return when the wait for the node's repair began, and how long it took if the run saw its end."""
+    began = next((step.at for step in reversed(work.reached) if step.stage is PatchingStage.REPAIRING), None)
+    return began, duration(work.settled_at - began) if began and work.settled_at else ""
+
+
+def left_in_mode(run: Run, names: Names) -> Iterator[str]:
+    """Yield what is still to do about disks whose maintenance mode the run has not ended."""
+    for work in run.nodes:
+        if work.storage_mode.phase is ModePhase.LEFT:
+            text = (
+                _("Resume %(node)s soon. Until then, its disks are in storage maintenance mode.")
+                if work.storage_mode.is_by_drain
+                else _("End storage maintenance mode in the menu of %(node)s. Until then, the volumes stay degraded.")
+            )
+            yield text % {"node": names.get(work.node, work.node)}
