@@ -36,6 +36,7 @@ from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import TreeItem, cluster_line, flatten, open_item
+from clusters.presenters.pools.page import present_pools
 
 
 def _details(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any] | None:
@@ -57,6 +58,10 @@ def _incidents(clusters: list[Cluster], region: PageRegion, audience: Audience) 
 def _panel(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
     panel = present_panel(cluster)
     return {"panel": panel, "diagram": panel.diagram}
+
+
+def _pools(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
+    return {"storage": present_pools(cluster, region.subject)}
 
 
 def _tree(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any]:
@@ -137,6 +142,7 @@ CORE_REGIONS = by_name(
     Region(
         "details", "clusters/details/_details.html", EVERY_KIND, _details, otherwise="clusters/details/_nodetails.html"
     ),
+    Region("pools", "clusters/pools/_pools.html", EVERY_KIND, _pools),
     Region("selection", "clusters/details/_nodetails.html", EVERY_KIND, _selection),
     Region("item", "clusters/details/_item.html", EVERY_KIND, _details, otherwise="clusters/frame/_removed.html"),
     Region("speed", "clusters/faults/_speed.html", frozenset({"cluster", "fault"}), _panel),

@@ -132,6 +132,10 @@ def _item_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> Pag
     return (PageRegion("item", cluster, f"{kwargs['kind']}/{kwargs['key']}", query.urlencode()),), None
 
 
+def _pools_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
+    return (PageRegion("pools", cluster, query.get("disks", "")),), None
+
+
 def _regions_page(*names: str) -> ContentFunction:
     """Return the content of a page that has only these regions."""
 
@@ -166,6 +170,7 @@ LIVE_PAGES: Table[str, LivePage] = Table(
         "role": LivePage(_item_page),
         "node": LivePage(_item_page),
         "cluster": LivePage(_regions_page("overview")),
+        "pools": LivePage(_pools_page),
         "break": LivePage(_break_page),
         "incident": LivePage(report_page("incident"), framed=False),
         "dependencies": LivePage(report_page("dependency-report", "key"), framed=False),

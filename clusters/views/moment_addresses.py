@@ -10,8 +10,10 @@ from django.urls import Resolver404, resolve
 from clusters.domain.times.moments import PARAMETER, with_moment, write_moment
 
 LISTS = frozenset({"roles", "nodes", "storage", "networks", "events", "operations"})
-PAGES = LISTS | {"cluster", "role", "node", "configuration", "quorum", "dependencies", "incident"}
-PARTS = frozenset({"branch", "selection", "menu", "menu-root", "node-matches", "list-sheet", "move-sheet"})
+PAGES = LISTS | {"cluster", "role", "node", "configuration", "quorum", "dependencies", "incident", "pools"}
+PARTS = frozenset(
+    {"branch", "selection", "menu", "menu-root", "node-matches", "list-sheet", "move-sheet", "pools-sheet"}
+)
 READINGS = frozenset({"readings", "usage", "node-roles", "processors", "balancing"})
 """Their `at` says which readings a page has, so the moment has another name."""
 OF_READINGS = "moment"

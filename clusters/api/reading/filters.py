@@ -21,7 +21,7 @@ MAX_QUERY = 100  # characters, as on pages
 MAX_VALUES = 100
 SEARCHED = (
     "name", "state", "status", "owner_name", "node_name", "role_name", "tags", "hardware", "site", "path", "subnet",
-    "address",
+    "address", "serial", "operational_status",
 )  # fmt: skip
 
 # An empty value is refused, because it is usually an empty variable of a script.

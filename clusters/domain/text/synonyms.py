@@ -71,6 +71,7 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
             PACEMAKER: ("constraints", "colocation", "ordering"),
             EVERYWHERE: ("anti-affinity", "boot order", "start order"),
         },
+        "pools": {VSPHERE: ("vSAN",), EVERYWHERE: ("S2D", "Storage Spaces Direct", "physical disks", "storage jobs")},
         "download-logs": {
             FAILOVER_CLUSTER_MANAGER: ("Get-ClusterLog",),
             VSPHERE: ("export system logs",),

@@ -11,6 +11,8 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Interface, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.pools.items import PhysicalDisk
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
 from clusters.presenters.actions.links import properties_address
 from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
@@ -33,6 +35,7 @@ from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow
 from clusters.presenters.lists.kinds import disk_space
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.pools import drives
 from clusters.presenters.words import states, values
 from clusters.presenters.words.sentences import sentence
 
@@ -250,6 +253,11 @@ def selected(page: str, slug: str, key: str) -> str:
     return f"{reverse(page, args=[slug])}?{urlencode({'sel': key})}"
 
 
+def _node_drives(subject: TabSubject) -> FactTable:
+    own = (drive for drive in subject.state.all(PhysicalDisk) if drive.node == subject.id)
+    return drives.drive_table(subject.state, own)
+
+
 def _is_shared(subject: TabSubject) -> bool:
     return bool(subject.item.use == DiskUse.SHARED_VOLUME)
 
@@ -261,6 +269,9 @@ TABS = (
         TabSpec("roles", lazy("Roles"), TABLE, node_roles),
         CONNECTIONS,
         TabSpec("disks", lazy("Disks"), TABLE, node_disks),
+        TabSpec(
+            drives.TAB, lazy("Physical Disks"), TABLE, _node_drives, lambda subject: has_direct_storage(subject.state)
+        ),
         TabSpec("events", lazy("Events"), TABLE, event_table),
     ),
     tabs_plus(

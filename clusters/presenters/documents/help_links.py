@@ -17,6 +17,7 @@ EXPLAINED: Mapping[str, str] = {
     "maintenance#drain-a-node": "node",
     "maintenance#patch-several-nodes": "patching patching-run",
     "maintenance#validate-the-cluster": "validation validation-latest validation-report",
+    "pools": "pools",
     "verdicts": "cluster",
     "alerts": "incidents incident handover",
     "alerts#who-receives-alerts": "alerts alert-address alert-address-add",

@@ -134,6 +134,8 @@ def subject_href(cluster: Cluster, subject: Key) -> str:
         return reverse("patching-run", args=[cluster.slug, subject.id])
     if subject.kind == "rehearsals":
         return reverse("rehearsals", args=[cluster.slug])
+    if subject.kind in ("pool", "virtual-disk", "physical-disk"):
+        return reverse("pools", args=[cluster.slug])
     if subject.kind in PAGES:
         return f"{reverse(PAGES[subject.kind], args=[cluster.slug])}?{urlencode({'sel': subject.id})}"
     return reverse("cluster", args=[cluster.slug])

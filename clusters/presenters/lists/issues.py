@@ -171,7 +171,7 @@ def _pool_issues(slug: str, state: State, names: Names) -> Iterator[Issue]:
     for pool in state.all(StoragePool):
         if (level := severity(states.RESOURCE, pool.state)) >= NEEDS_ATTENTION:
             mark = states.mark(states.RESOURCE, pool.state)
-            link = f"{reverse('cluster', args=[slug])}#pools"
+            link = reverse("pools", args=[slug])
             yield Issue(level, pool.kind, pool.id, pool.name, mark, sentence(pool.information, names), link)
 
 

@@ -61,7 +61,7 @@ LOOK_BACK = lazy("Look back")
 CLUSTER_ENTRIES = (
     Entry("roles", lazy("Roles"), "list-details", below="role new-machine new-role machine-settings dependencies"),
     Entry("nodes", lazy("Nodes"), "server-2", below="node add-node plan"),
-    Entry("storage", lazy("Storage"), "database", below="add-disk evacuation"),
+    Entry("storage", lazy("Storage"), "database", below="add-disk evacuation pools"),
     Entry("networks", lazy("Networks"), "network"),
     Entry("events", HISTORY, "calendar-event", (
         Tab("events", lazy("Cluster Events"), has_period=True),

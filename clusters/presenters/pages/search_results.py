@@ -18,6 +18,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role
 from clusters.domain.keys import Key
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StoragePool
 from clusters.domain.text.amounts import is_between
 from clusters.domain.text.ip_addresses import found_address, is_address_text
 from clusters.domain.text.search_text import Match, match
@@ -29,6 +30,9 @@ from clusters.presenters.details.places import selected
 from clusters.presenters.lists.facts import Meter
 from clusters.presenters.lists.role_counts import count_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
+from clusters.presenters.pools.drives import drive_mark
+from clusters.presenters.pools.labels import health_mark
+from clusters.presenters.pools.volumes import is_unread, volume_mark
 from clusters.presenters.words import states, values
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.counts import count_text
@@ -180,11 +184,21 @@ def _named(named: Sequence[tuple[str, Any]], wanted: tuple[str, ...]) -> Sequenc
 
 @cached_until_change
 def _names(cluster: Cluster) -> tuple[Sequence[tuple[str, Any]], ...]:
-    """Return the cluster, and all its roles, nodes, disks and networks by name. Names are in lower case."""
+    """Return the cluster, and all its roles, nodes, storage and networks by name. Names are in lower case."""
     state = state_of(cluster)
-    kinds = shown_roles(state), state.all(Node), state.all(Disk), state.all(Network)
+    kinds = (
+        shown_roles(state),
+        state.all(Node),
+        state.all(Disk),
+        state.all(Network),
+        state.all(StoragePool),
+        state.all(PoolVirtualDisk),
+    )
     named: list[Sequence[tuple[str, Any]]] = [[(cluster.name.casefold(), state.cluster)]]
     named += [sorted([(result.name.casefold(), result) for result in kind], key=itemgetter(0)) for kind in kinds]
+    # Drives of one model have the same name.
+    drives = [((drive.serial or drive.name).casefold(), drive) for drive in state.all(PhysicalDisk)]
+    named.append(sorted(drives, key=itemgetter(0)))
     return tuple(named)
 
 
@@ -218,8 +232,27 @@ def _network(cluster: Cluster, network: Network) -> Hit:
     )
 
 
+def _pool(cluster: Cluster, pool: StoragePool) -> Hit:
+    mark = health_mark(pool.health, is_unread(state_of(cluster), pool.id))
+    return Hit(pool.name, "stack-2", mark, marked_name(cluster), reverse("pools", args=[cluster.slug]))
+
+
+def _virtual_disk(cluster: Cluster, volume: PoolVirtualDisk) -> Hit:
+    mark = volume_mark(state_of(cluster), volume)
+    where = reverse("pools", args=[cluster.slug])
+    return Hit(volume.name, "stack-2", mark, marked_name(cluster), where, _("Virtual disk"))
+
+
+def _physical_disk(cluster: Cluster, drive: PhysicalDisk) -> Hit:
+    state = state_of(cluster)
+    where = f"{reverse('pools', args=[cluster.slug])}?disks=list"
+    place = ", ".join(filter(None, (names_of(state).get(drive.node), drive.location)))
+    return Hit(drive.serial or drive.name, "database", drive_mark(state, drive), marked_name(cluster), where, place)
+
+
 PRESENTERS: dict[type[Any], Callable[[Cluster, Any], Hit]] = {
     ClusterInfo: _cluster, Role: _role, Node: _node, Disk: _disk, Network: _network,
+    StoragePool: _pool, PoolVirtualDisk: _virtual_disk, PhysicalDisk: _physical_disk,
 }  # fmt: skip
 
 

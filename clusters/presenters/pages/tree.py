@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 from clusters.domain.items import Node
 from clusters.domain.keys import Key, dom_id
 from clusters.domain.operations import OPEN
+from clusters.domain.pools.items import StoragePool
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.addresses import page_address
-from clusters.presenters.current_state import cached_until_change, moment_of
+from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.operations.pane import count_by_status
@@ -139,13 +140,24 @@ def cluster_item(cluster: Cluster) -> TreeItem:
     lines |= {
         "roles": _counted(lines["roles"], "roles", summary.roles, bad["role"] if bad["role"] > 1 else 0),
         "nodes": replace(_counted(lines["nodes"], "nodes", len(summary.nodes), bad["node"]), children=_nodes(summary)),
-        "storage": _counted(lines["storage"], "storage", summary.disks, bad["disk"]),
+        "storage": _storage(lines["storage"], cluster, summary),
         "networks": _counted(lines["networks"], "networks", summary.networks, bad["network"]),
         # The numbers above count all objects of a page. Recent errors and open operations are a badge instead.
         "events": replace(lines["events"], badge=_history_badge(cluster, summary)),
     }
     item = replace(cluster_line(cluster), children=tuple(lines.values()))
     return _as_acknowledged(item, summary)
+
+
+def _storage(line: TreeItem, cluster: Cluster, summary: ClusterSummary) -> TreeItem:
+    """Return the line of the disks. In a cluster with a pool, the line Pools is below it."""
+    bad = summary.worst_severity
+    disks = _counted(line, "storage", summary.disks, max(bad["disk"], bad["pool"]))
+    if not state_of(cluster).all(StoragePool):
+        return disks
+    href = page_address("pools", cluster.slug)
+    pools = TreeItem(f"tree-{cluster.slug}-pools", 3, "stack-2", _("Pools"), href, badge=_badge(bad["pool"]))
+    return replace(disks, children=(pools,))
 
 
 def _as_acknowledged(item: TreeItem, summary: ClusterSummary) -> TreeItem:

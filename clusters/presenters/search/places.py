@@ -11,6 +11,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
@@ -46,6 +47,10 @@ def _is_windows(state: State, key: Key) -> bool:
     return Trait.WINDOWS in state.cluster.traits
 
 
+def _has_pool(state: State, key: Key) -> bool:
+    return bool(state.all(StoragePool))
+
+
 def _open_to_all(state: State, key: Key, rights: Rights) -> Message:
     return NOTHING
 
@@ -69,6 +74,7 @@ CLUSTER_PAGES = (
     _page("roles", lazy("Roles"), "list-details"),
     _page("nodes", lazy("Nodes"), "server-2"),
     _page("storage", lazy("Storage"), "database"),
+    _page("pools", lazy("Pools"), "stack-2", _has_pool),
     _page("networks", lazy("Networks"), "network"),
     _page("events", lazy("Cluster Events"), "calendar-event"),
     _page("operations", lazy("Operations"), "clipboard-list"),

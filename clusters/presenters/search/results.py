@@ -33,7 +33,9 @@ from clusters.presenters.search.request_results import nodes_to_select, objects_
 from clusters.presenters.search.suggestions import frequent_actions
 
 MAX_EVENTS = 3
-NAMED_AFTER_USE = ("disk", "network")
+OF_POOLS = ("pool", "virtual-disk", "physical-disk")
+"""They have no actions."""
+NAMED_AFTER_USE = ("disk", "network", *OF_POOLS)
 """Their names are often those of actions: who enters "live migration" does not mean the network for it."""
 
 BELOW_ACTIONS = 5
@@ -72,7 +74,7 @@ def _objects(searcher: Searcher, wanted: str) -> Iterator[Ranked]:
     """Yield the objects with this name, and frequent actions if there is only one."""
     found = best_matches(searcher.clusters, wanted, KINDS, MAX_HITS)
     found = found or best_matches(searcher.clusters, object_name(wanted.split()), KINDS, MAX_HITS)
-    for candidate in found:
+    for candidate in (*found, *best_matches(searcher.clusters, wanted, OF_POOLS, MAX_HITS)):
         yield Ranked(_rank(candidate), candidate.item.kind, partial(candidate_hit, candidate))
     if len(found) == 1:
         [candidate] = found

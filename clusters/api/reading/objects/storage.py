@@ -1,4 +1,4 @@
-"""The fields of disks, of the access of nodes to shared volumes, and of storage pools."""
+"""The fields of disks, and of the access of nodes to shared volumes."""
 
 from typing import Annotated
 
@@ -9,8 +9,7 @@ from clusters.api.reading.kinds import ObjectKind
 from clusters.api.reading.references import References
 from clusters.api.schemas import MessageOut
 from clusters.domain.items import Disk, Node, Role, VolumeAccess
-from clusters.domain.pools.items import StoragePool
-from clusters.domain.states import AccessState, DiskState, DiskUse, ResourceState
+from clusters.domain.states import AccessState, DiskState, DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
 
 
@@ -76,26 +75,6 @@ def describe_access(access: VolumeAccess, others: References) -> VolumeAccessDat
     }
 
 
-class PoolData(Identity):
-    """The cluster resource of a storage pool."""
-
-    state: ResourceState
-    owner: str | None
-    owner_name: str | None
-    information: MessageOut | None
-
-
-def describe_pool(pool: StoragePool, others: References) -> PoolData:
-    return {
-        "id": pool.id,
-        "name": pool.name,
-        "state": pool.state,
-        "owner": pool.owner or None,
-        "owner_name": others.name(Node, pool.owner),
-        "information": others.message(pool.information),
-    }
-
-
 class UnclusteredDiskData(Identity):
     """A disk that can be added to the cluster."""
 
@@ -132,7 +111,6 @@ DISKS = ObjectKind(
 VOLUME_ACCESS = ObjectKind(
     VolumeAccess, "volume-access", "volume access", VolumeAccessData, describe_access, FILTERS, set(AccessState)
 )
-POOLS = ObjectKind(StoragePool, "pools", "pool", PoolData, describe_pool, FILTERS, set(ResourceState))
 UNCLUSTERED_DISKS = ObjectKind(
     UnclusteredDisk, "unclustered-disks", "unclustered disk", UnclusteredDiskData, describe_unclustered
 )

@@ -9,7 +9,7 @@ from clusters.api.reading.kinds import shown_kinds
 from clusters.domain.actions import registry
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Role
-from clusters.domain.pools.items import StoragePool
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.file_shares import FileShare
 from tests.support import sample_cluster
@@ -27,6 +27,9 @@ RARE = (
     AffinityRule("dc", "dc", members=("dc-01", "dc-02")),
     GroupSet("first", "First", ("dc-01",)),
     StoragePool("pool", "Pool", owner="ams-hv01"),
+    PoolVirtualDisk("v", "Volume", "pool", "csv-01"),
+    PhysicalDisk("d", "Drive", "pool", "ams-hv01"),
+    StorageJob("j", "Repair", "pool", "v"),
     UnclusteredDisk("spare", "Spare", unreachable_from=("ams-hv02",)),
     ActiveFault("power:ams-hv01", "Power", "power", "ams-hv01", since=NOON),
     StoredFile("/srv/a.iso", "a.iso", FileType.ISO, "csv-01"),

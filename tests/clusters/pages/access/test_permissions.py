@@ -30,7 +30,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
         (
             "cluster branch selection break break-faults menu-root roles nodes storage networks events operations "
-            "new-machine new-machine-summary patching placement network-settings network-changes "
+            "new-machine new-machine-summary patching placement pools pools-sheet network-settings network-changes "
             "quorum quorum-changes audit capacity add-node add-node-checks validation validation-latest new-role "
             "new-role-summary add-disk reset-events acknowledge-all properties node-answers node-matches processors"
         ).split(),

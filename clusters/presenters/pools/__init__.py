@@ -1,0 +1,1 @@
+"""The page Pools, and the physical disks of a node."""
