@@ -29,6 +29,8 @@ EVENTS = {
     AuditEvent.SCREEN_SHOWN: lazy("Screen shown"),
     AuditEvent.RECORDING_CHANGED: lazy("Recorded rehearsal changed"),
     AuditEvent.RUN_STARTED: lazy("Run started"),
+    AuditEvent.SCHEDULE_CHANGED: lazy("Schedule changed"),
+    AuditEvent.WINDOW_MISSED: lazy("Maintenance window missed"),
     AuditEvent.RUN_DECIDED: lazy("Decision about a run"),
     AuditEvent.RUN_ENDED: lazy("Run ended"),
     AuditEvent.CLUSTER_COPIED: lazy("Cluster copied"),

@@ -9,6 +9,7 @@ from clusters.admin.readonly import ReadOnly
 
 TEXTS = (
     model_names(models.PatchingRun, lazy("patching run"), lazy("patching runs")),
+    model_names(models.PatchingSchedule, lazy("patching schedule"), lazy("patching schedules")),
     model_names(models.ValidationRun, lazy("validation report"), lazy("validation reports")),
 )
 
@@ -20,9 +21,9 @@ class RunAdmin(ReadOnly):
     fields = tuple("cluster reason requested_by requested_by_name requested_at ended_at seq".split())
 
 
-@admin.register(models.PatchingRun)
+@admin.register(models.PatchingRun, models.PatchingSchedule)
 class PatchingRunAdmin(RunAdmin):
-    """Patching runs."""
+    """Patching runs and schedules."""
 
     list_display = ("id", "cluster", "requested_by_name", "requested_at", "ended_at", "reason")
     search_fields = ("requested_by_name", "reason")

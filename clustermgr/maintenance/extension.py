@@ -5,19 +5,21 @@ from django.db.models.signals import post_save
 from clustermgr.maintenance import admin, live, words
 from clustermgr.maintenance.domain import log_downloads
 from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.schedule import KIND, Schedule
 from clustermgr.maintenance.domain.validation.run import Validation
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 from clustermgr.maintenance.presenters.patching.handover import patching_section
 from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clustermgr.maintenance.presenters.validation.last_result import validation_fact
-from clustermgr.maintenance.services import audit, patching, retention
+from clustermgr.maintenance.services import audit, patching, retention, schedules
 from clusters.domain import codec
 from clusters.extending import Extension, on
 from clusters.incidents.reported import REPORTERS
+from clusters.ledger.changes_since import CHANGING_ROWS
 from clusters.ledger.ledger import WITHOUT_CONTROLLER
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
-from clusters.models.run import RUN_MODELS
+from clusters.models.run import RUN_MODELS, SCHEDULE_MODELS
 from clusters.operations.retention import OLD_ROWS
 from clusters.operations.services import UPDATING_REFUSALS
 from clusters.operations.verdicts import NODES_IN_WORK
@@ -29,12 +31,15 @@ EXTENSION = Extension(
     stored=(
         RUN_MODELS.plus_new({"patching": PatchingRun, "validation": ValidationRun}),
         OLD_ROWS.plus_new({"patching runs": retention.old_patching_runs, "validation reports": retention.old_reports}),
-        *codec.classes_plus(Run, Validation),
+        SCHEDULE_MODELS.plus(PatchingSchedule),
+        CHANGING_ROWS.plus_new({KIND: PatchingSchedule}),
+        OLD_ROWS.plus_new({"patching schedules": retention.old_schedules}),
+        *codec.classes_plus(Run, Schedule, Validation),
     ),
     rules=(
         UPDATING_REFUSALS.plus(patching.against_updating),
         NODES_IN_WORK.plus(patching.nodes_in_work),
-        REPORTERS.plus_new({"patching": patching.waiting_runs}),
+        REPORTERS.plus_new({"patching": patching.waiting_runs, KIND: schedules.problems}),
         WITHOUT_CONTROLLER.plus(log_downloads.RECORDED_AS),
     ),
     texts=(*words.TEXTS, *admin.TEXTS),
@@ -53,6 +58,7 @@ EXTENSION = Extension(
     api_kinds=("clustermgr.maintenance.api.changes.KINDS",),
     workers=(
         "clustermgr.maintenance.worker.runs.patching_worker",
+        "clustermgr.maintenance.worker.runs.schedule_worker",
         "clustermgr.maintenance.worker.runs.validation_worker",
         "clustermgr.maintenance.worker.downloads.DownloadWorker",
     ),

@@ -18,6 +18,17 @@ class PatchingRun(StoredRun):
         indexes = [models.Index(fields=["cluster", "seq"], name="patching_since")]
 
 
+class PatchingSchedule(StoredRun):
+    """Repeats a run until it is stopped: a stored `clustermgr.maintenance.domain.patching.schedule.Schedule`."""
+
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="patching_schedules")
+    token = models.ForeignKey("clusters.ApiToken", null=True, on_delete=models.SET_NULL, related_name="+")
+
+    class Meta(StoredRun.Meta):
+        constraints = [models.UniqueConstraint(fields=["cluster"], condition=OPEN, name="one_patching_schedule")]
+        indexes = [models.Index(fields=["cluster", "seq"], name="patching_schedule_since")]
+
+
 class ValidationRun(StoredRun):
     """A validation report: a stored `clustermgr.maintenance.domain.validation.run.Validation`."""
 

@@ -2,13 +2,14 @@
 
 from django.urls import path
 
-from clustermgr.maintenance.views import logs, patching, sheets, validation
+from clustermgr.maintenance.views import logs, patching, schedules, sheets, validation
 
 urlpatterns = [
     path("clusters/<slug:slug>/patching/", patching.plan, name="patching"),
     path("clusters/<slug:slug>/patching/<int:number>/", patching.run, name="patching-run"),
     path("clusters/<slug:slug>/patching/<int:number>/decide/", patching.decide, name="patching-decide"),
     path("clusters/<slug:slug>/patching/<int:number>.csv", sheets.patching, name="patching-sheet"),
+    path("clusters/<slug:slug>/patching/schedule/<int:number>/", schedules.decide, name="patching-schedule"),
     path("clusters/<slug:slug>/validation/", validation.plan, name="validation"),
     path("clusters/<slug:slug>/validation/latest/", validation.latest, name="validation-latest"),
     path("clusters/<slug:slug>/validation/windows/<int:number>/", validation.windows_report, name="windows-report"),

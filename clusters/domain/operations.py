@@ -12,6 +12,7 @@ from typing import Any
 
 from clusters.domain.commands import Command, PauseNode, Replay
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.latest_start import against_late_start
 from clusters.domain.values.delays import MAX_DELAY_MINUTES
 
 
@@ -163,6 +164,8 @@ def _start(operation: Operation, now: datetime) -> tuple[Operation, tuple[Effect
         return _move(operation, Status.CANCELLED, message=say("cancelled-before-start")), ()
     if operation.is_overdue:
         return _move(operation, Status.FAILED, message=say("overdue-not-sent", minutes=MAX_DELAY_MINUTES)), ()
+    if too_late := against_late_start(operation.command, now):
+        return _move(operation, Status.FAILED, message=too_late), ()
     # Running before the command is sent: if this process is killed now, the next controller applies the replay rule.
     started = _move(operation, Status.RUNNING, submitted_at=now)
     return started, (Submit(operation.key, operation.command),)

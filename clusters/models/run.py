@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from clusters.domain.values.tables import Table
+from clusters.domain.values.tables import Rows, Table
 from clusters.models.cluster import Cluster
 
 
@@ -32,8 +32,15 @@ class StoredRun(models.Model):
 
 RUN_MODELS: Table[str, type[StoredRun]] = Table()
 """By the kind under which pages and programs hear of their changes."""
+SCHEDULE_MODELS: Rows[type[StoredRun]] = Rows()
+"""Their rows start runs in the name of their users, until they have ended."""
 
 
 def open_runs() -> list[models.QuerySet[StoredRun]]:
     """Return the runs of all clusters that have not ended: one query for each kind."""
     return [model._default_manager.filter(ended_at=None) for model in RUN_MODELS.values()]
+
+
+def open_schedules() -> list[models.QuerySet[StoredRun]]:
+    """Return the same for schedules."""
+    return [model._default_manager.filter(ended_at=None) for model in SCHEDULE_MODELS]

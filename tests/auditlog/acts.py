@@ -14,6 +14,7 @@ class Act(NamedTuple):
     method: str = "POST"
 
 
+WINDOW = {"week": "last", "weekday": "sunday", "opens": "22:00", "closes": "04:00", "node_minutes": 60}
 AMS, API = "/clusters/ams/", "/api/v1/clusters/ams/"
 OPERATION, SETTING, RIGHTS = "operation-requested", "setting-changed", "rights-changed"
 TOKEN = {"name": "ci", "scope": "read", "days": "9", "all_clusters": "yes"}
@@ -52,6 +53,8 @@ ON_CLUSTERS = [
     Act(f"{AMS}reset-events/", OPERATION),
     Act(f"{AMS}patching/", "run-started", {"node": "ams-hv01", "how": "restart"}),
     Act(f"{AMS}patching/{{PatchingRun}}/decide/?decision=end&node=", "run-ended"),
+    Act(f"{AMS}patching/", "schedule-changed", {"node": "ams-hv01", "how": "restart", "delay": "schedule", **WINDOW}),
+    Act(f"{AMS}patching/schedule/{{PatchingSchedule}}/?decision=stop", "schedule-changed"),
     Act(f"{AMS}validation/", "run-started", {"test": "disk-failover", "disk": "csv-01"}),
     Act(f"{AMS}validation/{{ValidationRun}}/cancel/", "run-decided"),
     Act(f"{AMS}rehearsals/start/", "run-started"),
@@ -138,6 +141,8 @@ IN_THE_API = [
     Act(f"{API}recent-events/reset", OPERATION),
     Act(f"{API}patching", "run-started", {"nodes": ["AMS-HV01"]}),
     Act(f"{API}patching/{{PatchingRun}}/end", "run-ended"),
+    Act(f"{API}patching-schedule", "schedule-changed", {"method": "restart", **WINDOW}),
+    Act(f"{API}patching-schedule", "schedule-changed", method="DELETE"),
     Act(f"{API}validations", "run-started", {"tests": ["Nodes"]}),
     Act(f"{API}validations/{{ValidationRun}}/cancel", "run-ended"),
     Act(f"{API}rehearsals", "run-started"),

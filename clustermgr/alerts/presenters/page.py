@@ -124,6 +124,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
         lazy("Patching run waits"),
         lazy("A patching run continues only when a person confirms or decides something."),
     ),
+    RuleCode.PATCHING_MISSED: (
+        lazy("Scheduled patching needs attention"),
+        lazy("A schedule has missed a window, has left nodes out, or cannot start its next run."),
+    ),
     RuleCode.REHEARSAL_WORSE: (
         lazy("Rehearsal is worse"),
         lazy("A nightly rehearsal has lost more than before. Its run sends a message, also without this rule."),

@@ -183,6 +183,8 @@ def _result_href(approval: Approval) -> str:
     if approval.cluster is None:
         return ""
     slug = approval.cluster.slug
+    if approval.topic == Topic.PATCHING_SCHEDULE:
+        return reverse("patching", args=[slug])
     if "run" in approval.result:
         page = "patching-run" if approval.topic == Topic.PATCHING else "validation-report"
         return reverse(page, args=[slug, approval.result["run"]])

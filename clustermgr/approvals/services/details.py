@@ -10,6 +10,9 @@ from django.utils.translation import gettext as _
 
 from clustermgr.approvals.services.contents import commands_of
 from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.schedule import PatchingRoutine
+from clustermgr.maintenance.words.run_settings import routine_settings, run_settings
+from clustermgr.maintenance.words.schedules import repetition_text
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import effects_of
 from clusters.domain.actions.origins import action_of
@@ -54,6 +57,8 @@ def present_details(approval: Approval, cluster: Cluster, state: State) -> Detai
         if approval.topic == Topic.COMMANDS:
             return _of_commands(approval, cluster, state)
         settings = tuple(_run_settings(approval, cluster)) if approval.topic == Topic.PATCHING else ()
+        if approval.topic == Topic.PATCHING_SCHEDULE:
+            settings = tuple(_schedule_settings(approval, cluster))
     except codec.Unreadable:
         return Details()
     text = _effect(approval, cluster)
@@ -94,15 +99,13 @@ def _run_settings(approval: Approval, cluster: Cluster) -> Iterator[str]:
     run: Run = codec.decode(approval.content["run"])
     at = f"{run.begins_at.astimezone(ZoneInfo(cluster.time_zone)):%Y-%m-%d %H:%M} ({cluster.time_zone})"
     yield _("Starts at %(at)s") % {"at": at} if approval.content["is_planned"] else _("Starts after the approval")
-    if run.runs_command:
-        yield _("The console runs the patch command on each drained node")
-    else:
-        yield _("The console restarts each drained node") if run.restarts else _("A person patches each drained node")
-    yield f"{_('Nodes out of service at the same time')}: {run.at_once}"
-    if run.fails_back:
-        yield _("Fail roles back to each node afterwards")
-    if run.unattended:
-        yield _("Continue after a failure, until a third of the nodes have failed")
+    yield from run_settings(run)
+
+
+def _schedule_settings(approval: Approval, cluster: Cluster) -> Iterator[str]:
+    routine: PatchingRoutine = codec.decode(approval.content["routine"])
+    yield repetition_text(routine.repetition, cluster.time_zone)
+    yield from routine_settings(routine)
 
 
 def _effect(approval: Approval, cluster: Cluster) -> str:
@@ -113,6 +116,9 @@ def _effect(approval: Approval, cluster: Cluster) -> str:
     )
     effects: dict[str, str] = {
         Topic.PATCHING: _("The nodes are drained and patched in this order. The steps need no further approval."),
+        Topic.PATCHING_SCHEDULE: _(
+            "The nodes are patched in every window, without further approval. This replaces any earlier schedule."
+        ),
         Topic.VALIDATION: _("The disk moves to each node and back. Roles that use it may be interrupted."),
         Topic.ACTION_TEST: _("An empty test machine is created, moved and deleted, without further approval."),
         Topic.REMOVE_CLUSTER: removal,

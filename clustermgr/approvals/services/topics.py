@@ -11,11 +11,11 @@ from clustermgr.approvals.services.contents import commands_of, keys_of
 from clustermgr.connections.services import action_tests, registration
 from clustermgr.maintenance.domain.patching.run import Run
 from clustermgr.maintenance.domain.validation.run import Validation, begin
-from clustermgr.maintenance.services import patching, validation
+from clustermgr.maintenance.services import patching, schedules, validation
 from clusters.domain import codec, protections
 from clusters.domain.actions.command_risks import content_effects, refusals_together, risk_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.requests.approvals import CLOCK_TOLERANCE, ApprovalLevel, Topic
+from clusters.domain.requests.approvals import CLOCK_TOLERANCE, ApprovalLevel, Outcome, Topic
 from clusters.ledger import clocks, snapshots
 from clusters.models import Approval, Cluster
 from clusters.operations import approvals, batches, protecting, services, undoing
@@ -101,6 +101,18 @@ def _start_patching(case: Case) -> Result:
     }
 
 
+def _against_schedule(case: Case) -> Message:
+    return schedules.refusal(case.cluster, codec.decode(case.approval.content["routine"]))
+
+
+def _save_schedule(case: Case) -> Result:
+    if case.approval.outcome == Outcome.SKIPPED:  # one emergency would clear all later runs
+        raise Refused(say("schedule-needs-second-person"))
+    routine = codec.decode(case.approval.content["routine"])
+    schedules.save(case.cluster, routine, case.requester, case.approval.reason, case.now, is_approved=True)
+    return {}
+
+
 def _validation_run(case: Case) -> Validation:
     """Return the run with the same tests, and with the moves from the present owner of the disk."""
     run: Validation = codec.decode(case.approval.content["run"])
@@ -169,6 +181,7 @@ class Handler:
 HANDLERS = {
     Topic.COMMANDS: Handler(_request_commands, _against_commands),
     Topic.PATCHING: Handler(_start_patching, _against_patching),
+    Topic.PATCHING_SCHEDULE: Handler(_save_schedule, _against_schedule),
     Topic.VALIDATION: Handler(_start_validation, _against_validation),
     Topic.REMOVE_CLUSTER: Handler(_remove_cluster, _against_removal),
     Topic.LOWER_LEVEL: Handler(_lower_level, _against_lowering),

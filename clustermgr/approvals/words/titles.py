@@ -39,6 +39,7 @@ LEVELS = {
 
 TITLES = {
     Topic.PATCHING: lazy("Patch nodes: %(what)s"),
+    Topic.PATCHING_SCHEDULE: lazy("Patch nodes on a schedule: %(what)s"),
     Topic.VALIDATION: lazy("Validate the cluster, with a failover of %(what)s"),
     Topic.ACTION_TEST: lazy("Run the action test on %(what)s"),
     Topic.REMOVE_CLUSTER: lazy("Remove %(what)s from the console"),

@@ -40,19 +40,9 @@ from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.words.names import names_of
 
 
-class NewPatchingRun(Input):
+class RunSettings(Input):
     nodes: list[Annotated[str, Field(max_length=255)]] | None = Field(
         None, min_length=1, max_length=1000, description="Ids or names, in their order. Without it: all nodes."
-    )
-    at: str | None = Field(
-        None,
-        max_length=50,
-        description="22:00 or 2027-01-12T22:00, in the cluster's time zone unless it has an offset. Without it: now.",
-    )
-    method: Method = Field(
-        "wait",
-        description="What happens to a drained node. wait: you patch it and confirm. restart: the console restarts it. "
-        "command: the console runs the patch command, or Windows Update.",
     )
     unattended: bool = Field(False, description="Continue after a failure, until a third of the nodes have failed.")
     fail_back: bool = Field(True, description="Move the roles back to each patched node.")
@@ -64,6 +54,19 @@ class NewPatchingRun(Input):
         description="How long a node may need to return. Without it: 15, or 30 on Windows.",
     )
     reason: str = Field("", max_length=500)
+
+
+class NewPatchingRun(RunSettings):
+    at: str | None = Field(
+        None,
+        max_length=50,
+        description="22:00 or 2027-01-12T22:00, in the cluster's time zone unless it has an offset. Without it: now.",
+    )
+    method: Method = Field(
+        "wait",
+        description="What happens to a drained node. wait: you patch it and confirm. restart: the console restarts it. "
+        "command: the console runs the patch command, or Windows Update.",
+    )
 
 
 class PlannedNode(Output):
@@ -100,7 +103,7 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
     found = request.caller.cluster(cluster)
     now = timezone.now()
     snapshot = snapshot_of(found)
-    run = _run(found, snapshot, body, now)
+    run = requested_run(found, snapshot, body, now)
     if not check:
         row = runs.start(found, run, request.caller.user, body.reason.strip(), now)
         return json_response(describe_run(found.slug, row, names_of(snapshot.state)), 202)
@@ -117,7 +120,7 @@ def start_patching(request: ApiRequest, cluster: str, body: NewPatchingRun, chec
     return json_response(plan)
 
 
-def _run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:
+def requested_run(cluster: Cluster, snapshot: Snapshot, body: NewPatchingRun, now: datetime) -> Run:
     """Return the requested run. Raises ApiProblem."""
     state = snapshot.state
     if snapshot.at is None or not state.nodes():

@@ -71,6 +71,7 @@ class PatchingRun(Output):
     at_once: int
     return_minutes: int
     begins_at: datetime
+    window_closes_at: Annotated[datetime | None, Field(description="Only for a run that a schedule has started.")]
     requested_by: str
     requested_at: datetime
     ended_at: datetime | None
@@ -98,6 +99,7 @@ def describe_run(slug: str, row: Row, names: Names) -> PatchingRun:
         "at_once": run.at_once,
         "return_minutes": run.return_minutes,
         "begins_at": run.begins_at,
+        "window_closes_at": run.window.closes_at if run.window else None,
         "requested_by": row.requested_by_name,
         "requested_at": row.requested_at,
         "ended_at": row.ended_at,

@@ -1,12 +1,16 @@
 """Records patching runs and validations in the audit log: their plan at the start, and their result at the end."""
 
+from datetime import date
 from typing import Any
 
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.schedule import PatchingRoutine, Schedule
 from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clustermgr.maintenance.domain.validation.run import Validation
-from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
+from clusters.access.permissions import User
 from clusters.audit.operations import record_as_requester
+from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.audit.entry import time_text
 from clusters.domain.audit.events import AuditEvent
@@ -23,6 +27,28 @@ def record_run(instance: StoredRun, created: bool, raw: bool, **also: Any) -> No
     record_as_requester(event, instance, subject, {"reason": reason, **_details(instance, is_new=created)})
 
 
+def record_schedule(row: PatchingSchedule, routine: PatchingRoutine, user: User, decision: str) -> None:
+    """Record that the user has saved or stopped a schedule."""
+    names = dict(Node.objects.filter(cluster=row.cluster_id).values_list("key", "name"))
+    when = routine.repetition
+    times = [
+        f"window: {when.week} {when.weekday} {when.opens}-{when.closes} {row.cluster.time_zone}",
+        f"node_minutes: {routine.node_minutes}",
+    ]
+    details = {"decision": decision, "reason": row.reason, **_plan(routine.run, names, times)}
+    record(AuditEvent.SCHEDULE_CHANGED, user, f"patching schedule {row.pk}", row.cluster, **details)
+
+
+def record_missed(row: PatchingSchedule, schedule: Schedule, until: date) -> None:
+    """Record that no run has started in the windows before that day."""
+    cause = (schedule.obstacle or schedule.delay).code
+    days = []
+    while schedule.day < until:
+        days.append(f"day: {schedule.next_day}")
+        schedule = schedule.for_next_window()
+    record_as_requester(AuditEvent.WINDOW_MISSED, row, f"patching schedule {row.pk}", {"values": days, "cause": cause})
+
+
 def _details(row: StoredRun, *, is_new: bool) -> dict[str, object]:
     """Return the details for a run that was just stored or has ended."""
     try:
@@ -31,18 +57,23 @@ def _details(row: StoredRun, *, is_new: bool) -> dict[str, object]:
         return {"result": "unknown"}
     if isinstance(run, Run):
         names = dict(Node.objects.filter(cluster=row.cluster_id).values_list("key", "name"))
-        return _plan(run, names) if is_new else _patched(run, names)
+        return _plan(run, names, _times(run)) if is_new else _patched(run, names)
     if isinstance(run, Validation):
         return {"count": run.total, "disk": run.failover.name if run.failover else ""} if is_new else _validated(run)
     return {}
 
 
-def _plan(run: Run, names: dict[str, str]) -> dict[str, object]:
+def _times(run: Run) -> list[str]:
+    closing = [f"window_closes_at: {time_text(run.window.closes_at)}"] if run.window else []
+    return [f"begins_at: {time_text(run.begins_at)}", *closing]
+
+
+def _plan(run: Run, names: dict[str, str], times: list[str]) -> dict[str, Any]:
     return {
         "nodes": [names.get(work.node, work.node) for work in run.nodes],
         "method": "command" if run.runs_command else "restart" if run.restarts else "wait",
         "values": [
-            f"begins_at: {time_text(run.begins_at)}",
+            *times,
             f"at_once: {run.at_once}",
             f"unattended: {'yes' if run.unattended else 'no'}",
             f"fails_back: {'yes' if run.fails_back else 'no'}",

@@ -21,6 +21,7 @@ from clustermgr.maintenance.domain.patching.steps import (
     leaving_nodes,
 )
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
+from clustermgr.maintenance.domain.patching.window import late_drains
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import requesters
 from clustermgr.maintenance.services.runs import StoredRuns
@@ -66,7 +67,7 @@ def start(
     """Store a run. It begins within seconds. `now` is wall time. Raises Denied, Refused or AwaitsApproval."""
     permissions.require_operator(user, cluster)
     state = snapshots.current(cluster.pk).state
-    if refusal := _against_nodes(state, run):
+    if refusal := against_nodes(state, run):
         raise Refused(refusal)
     if not is_approved and approvals.is_needed(cluster, Risk.INTERRUPTS):
         if refusal := start_refusal(cluster, run, now):
@@ -114,7 +115,7 @@ def start_refusal(cluster: Cluster, run: Run, now: datetime) -> Message:
     state = snapshots.current(cluster.pk).state
     is_open = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
     against_second = RUNS.is_open if is_open else NOTHING
-    return _against_nodes(state, run) or against_second or _against_other_updates(cluster, state, run, now)
+    return against_nodes(state, run) or against_second or _against_other_updates(cluster, state, run, now)
 
 
 def against_updating(cluster: Cluster) -> Message:
@@ -135,7 +136,8 @@ def waiting_runs(cluster_id: int) -> Iterator[ObjectProblem]:
         yield from waiting_run(run_of(row), row.pk, row.cluster.name)
 
 
-def _against_nodes(state: State, run: Run) -> Message:
+def against_nodes(state: State, run: Run) -> Message:
+    """Return why these nodes cannot be patched in this way, or NOTHING."""
     nodes = [work.node for work in run.nodes]
     if not nodes:
         return say("patching-needs-nodes")
@@ -200,6 +202,8 @@ def step(row: PatchingRun) -> None:
     run = RUNS.change(row, lambda run: continue_run(run, state, results, at))
     if not run.has_ended and at >= run.begins_at:
         _request(row, run, results)
+        for token in late_drains(run, results, at):
+            RUNS.cancel(row, token)
     elif not run.has_ended:
         _follow_sign_in(row, run)
     if needs_check(run):
@@ -225,9 +229,15 @@ def _correct_beginning(row: PatchingRun, snapshot: snapshots.Snapshot, now: date
     if row.requested_at <= now + CLOCK_TOLERANCE or Trait.SIMULATED in snapshot.state.cluster.traits:
         return
     ahead = row.requested_at - now
-    RUNS.change(row, lambda run: replace(run, begins_at=run.begins_at - ahead))
+    RUNS.change(row, lambda run: _earlier(run, ahead))
     row.requested_at = now
     row.save(update_fields=["requested_at"])
+
+
+def _earlier(run: Run, ahead: timedelta) -> Run:
+    begins_at = run.begins_at - ahead
+    # A window that only the wrong clock has opened is closed.
+    return replace(run, begins_at=begins_at, window=replace(run.window, closes_at=begins_at) if run.window else None)
 
 
 def _request(row: PatchingRun, run: Run, results: Mapping[str, RequestResult]) -> None:

@@ -4,12 +4,17 @@ from datetime import datetime
 
 from django.db.models import QuerySet
 
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 
 
 def old_patching_runs(cluster_id: int, before: datetime) -> QuerySet[PatchingRun]:
     """Return the patching runs that ended before that moment."""
     return PatchingRun.objects.filter(cluster_id=cluster_id, ended_at__lt=before)
+
+
+def old_schedules(cluster_id: int, before: datetime) -> QuerySet[PatchingSchedule]:
+    """Return the schedules that were stopped or replaced before that moment."""
+    return PatchingSchedule.objects.filter(cluster_id=cluster_id, ended_at__lt=before)
 
 
 def old_reports(cluster_id: int, before: datetime) -> QuerySet[ValidationRun]:

@@ -5,6 +5,7 @@ crash requests nothing twice.
 """
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -105,6 +106,13 @@ class StoredRuns(Generic[Row, Run]):
         # Approval is given for the whole run, as one that interrupts, before it is stored.
         token = self._prefix(row) + token
         services.request(row.cluster, command, user, row.reason, token, is_cleared=True, accepted=Risk.INTERRUPTS)
+
+    def cancel(self, row: Row, token: str) -> None:
+        """Cancel an operation of the run, if that is possible now."""
+        operation = self.operations(row)[token]
+        if row.requested_by and operation.cancellable and not operation.cancel_requested:
+            with suppress(Denied, Refused):
+                services.cancel(operation, row.requested_by)
 
     def operations(self, row: Row) -> Mapping[str, Operation]:
         """Return the operations of the run, by the token of their request."""

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
+from clustermgr.maintenance.forms import REPEATED, ScheduleForm
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.patching.cluster_aware_updating import present_updating
 from clustermgr.maintenance.presenters.patching.page import present_run
@@ -20,8 +21,9 @@ from clustermgr.maintenance.presenters.patching.plan import (
     present_plan,
     usual_return_minutes,
 )
+from clustermgr.maintenance.presenters.patching.schedule import present_schedule, usual_node_minutes
 from clustermgr.maintenance.services import patching as runs
-from clustermgr.maintenance.services import requesters
+from clustermgr.maintenance.services import requesters, schedules
 from clusters.ledger import clocks
 from clusters.models import Cluster
 from clusters.operations.services import Refused
@@ -36,9 +38,14 @@ from clusters.views.visit import Visit
 def plan(request: UserRequest, visit: Visit) -> HttpResponse:
     """Show the nodes in their order, and start the run. Without selected nodes, all are selected."""
     error = ""
-    if request.method == "POST":
+    repeats = request.POST.get("delay") == REPEATED
+    proposed = {"node_minutes": usual_node_minutes(visit.cluster, visit.state)}
+    form = ScheduleForm(request.POST if repeats else None, initial=proposed, auto_id=False)
+    if repeats and not form.is_valid():
+        error = form.error_text()
+    elif request.method == "POST":
         try:
-            return redirect("patching-run", visit.cluster.slug, _start(request, visit).pk)
+            return _start(request, visit, form)
         except Refused as refused:
             error = sentence(refused.message, visit.names)
     runs.refresh_updating(visit.cluster, visit.state, timezone.now())
@@ -55,17 +62,25 @@ def plan(request: UserRequest, visit: Visit) -> HttpResponse:
         "how": "wait" if entered.get("how") == "command" and planned.against_command else entered.get("how", "wait"),
         "delays": DELAYS,
         "at_time": AT_TIME,
+        "repeated": REPEATED,
+        "schedule_form": form,
+        "schedule": present_schedule(visit.cluster, visit.state),
         "return_minutes": RETURN_MINUTES,
     }
     return render_page(request, visit, "maintenance/patching/plan.html", crumbs, context, status=409 if error else 200)
 
 
-def _start(request: UserRequest, visit: Visit) -> PatchingRun:
-    """Store the run with the posted nodes and settings. Raises Denied or Refused."""
+def _start(request: UserRequest, visit: Visit, form: ScheduleForm) -> HttpResponse:
+    """Store the run or the schedule with the posted nodes and settings. Raises Denied or Refused."""
     existing = {node.id for node in visit.state.nodes()}
     nodes = tuple(dict.fromkeys(node for node in request.POST.getlist("node") if node in existing))
     reason = request.POST.get("reason", "").strip()
-    return runs.start(visit.cluster, _entered(request, visit, nodes), visit.user, reason, timezone.now())
+    entered = _entered(request, visit, nodes)
+    if form.is_bound:
+        schedules.save(visit.cluster, form.routine(entered), visit.user, reason, timezone.now())
+        return redirect("patching", visit.cluster.slug)
+    row = runs.start(visit.cluster, entered, visit.user, reason, timezone.now())
+    return redirect("patching-run", visit.cluster.slug, row.pk)
 
 
 def _choices(request: UserRequest, visit: Visit) -> dict[str, str]:

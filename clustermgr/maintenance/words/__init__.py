@@ -3,6 +3,7 @@
 from clustermgr.maintenance.words import (
     logs,
     patching,
+    schedules,
     validation,
     validation_of_machines,
     validation_of_roles,
@@ -13,6 +14,7 @@ from clusters.presenters.words.sentences import catalogue_plus
 TEXTS = catalogue_plus(
     logs.SENTENCES,
     patching.SENTENCES,
+    schedules.SENTENCES,
     validation.SENTENCES,
     validation_of_machines.SENTENCES,
     validation_of_roles.SENTENCES,

@@ -7,8 +7,8 @@ from typing import Generic, TypeVar
 
 from django.utils import timezone
 
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
-from clustermgr.maintenance.services import patching, validation
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
+from clustermgr.maintenance.services import patching, scheduled_runs, validation
 from clusters.domain.times import pauses
 from clusters.ledger import processes, sources
 from clusters.ledger.database.threads import in_database_thread
@@ -78,6 +78,11 @@ class RunWorker(Generic[Row]):
 def patching_worker() -> RunWorker[PatchingRun]:
     """Return the worker for patching runs. What was stored before says nothing about the present state."""
     return RunWorker(PatchingRun, patching.step, pause_seconds=2.0, needs_response=True)
+
+
+def schedule_worker(process: str = "") -> RunWorker[PatchingSchedule]:
+    """Return the worker that starts the runs of schedules."""
+    return RunWorker(PatchingSchedule, scheduled_runs.step, pause_seconds=15.0, needs_response=True, process=process)
 
 
 def validation_worker(process: str = "") -> RunWorker[ValidationRun]:

@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms.wizard import SIMULATOR
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.registration import Registration
-from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.rehearsals.models import Recording
 from clustermgr.rehearsals.services.setup_format import setup_format
 from clusters.access import copies, permissions
@@ -55,7 +55,7 @@ REPLACED_NAME = "CLUSTER"
 # Leave room for a word and a number.
 MAX_NAME_START = 230
 MAX_SLUG_START = 44
-HISTORY = (Change, ChangeCount, Transition, LogEntry, Incident, PatchingRun, StoredState, Outage)
+HISTORY = (Change, ChangeCount, Transition, LogEntry, Incident, PatchingRun, PatchingSchedule, StoredState, Outage)
 
 
 def create_copy(

@@ -4,6 +4,7 @@ Each function returns the lines that `restore` prints.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
@@ -13,8 +14,8 @@ from clustermgr.connections.models import ActionTestRun
 from clustermgr.connections.services import action_tests
 from clustermgr.maintenance.domain.patching.run import RESTORED, hold
 from clustermgr.maintenance.domain.validation.run import abandon
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
-from clustermgr.maintenance.services import patching, validation
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
+from clustermgr.maintenance.services import patching, schedules, validation
 from clustermgr.server.backups.previous import SILENCE, Restore
 from clusters.domain import codec
 from clusters.domain.messages import say
@@ -44,6 +45,13 @@ def hold_patching_runs(restore: Restore) -> Iterator[str]:
     for row in _not_known_as_ended(PatchingRun, restore):
         if not patching.RUNS.change(row, partial(hold, why=RESTORED)).has_ended:
             yield f"{row.cluster.slug}: patching run {row.pk} is paused. Check the nodes, then resume or stop it."
+
+
+def hold_patching_schedules(restore: Restore) -> Iterator[str]:
+    why = say("schedule-restored")
+    for row in _not_known_as_ended(PatchingSchedule, restore):
+        schedules.SCHEDULES.change(row, lambda schedule: replace(schedule, is_restored=True, obstacle=why))
+        yield f"{row.cluster.slug}: the patching schedule starts no run until you confirm it on the page Patching."
 
 
 def cancel_validation_runs(restore: Restore) -> Iterator[str]:

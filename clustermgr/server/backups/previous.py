@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 
 from clustermgr.accounts.services.factors.stored import RECOVERY
 from clustermgr.alerts.models import Silence
-from clustermgr.maintenance.models import PatchingRun, ValidationRun
+from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 from clustermgr.walls.models import Screen
 from clusters.domain.requests.approvals import Outcome
 from clusters.models import ApiToken, Approval
@@ -61,7 +61,7 @@ def read(now: datetime) -> Previous:
         decisions={row["key"]: {name: row[name] for name in DECISION} for row in decided},
         ended_runs={
             (model, row["pk"], row["requested_at"]): {"run": row["run"], "ended_at": row["ended_at"]}
-            for model in (PatchingRun, ValidationRun)
+            for model in (PatchingRun, PatchingSchedule, ValidationRun)
             for row in _rows(model.objects.exclude(ended_at=None).values("pk", "requested_at", "run", "ended_at"))
         },
         silences=frozenset(_rows(Silence.objects.values_list(*SILENCE))),

@@ -30,6 +30,7 @@ def _start_new_histories(restore: Restore) -> Iterator[str]:
 CHANGED: dict[str, Rule] = {
     "clusters.Operation": open_work.end_operations_as_unknown,
     "clusters.PatchingRun": open_work.hold_patching_runs,
+    "clusters.PatchingSchedule": open_work.hold_patching_schedules,
     "clusters.ValidationRun": open_work.cancel_validation_runs,
     "clusters.ActionTestRun": open_work.end_action_tests,
     "clusters.Approval": open_work.end_requests,

@@ -64,6 +64,7 @@ WORDS: Mapping[str, Promise] = {
     RuleCode.DRIFT: lazy("Changed outside the cluster"),
     RuleCode.OPERATION_FAILED: lazy("An operation failed"),
     RuleCode.PATCHING_WAITS: lazy("The patching run is waiting for an answer"),
+    RuleCode.PATCHING_MISSED: lazy("Scheduled patching needs attention"),
     RuleCode.REHEARSAL_WORSE: lazy("Survives less than before"),
 }
 """Short texts without names, by rule, or by summary if that is more exact."""

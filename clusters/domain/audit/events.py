@@ -39,6 +39,8 @@ class AuditEvent(StrEnum):
     RUN_STARTED = "run-started"
     RUN_DECIDED = "run-decided"
     RUN_ENDED = "run-ended"
+    SCHEDULE_CHANGED = "schedule-changed"
+    WINDOW_MISSED = "window-missed"
     RECORDING_CHANGED = "recording-changed"
     CLUSTER_COPIED = "cluster-copied"
     AUDIT_EXPORTED = "audit-exported"

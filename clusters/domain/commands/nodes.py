@@ -1,5 +1,6 @@
 """Commands for nodes."""
 
+from datetime import datetime
 from enum import StrEnum
 
 from clusters.domain.commands.definition import Command, OfNode, Replay, WithValues, as_command
@@ -72,6 +73,7 @@ class ShutDownNode(OfNode):
 
     # Once: a second command would shut down a node that has started again.
     restart: bool = False
+    not_after: datetime | None = None  # cluster time; see `latest_start`
 
 
 @as_command("evict-node", Replay.ONCE, scenario="evict <object>...", time_limit_h=12)

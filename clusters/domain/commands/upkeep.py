@@ -1,5 +1,7 @@
 """Commands for maintenance, patching, clean-up and fencing. Failover Cluster Manager does not have them."""
 
+from datetime import datetime
+
 from clusters.domain.commands.definition import OfCluster, OfNode, OfRole, Replay, as_command
 
 
@@ -45,6 +47,7 @@ class PatchNode(OfNode):
     the node. A backend that follows the restarts waits `return_minutes` for each."""
 
     return_minutes: int = 15
+    not_after: datetime | None = None  # cluster time; see `latest_start`
 
     # Time limit: on Windows, each of several rounds can take hours.
     # Once: a second command could run beside the first, or restart a node to which its roles have returned.

@@ -41,6 +41,7 @@ REPORTED = frozenset(
         RuleCode.DATA_MISSING,
         RuleCode.OPERATION_FAILED,
         RuleCode.PATCHING_WAITS,
+        RuleCode.PATCHING_MISSED,
         RuleCode.REHEARSAL_WORSE,
     }
 )

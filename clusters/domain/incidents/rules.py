@@ -36,6 +36,7 @@ class RuleCode(StrEnum):
     DRIFT = "drift"
     OPERATION_FAILED = "operation-failed"
     PATCHING_WAITS = "patching-waits"
+    PATCHING_MISSED = "patching-missed"
     REHEARSAL_WORSE = "rehearsal-worse"
 
 
@@ -91,6 +92,7 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.OPERATION_FAILED, _W),
         # Whoever installs the updates needs some minutes until the run can continue.
         Rule(RuleCode.PATCHING_WAITS, _W, only_after_min=15),
+        Rule(RuleCode.PATCHING_MISSED, _W),
         # The run sends a message of its own.
         Rule(RuleCode.REHEARSAL_WORSE, _W, alerts=False),
     )
@@ -100,7 +102,7 @@ RULES: dict[str, Rule] = {
 STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
-    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.VOLUME_UNHEALTHY,
+    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.PATCHING_MISSED, RuleCode.POOL_FAILED, RuleCode.VOLUME_UNHEALTHY,
     RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""

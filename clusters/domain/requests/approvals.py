@@ -41,6 +41,7 @@ class Topic(StrEnum):
     LOWER_LEVEL = "lower-level"
     UNPROTECT = "unprotect"
     ACTION_TEST = "action-test"
+    PATCHING_SCHEDULE = "patching-schedule"
 
 
 class Outcome(StrEnum):

@@ -63,7 +63,17 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
         "patching": {
             FAILOVER_CLUSTER_MANAGER: ("CAU", "Cluster-Aware Updating"),
             VSPHERE: ("Lifecycle Manager", "vLCM", "Update Manager"),
-            EVERYWHERE: ("update nodes", "updates", "WSUS", "rolling update", "bijwerken", "patching", "patchen"),
+            EVERYWHERE: (
+                "update nodes",
+                "updates",
+                "WSUS",
+                "rolling update",
+                "bijwerken",
+                "patching",
+                "patchen",
+                "patching schedule",
+                "maintenance window",
+            ),
         },
         "placement": {
             VSPHERE: ("affinity rules", "VM/Host rules", "VM overrides"),

@@ -105,6 +105,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Open the patching run"),
         lazy("Its page says what it waits for. You can also stop the run there."),
     ),
+    RuleCode.PATCHING_MISSED: (
+        lazy("Open the schedule"),
+        lazy("Correct the cause, then confirm the schedule. A missed window is not made up."),
+    ),
     RuleCode.REHEARSAL_WORSE: (
         lazy("Open the rehearsals"),
         lazy("Correct the cause and run them again, or accept the loss."),
@@ -132,6 +136,8 @@ def subject_href(cluster: Cluster, subject: Key) -> str:
         return reverse(subject.kind, args=[cluster.slug, subject.id])
     if subject.kind == "patching":
         return reverse("patching-run", args=[cluster.slug, subject.id])
+    if subject.kind == "patching-schedule":
+        return reverse("patching", args=[cluster.slug])
     if subject.kind == "rehearsals":
         return reverse("rehearsals", args=[cluster.slug])
     if subject.kind in ("pool", "virtual-disk", "physical-disk"):

@@ -79,6 +79,10 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("The patching run of %(name)s is waiting for an answer"),
         lazy("The patching run of %(name)s was waiting for an answer"),
     ),
+    RuleCode.PATCHING_MISSED: (
+        lazy("Scheduled patching of %(name)s needs attention"),
+        lazy("Scheduled patching of %(name)s needed attention"),
+    ),
     RuleCode.REHEARSAL_WORSE: (lazy("%(name)s survives less than before"), lazy("%(name)s survived less than before")),
 }
 """By rule, or by summary if that is more exact: the title while the incident is open, and after its end."""

@@ -34,6 +34,7 @@ ONLY_INCIDENTS = (
     RuleCode.LOGON_REFUSED,
     RuleCode.DATA_MISSING,
     RuleCode.PATCHING_WAITS,
+    RuleCode.PATCHING_MISSED,
     RuleCode.REHEARSAL_WORSE,
 )
 """Problems that the state of their object need not show."""

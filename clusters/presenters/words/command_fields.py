@@ -107,7 +107,11 @@ EXTRA_FIELDS: Table[type, dict[str, FieldWords]] = Table(
             )
         },
         commands.PauseNode: {"before_updates": FieldWords(lazy("Before updates"), as_flag)},
-        commands.PatchNode: {"return_minutes": FieldWords(lazy("Minutes to wait for each restart"))},
+        commands.PatchNode: {
+            "return_minutes": FieldWords(lazy("Minutes to wait for each restart")),
+            "not_after": FieldWords(lazy("Latest start")),
+        },
+        commands.ShutDownNode: {"not_after": FieldWords(lazy("Latest start"))},
         commands.InjectFault: {"fault": FieldWords(lazy("Fault"), _fault_settings)},
         commands.SetClock: {"speed": FieldWords(QUESTIONS["speed"].label, lambda value, names: f"{value:g}×")},
     }

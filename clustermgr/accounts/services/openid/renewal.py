@@ -23,7 +23,7 @@ from clusters.audit.origin import working_as
 from clusters.domain.audit.events import Way
 from clusters.domain.times import pauses
 from clusters.models import CompanyAccount
-from clusters.models.run import open_runs
+from clusters.models.run import open_runs, open_schedules
 from clusters.operations import approvals
 from clusters.workers.claims import Claims
 
@@ -122,6 +122,6 @@ def _users_with_access(now: datetime) -> set[str]:
     """Return the users who can still do something, or in whose name the console can."""
     users = {session.get_decoded().get(SESSION_KEY) for session in Session.objects.filter(expire_date__gt=now)}
     users.update(token_lists.valid(now).values_list("owner_id", flat=True))
-    for unfinished in (*open_runs(), approvals.waiting(now)):
+    for unfinished in (*open_runs(), *open_schedules(), approvals.waiting(now)):
         users.update(unfinished.values_list("requested_by_id", flat=True))
     return {str(user) for user in users}

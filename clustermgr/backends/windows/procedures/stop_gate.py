@@ -22,6 +22,7 @@ from clusters.domain.messages import say
 from clusters.domain.placement.leaving_nodes import is_serving, stops_cluster
 from clusters.domain.requests import announced_stops
 from clusters.domain.requests.announced_stops import LEAVING, AnnouncedLoss, AnnouncedMachine
+from clusters.domain.requests.latest_start import against_late_start
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
 
@@ -87,6 +88,7 @@ async def _pass(run: Run, command: Command, announced: frozenset[str]) -> dateti
     view = await run.search()
     if isinstance(command, LEAVING) and not view.errors:
         await read_pools(run, with_drives=False)  # a person may stop a node whose storage cannot be read
+    refuse(against_late_start(command, datetime.now(UTC)))
     refuse(announced_stops.against_leaving(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
     state = await _with_possible_owners(run, command, announced)
     return await _require(run, command, announced_stops.still_announced(state, command, announced))

@@ -77,9 +77,9 @@ def _command(run: Run, work: NodeWork) -> Command | None:
         case PatchingStage.STORAGE_MAINTENANCE if work.storage_mode.is_on:
             return SetStorageMaintenance(work.node, on=True)
         case PatchingStage.PATCHING:
-            return PatchNode(work.node, run.return_minutes)
+            return PatchNode(work.node, run.return_minutes, not_after=run.latest_restart)
         case PatchingStage.RESTARTING if run.restarts and not work.has_left:
-            return ShutDownNode(work.node, restart=True)
+            return ShutDownNode(work.node, restart=True, not_after=run.latest_restart)
         case PatchingStage.RETURNING if work.storage_mode.is_by_drain or not work.storage_mode.is_open:
             return ResumeNode(work.node, Failback.IMMEDIATE if run.fails_back else Failback.NONE)
     return None

@@ -5,7 +5,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 
 from clustermgr.maintenance.domain.patching.storage_mode import UNUSED, ModePhase, StorageMode
@@ -155,6 +155,20 @@ class Decided:
 
 
 @dataclass(frozen=True, slots=True)
+class MaintenanceWindow:
+    """The limit of a scheduled run. `left_out` are the nodes for which it was too short."""
+
+    closes_at: datetime
+    node_minutes: int
+    left_out: tuple[str, ...] = ()
+
+
+def time_to_finish(node_minutes: int, return_minutes: int) -> timedelta:
+    """Return how much of the window a drained node needs."""
+    return timedelta(minutes=max(node_minutes / 2, return_minutes))
+
+
+@dataclass(frozen=True, slots=True)
 class Run:
     """`restarts`: the console restarts each drained node, instead of waiting for a person. `runs_command`: it runs the
     patch command there. `unattended`: the run continues after a failure until a third of the nodes have failed;
@@ -181,6 +195,13 @@ class Run:
     has_warned_of_updating: bool = False  # it was paused once because Cluster-Aware Updating could not be read
     is_held: bool = False
     active_at: datetime | None = None
+    window: MaintenanceWindow | None = None
+
+    @property
+    def latest_restart(self) -> datetime | None:
+        """The last moment at which a restart or an installation may begin."""
+        window = self.window
+        return window.closes_at - time_to_finish(window.node_minutes, self.return_minutes) if window else None
 
     @property
     def after_drain(self) -> PatchingStage:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from fractions import Fraction
 
-from clustermgr.maintenance.domain.patching import mode_start, repairs
+from clustermgr.maintenance.domain.patching import mode_start, repairs, window
 from clustermgr.maintenance.domain.patching.lateness import held_for_delay, is_late, noted_as_active
 from clustermgr.maintenance.domain.patching.mode_ending import follow_modes, with_unreachable_modes
 from clustermgr.maintenance.domain.patching.other_updating import held_back
@@ -114,12 +114,13 @@ def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
 
 
 def _advance_nodes(run: Run, state: State, results: Results, now: datetime) -> Run:
-    run = _without_pending_restarts(run, results, now)
+    run = _without_pending_restarts(window.without_late_restarts(run, results, now), results, now)
     for number, work in enumerate(run.nodes):
         after = _continue(run, work, state, results, now)
         run = run.with_node(after)
         if work.stage in IN_WORK and after.stage in ENDED and after.has_left:
             run = _paused_if_refusing(run, number, results)
+    run = window.without_late_nodes(run, state, now)
     failed = [work for work in run.nodes if work.has_failed]
     too_many = len(failed) >= len(run.nodes) * MAX_FAILED_SHARE and len(failed) > run.accepted_failures
     if run.unattended and not run.paused and too_many:

@@ -80,6 +80,7 @@ class RunDetails:
     began_at: datetime | None  # cluster time, like all other times of the run
     reason: str
     begins_at: datetime | None
+    window_closes_at: datetime | None
     done: int  # steps
     total: int
     questions: tuple[Question, ...]
@@ -116,6 +117,7 @@ def present_run(cluster: Cluster, row: PatchingRun) -> RunDetails:
         began_at=min((reached.at for work in run.nodes for reached in work.reached), default=None),
         reason=row.reason,
         begins_at=None if has_ended or _has_begun(run) or run.paused or run.stopping else run.begins_at,
+        window_closes_at=run.window.closes_at if run.window else None,
         done=steps_done(run),
         total=len(run.nodes) * STEPS,
         questions=tuple(present_question(cluster, run, work, buttons) for work in asking),

@@ -13,6 +13,7 @@ from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, 
 from clustermgr.maintenance.domain.patching.steps import LEAVES_WITHIN
 from clustermgr.maintenance.presenters.patching.updates import summary, update_lines
 from clustermgr.maintenance.words.stages import stage_mark
+from clusters.domain.messages import say
 from clusters.models import Cluster, Transition
 from clusters.presenters.sheets.sheets import Line, moment
 from clusters.presenters.words.durations import duration
@@ -70,6 +71,8 @@ def explanation(run: Run, work: NodeWork, names: Names) -> str:
     """Return what a node waits for, why it failed, what it has installed, or that no restart was seen."""
     if work.message:
         return sentence(work.message, names)
+    if run.window and work.node in run.window.left_out:
+        return sentence(say("window-too-short-for-node", node=work.node), names)
     if work.installations and work.installations[-1].is_complete:
         return summary(work)
     if work.has_left or not (work.was_patched or work.stage is PatchingStage.RESTARTING):

@@ -2,15 +2,18 @@
 
 from contextlib import asynccontextmanager
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clustermgr.backends.windows.procedures import stop_gate
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, separated
 from clusters.domain.commands import PatchNode, PauseNode
 from clusters.domain.items import Node
 from clusters.domain.log import Cause
 from clusters.domain.operations import Phase
+from clusters.domain.requests.latest_start import against_late_start
 from clusters.domain.states import NodeState
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.control import Control
@@ -229,3 +232,17 @@ def test_a_start_that_windows_has_ignored_does_not_end_the_running_task():
 def test_the_lab_refuses_other_rounds(line):
     with pytest.raises(ValueError, match=r"there is no|see help"):
         Control([Lab.sized(machines=1)]).carry_out(line)
+
+
+@simulation
+async def test_no_round_begins_after_the_maintenance_window(monkeypatch):
+    hour = timedelta(hours=1)
+    async with drained("install install") as console:
+
+        def with_slow_rounds(command, now):
+            return against_late_start(command, now + 2 * hour * starts(console))
+
+        monkeypatch.setattr(stop_gate, "against_late_start", with_slow_rounds)
+        task = await console.carry_out(replace(console.command, not_after=datetime.now(UTC) + hour), STEP_SECONDS)
+    assert (task.phase, task.message.code, starts(console)) == (Phase.FAILED, "window-has-run-out", 1)
+    assert installation(task).updates

@@ -56,7 +56,9 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "lost": ("ams-hv01",),
     **dict.fromkeys(("inquiry", "inquiry-age", "inquiry-next-loss", "inquiry-again"), ("nobodys",)),
     "inquiry-why": ("nobodys", "dc-02"),
-    **dict.fromkeys("incident acknowledge patching-run patching-decide patching-sheet".split(), ("1",)),
+    **dict.fromkeys(
+        "incident acknowledge patching-run patching-decide patching-sheet patching-schedule".split(), ("1",)
+    ),
     **dict.fromkeys("validation-report validation-cancel validation-sheet windows-report".split(), ("1",)),
     **dict.fromkeys(("readings", "usage"), ("role", "dc-02")),
     "list-sheet": ("event",),

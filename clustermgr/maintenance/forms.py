@@ -1,0 +1,47 @@
+"""The fields with which a patching run becomes a schedule."""
+
+from django import forms
+from django.utils.translation import gettext_lazy as lazy
+
+from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.schedule import MAX_NODE_MINUTES, MIN_NODE_MINUTES, PatchingRoutine
+from clustermgr.maintenance.words.schedules import WEEKDAYS, WEEKS
+
+REPEATED = "schedule"
+"""The choice of these fields as the start of a run."""
+SELECT = forms.Select({"class": "input"})
+TIME = forms.TimeInput({"class": "input", "type": "time"})
+
+
+class ScheduleForm(forms.Form):
+    use_required_attribute = False  # the fields are hidden for a single run
+
+    weekday = forms.ChoiceField(
+        label=lazy("Day"), choices=list(WEEKDAYS.items()), initial=Weekday.SATURDAY, widget=SELECT
+    )
+    week = forms.ChoiceField(
+        label=lazy("Repetition"),
+        choices=[(week, label) for week, (label, _with_day) in WEEKS.items()],
+        initial=WeekOfMonth.SECOND,
+        widget=SELECT,
+    )
+    opens = forms.TimeField(label=lazy("Window opens"), initial="22:00", widget=TIME)
+    closes = forms.TimeField(label=lazy("Window closes"), initial="06:00", widget=TIME)
+    node_minutes = forms.IntegerField(
+        label=lazy("Minutes for each node"),
+        min_value=MIN_NODE_MINUTES,
+        max_value=MAX_NODE_MINUTES,
+        widget=forms.TextInput({"class": "input", "inputmode": "numeric", "size": 4}),
+    )
+
+    def routine(self, run: Run) -> PatchingRoutine:
+        entered = self.cleaned_data
+        week = WeekOfMonth(entered["week"])
+        repetition = Repetition(
+            week, Weekday(entered["weekday"]), f"{entered['opens']:%H:%M}", f"{entered['closes']:%H:%M}"
+        )
+        return PatchingRoutine(run, repetition, entered["node_minutes"])
+
+    def error_text(self) -> str:
+        return " ".join(f"{field.label}: {error}" for field in self for error in field.errors)

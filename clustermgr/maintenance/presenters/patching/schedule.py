@@ -1,0 +1,64 @@
+"""The schedule on the page Patching."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from math import ceil
+from zoneinfo import ZoneInfo
+
+from clustermgr.maintenance.domain.patching.schedule import MAX_NODE_MINUTES
+from clustermgr.maintenance.presenters.patching.earlier_runs import earlier_patching
+from clustermgr.maintenance.services import schedules
+from clustermgr.maintenance.words.run_settings import routine_settings
+from clustermgr.maintenance.words.schedules import repetition_text
+from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
+from clusters.models import Cluster
+from clusters.presenters.words.names import names_of
+from clusters.presenters.words.requesters import requester
+from clusters.presenters.words.sentences import sentence
+
+RESERVE = 1.5
+
+
+@dataclass(frozen=True, slots=True)
+class ScheduleDetails:
+    """The content of `maintenance/patching/schedule.html`."""
+
+    number: int
+    repetition: str
+    next_at: datetime
+    owner: str
+    reason: str
+    nodes: tuple[str, ...]
+    other_nodes: tuple[str, ...]
+    settings: tuple[str, ...]
+    problems: tuple[str, ...]
+    can_confirm: bool
+
+
+def present_schedule(cluster: Cluster, state: State) -> ScheduleDetails | None:
+    row = schedules.current(cluster.pk)
+    if row is None:
+        return None
+    schedule = schedules.schedule_of(row)
+    names = names_of(state)
+    nodes = schedule.order or [work.node for work in schedule.routine.run.nodes]
+    return ScheduleDetails(
+        number=row.pk,
+        repetition=repetition_text(schedule.routine.repetition, cluster.time_zone),
+        next_at=schedule.window(ZoneInfo(cluster.time_zone))[0],
+        owner=requester(row),
+        reason=row.reason,
+        nodes=tuple(names[node] for node in nodes if node in names),
+        other_nodes=tuple(node.name for node in state.nodes() if node.id not in nodes),
+        settings=tuple(routine_settings(schedule.routine)),
+        problems=tuple(sentence(why, names) for why in (schedule.obstacle, schedule.delay, schedule.shortfall) if why),
+        can_confirm=bool(schedule.obstacle or schedule.shortfall),
+    )
+
+
+def usual_node_minutes(cluster: Cluster, state: State) -> int:
+    """Return the time to propose for each node: more if the last run needed it."""
+    measured = (earlier_patching(cluster).usual or timedelta(0)) * RESERVE
+    least = 120 if Trait.WINDOWS in state.cluster.traits else 45
+    return min(max(ceil(measured / timedelta(minutes=1)), least), MAX_NODE_MINUTES)
