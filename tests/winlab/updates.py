@@ -61,6 +61,7 @@ class UpdateTask:
     rounds: list[Round] = field(default_factory=lambda: [ROUNDS["restart"]])
     is_missing: bool = False
     is_disabled: bool = False
+    may_restart: bool = True
     has_crashed: bool = False  # its last result still says that it is running
     last_run: datetime = NEVER
     result: int = NEVER_RAN
@@ -124,7 +125,7 @@ class UpdateTask:
         message, node = f"{failed} of {count} updates failed." if failed else "", engine.facts.find(Node, self.node)
         if not found.restarts:
             self._end(20 if failed else 10 if count else 0, message)
-        elif dict(engine.facts.cluster.properties).get("S2DEnabled") == "1":
+        elif dict(engine.facts.cluster.properties).get("S2DEnabled") == "1" or not self.may_restart:
             self._end(12, message)
         elif found.restarts_itself and node and is_emptied(engine.state(), node) and not self._has_machines(engine):
             self._end(11, message)
@@ -137,6 +138,7 @@ class UpdateTask:
 
     def _end(self, result: int, message: str) -> None:
         self.result = result
+        self.may_restart = True
         self.report |= {"state": "ended", "result": result, "message": message}
 
     def _restart(self, engine: Engine) -> None:

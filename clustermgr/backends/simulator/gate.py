@@ -12,6 +12,7 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
 from clusters.domain.requests import announced_stops
+from clusters.domain.requests.latest_start import against_late_start
 
 TURN_MS = 1_000
 
@@ -82,6 +83,8 @@ def _refusal(engine: Engine, command: Command, announced: Collection[str]) -> Me
     """A node without power has no running machines, whatever the cluster still believes."""
     loss = announced_stops.loss_by(engine.facts, command)
     now = engine.moment()
+    if too_late := against_late_start(command, now):
+        return too_late
     machines = announced_stops.machines_of(engine.facts, engine.world.powered.intersection(loss.nodes))
     proofs = (
         announced_stops.proof_of(node, (found for found in machines if found.node == node), now, loss, announced)

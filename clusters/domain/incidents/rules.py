@@ -102,8 +102,8 @@ RULES: dict[str, Rule] = {
 STATE_RULES = frozenset(RuleCode) - {
     RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
-    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.PATCHING_MISSED, RuleCode.POOL_FAILED, RuleCode.VOLUME_UNHEALTHY,
-    RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE,
+    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED,
+    RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

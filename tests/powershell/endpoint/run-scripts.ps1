@@ -60,6 +60,8 @@ Test-Update 'one fails' '20 20 ended [a 2, bad 4 0x80240017] 1 of 2 updates fail
 Test-Update 'one is not downloaded' '20 20 ended [lost 4 not downloaded, b 2] 1 of 2 updates failed.' 'lost', 'b'
 Test-Update 'none is downloaded' '20 20 ended [lost 4 not downloaded] 1 of 1 updates failed.' 'lost'
 Test-Update 'an exception' '1 1 ended [] Exception calling "Search" with "1" argument(s): "0x8024402C"' @() @{ Error = '0x8024402C' }
+[System.IO.File]::WriteAllText("$folder/no-restart", '')
+Test-Update 'restart is left to the console, once' '12 12 ended [a 2]' 'a' @{ Restart = $true }
 Test-Update 'restart, no cluster' "11 11 ended [a 2]  $down" 'a' @{ Restart = $true }
 Test-Update 'restart, node is up' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Up' }
 Test-Update 'restart, node still runs a role' '12 12 ended [a 2]' 'a' @{ Restart = $true; Node = 'Paused'; Groups = @(@('N2', 'Online'), @('N1', 'Online')) }

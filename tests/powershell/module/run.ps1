@@ -330,6 +330,12 @@ Test 'updates' '[] [] [["KB1",0,""]]' {
     "$none $((& $rows)[1])"
     [System.IO.File]::Delete($file)
 }
+Test 'no restart after updates' 'True' {
+    $file = 'P\WindowsPowerShell\Modules\WsfcConsole\no-restart'
+    Disable-WsfcUpdateRestart
+    [System.IO.File]::Exists($file)
+    [System.IO.File]::Delete($file)
+}
 function Get-Stored {
     $tables = @($input | ForEach-Object { ConvertFrom-Json $_ })
     @($tables | Where-Object { 'stored', 'problems' -contains $_.table } | ForEach-Object { $_.rows } | ForEach-Object { "$($_[0].Split('/')[-1]) $($_[1])" } | Sort-Object) -join ' '

@@ -47,6 +47,11 @@ def updates(call: Call) -> list[str]:
     return [json.dumps({"table": name, "columns": columns, "rows": rows}) for name, (columns, rows) in tables.items()]
 
 
+@translates("", "Disable-WsfcUpdateRestart")
+def disable_restart(call: Call) -> None:
+    call.node.updates.may_restart = False
+
+
 def _task(call: Call, name: str) -> UpdateTask:
     if name != TASK or call.node.updates.is_missing:
         raise _error(call, *MISSING)

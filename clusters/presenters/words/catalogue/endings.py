@@ -37,7 +37,9 @@ SENTENCES = Sentences({
         "The request was not sent, because it would now do more harm than when it was made. %(why)s Request it again "
         "if it is still needed."
     ),
-    "window-has-run-out": lazy("Too little of the maintenance window is left. The node may still need updates or a restart."),
+    "window-has-run-out": lazy(
+        "Too little of the maintenance window is left. The node may still need updates or a restart."
+    ),
     "overdue-not-sent": lazy(
         "The request was not sent, because the console or its connection to the cluster was down for more than "
         "%(minutes)s minutes. Nothing has changed. Try again if the action is still needed."

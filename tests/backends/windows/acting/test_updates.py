@@ -235,9 +235,10 @@ def test_the_lab_refuses_other_rounds(line):
 
 
 @simulation
-async def test_no_round_begins_after_the_maintenance_window(monkeypatch):
+@pytest.mark.parametrize("rounds", ["install install", "restart"])
+async def test_no_round_or_restart_begins_after_the_maintenance_window(monkeypatch, rounds):
     hour = timedelta(hours=1)
-    async with drained("install install") as console:
+    async with drained(rounds) as console:
 
         def with_slow_rounds(command, now):
             return against_late_start(command, now + 2 * hour * starts(console))
@@ -246,3 +247,4 @@ async def test_no_round_begins_after_the_maintenance_window(monkeypatch):
         task = await console.carry_out(replace(console.command, not_after=datetime.now(UTC) + hour), STEP_SECONDS)
     assert (task.phase, task.message.code, starts(console)) == (Phase.FAILED, "window-has-run-out", 1)
     assert installation(task).updates
+    assert not console.lab.nodes["N2"].service_starts

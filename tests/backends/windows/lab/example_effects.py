@@ -262,6 +262,7 @@ NODES = {
     "set-site": effect(both(row("sites", Name="Utrecht"), row("nodes", Name="N2", FaultDomain=["Site:Utrecht"]))),
     "set-site: none": effect(row("nodes", Name="N2", FaultDomain=None), "set-site"),
     "patch-node": effect(lambda lab: lab.nodes["N2"].service_starts, "pause-node", seconds=900),
+    "patch-node: in a window": effect(lambda lab: not lab.nodes["N2"].updates.may_restart),
     "start-cluster": effect(N2_IS_UP, "stop-node", node="N2"),
     "stop-cluster": effect(has_left),
     "set-cluster": effect(row("cluster", Name="SameSubnetThreshold", Value=20), "set cluster SameSubnetThreshold=10"),

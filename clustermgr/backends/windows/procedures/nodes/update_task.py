@@ -109,6 +109,15 @@ async def read_report(run: Run, node: str) -> Report:
     return Report(task.text("started"), present, result, task.text("message", MAX_MESSAGE), tuple(updates))
 
 
+async def leave_restart_to_console(run: Run, name: str, node: str) -> None:
+    """Make the next result NEEDS_RESTART instead of RESTARTS. Raises Failed. Older endpoints lack this function."""
+    try:
+        await run.send(name, Call((step("Disable-WsfcUpdateRestart"),), node=node))
+    except Declined as declined:
+        if declined.error_id != "CommandNotFoundException":
+            raise
+
+
 async def start_task(run: Run, name: str, node: str, gate: Gate) -> None:
     """Raises Failed. If the answer is lost, the next reads show whether the task has started."""
     steps = step("Start-ScheduledTask", TaskName=TASK), NO_OUTPUT

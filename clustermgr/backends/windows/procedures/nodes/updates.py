@@ -46,7 +46,7 @@ Before = tuple[str, str, bool]
 @handles(PatchNode, limit=against_windows_update)
 async def patch_node(run: Run, command: PatchNode) -> Message:
     """Windows cannot stop an installation safely, so a cancellation takes effect when the round has ended."""
-    rounds = _Rounds(run, run.original(Node, command.node), command.return_minutes, stop_gate(run, command))
+    rounds = _Rounds(run, run.original(Node, command.node), command, stop_gate(run, command))
     run.remember(UPDATING, lambda: command.node)
     try:
         async with run.cancellable():
@@ -57,13 +57,14 @@ async def patch_node(run: Run, command: PatchNode) -> Message:
 
 
 class _Rounds:
-    def __init__(self, run: Run, node: Node, return_minutes: int, gate: Gate) -> None:
+    def __init__(self, run: Run, node: Node, command: PatchNode, gate: Gate) -> None:
         self.installation = Installation()
         self._run = run
         self._node = node
-        self._minutes = return_minutes
+        self._minutes = command.return_minutes
+        self._has_window = command.not_after is not None
         self._gate = gate
-        self._limit_s = run.timing.restart_s * return_minutes / RESTART_MINUTES
+        self._limit_s = run.timing.restart_s * command.return_minutes / RESTART_MINUTES
         self._earlier: tuple[WindowsUpdate, ...] = ()  # of the rounds that have ended
         self._was_down = False  # since the cause of the next restart
 
@@ -83,6 +84,8 @@ class _Rounds:
         self._show(UpdateStep.SEARCHING)
         position = await run.step(self._name("log"), partial(read_joins, run, node, 0))
         before = await run.step(self._name("before"), self._before)
+        if self._has_window:
+            await task.leave_restart_to_console(run, self._name("no restart"), node.id)
         if before[2]:
             await run.adopt(self._name("running"))
         else:

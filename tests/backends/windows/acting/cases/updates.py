@@ -1,3 +1,5 @@
+from datetime import UTC, datetime
+
 from clusters.domain.commands import PatchNode
 from clusters.domain.items import Node
 from clusters.domain.states import DrainState, NodeState
@@ -6,7 +8,7 @@ from tests.winlab.lab import Lab
 from tests.winlab.updates import ROUNDS
 
 
-def case(name, word):
+def case(name, word, not_after=None):
     labs = []
 
     def lab():
@@ -19,7 +21,7 @@ def case(name, word):
 
     return Case(
         name,
-        lambda console: PatchNode(console.id(Node, "N2")),
+        lambda console: PatchNode(console.id(Node, "N2"), not_after=not_after),
         is_up_to_date,
         lambda console: console.find(Node, "N2").state is NodeState.PAUSED,
         lab=lab,
@@ -28,4 +30,8 @@ def case(name, word):
     )
 
 
-CASES = [case("install updates that restart a node", "restart"), case("install updates, then restart", "ask-restart")]
+CASES = [
+    case("install updates that restart a node", "restart"),
+    case("install updates, then restart", "ask-restart"),
+    case("install updates in a window", "restart", datetime(2999, 1, 1, tzinfo=UTC)),
+]
