@@ -101,6 +101,23 @@ class HostOffer(Observed):
     shared_folders = models.JSONField(default=list)
 
 
+class KeptTags(models.Model):
+    """The tags of a machine whose cluster cannot store them. They stay while it is missing, because it may return.
+
+    A replica has the UUID of its primary, so the cluster is part of the key.
+    """
+
+    cluster = models.ForeignKey(Cluster, on_delete=models.CASCADE, related_name="+")
+    uuid = models.CharField(max_length=64)
+    tags = models.JSONField(default=list)
+
+    class Meta:
+        constraints = (models.UniqueConstraint(fields=("cluster", "uuid"), name="one_row_of_tags_per_machine"),)
+
+    def __str__(self) -> str:
+        return self.uuid
+
+
 class ScreenTicket(models.Model):
     """The permission of a user to open the screen of a machine once. After that, it says who is looking at the screen.
 

@@ -15,6 +15,9 @@ ANY = "*"
 """As the id of `Limits`: every object. As a command's name: every command that is not named. A command that is
 named without a reason is possible."""
 
+ONLY_READS = frozenset({"cluster-read-only", "windows-account-is-reader", "windows-account-only-reads"})
+"""Codes of the reasons that do not hold for what the console stores itself."""
+
 Can = Callable[[type, Key], Message]
 """Return why the cluster cannot carry out that kind of command on that object, or NOTHING."""
 
@@ -35,11 +38,15 @@ class Refusals:
         """Return whether this kind of command is possible although the cluster accepts no others."""
         return self._everywhere.get(name_of(command)) == NOTHING
 
-    def reason(self, command: type, key: Key) -> Message:
-        """Return why the cluster cannot carry out that kind of command on that object, or NOTHING."""
+    def reason(self, command: type, key: Key, *, in_console: bool = False) -> Message:
+        """Return why the cluster cannot carry out that kind of command on that object, or NOTHING.
+
+        `in_console`: the console can store the change itself.
+        """
         name = name_of(command)
         own = next((reason for action, reason in _refused(self._state, str(key)) if action == name), NOTHING)
-        return own or self._everywhere.get(name, self.everything)
+        reason = own or self._everywhere.get(name, self.everything)
+        return NOTHING if in_console and reason.code in ONLY_READS else reason
 
 
 def name_of(command: type) -> str:

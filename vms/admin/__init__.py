@@ -14,7 +14,7 @@ from clusters.admin.observed import ObservedAdmin, show
 from clusters.admin.readonly import ReadOnly
 from clusters.presenters.words.fields import FIELDS
 from vms.admin import settings_sheet
-from vms.models import GuestService, HostOffer, ScreenTicket, StoredFile, UnclusteredMachine, VirtualMachine
+from vms.models import GuestService, HostOffer, KeptTags, ScreenTicket, StoredFile, UnclusteredMachine, VirtualMachine
 
 MACHINE_ACTIONS = (
     "configure-machine", "set-machine", "set-offline-action", "set-priority",
@@ -65,6 +65,13 @@ class ScreenTicketAdmin(ReadOnly):
     readonly_fields = fields
 
 
+@admin.register(KeptTags)
+class KeptTagsAdmin(ReadOnly):
+    list_display = ("uuid", "cluster", "tags")
+    list_filter = ("cluster",)
+    search_fields = ("uuid",)
+
+
 show(GuestService, "guest_cluster state owner restarts failovers", "state guest_cluster")
 show(StoredFile, "type volume size_mb guest_os cloud_init", "type volume")
 show(UnclusteredMachine, "node config", "node")
@@ -77,6 +84,7 @@ TEXTS = (
         UnclusteredMachine, lazy("virtual machine outside the cluster"), lazy("virtual machines outside the cluster")
     ),
     model_names(HostOffer, lazy("host equipment"), lazy("equipment of hosts")),
+    model_names(KeptTags, lazy("tags that the console keeps"), lazy("tags that the console keeps")),
     model_names(ScreenTicket, lazy("ticket for a screen"), lazy("tickets for screens")),
     BULK_LABELS.plus({"configure-machine": lazy("Notes and tags")}),
     FIELDS.plus({"is_used": lazy("used"), "valid_until": lazy("valid until")}),

@@ -17,7 +17,7 @@ MEMORY = ("memory_mb", "memory_min_mb", "memory_max_mb")
 OFF_ONLY = frozenset({"stop_action", "has_tpm", "processor_compatibility", "macs"})
 """Besides those that other clusters store for the next start."""
 OFF_OR_RUNNING = frozenset({*MEMORY, "disks", "adapters"})
-NOT_IN_HYPERV = ("tags", "dirty_mb_s")
+NOT_IN_HYPERV = ("dirty_mb_s",)
 MAC = re.compile(r"[0-9A-F][02468ACE][0-9A-F]{10}")  # an odd first byte is for multicast
 
 

@@ -169,10 +169,8 @@ class MachineSettingsForm(forms.Form):
             **{name: cleaned[name] or self.stored[name] for name in ("start_action", "stop_action", "secure_boot")},
             **{name: str(cleaned[name] or cleaned["memory"]) if is_dynamic else "0" for name in ("minimum", "maximum")},
             **{name: setting_text(cleaned[name]) for name in ("monitor_heartbeat", "monitor_applications")},
-            **{
-                name: self.stored[name] if self.hyperv else without_spaces(cleaned[name])
-                for name in ("services", "tags")
-            },
+            "services": self.stored["services"] if self.hyperv else without_spaces(cleaned["services"]),
+            "tags": without_spaces(cleaned["tags"]),
             "boot": ",".join(cleaned["boot"]) or self.stored["boot"],
         }
 

@@ -111,6 +111,7 @@ FINDINGS = {
     "migration-transport-unknown": lazy("%(transport)s is no transport for live migrations. Choose ssh, tls or tcp."),
     "tests-too-slow": lazy("The machines did not respond within %(seconds)s. Check the network, then test again."),
     "needs-no-connection": lazy("A simulated cluster needs no connection."),
+    "tags-need-uuid": lazy("The console cannot keep tags for this virtual machine, because its UUID is unknown."),
     "cluster-read-only": lazy(
         "The console has read-only access to this cluster. An administrator of the console can allow actions on "
         "the Connection page."

@@ -51,6 +51,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.journal_store import JournalStore
 from clusters.models import Cluster
 from vms.domain import commands as machine_commands
+from vms.services.tags.backend import WithKeptTags
 
 __all__ = ["Endpoint", "create_pacemaker", "create_windows", "recorded_state", "script_text", "write_endpoint"]
 
@@ -68,7 +69,7 @@ def create_pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
         Pacemaker(nodes, cluster.name, cluster.key_prefix, patch_command=command, migration_transport=transport)
     )
     # Without this option, actions are allowed. The wizard and `addcluster` always store it, and begin with read-only.
-    return backend if cluster.options.get("acts", True) else ReadOnly(backend)
+    return with_access(backend, cluster, has_tags=True, acts=bool(cluster.options.get("acts", True)))
 
 
 def create_windows(cluster: Cluster, secrets: Secrets) -> Backend:
@@ -84,7 +85,13 @@ def create_windows(cluster: Cluster, secrets: Secrets) -> Backend:
     mirror = partial(HyperVMirror, lists_files=acts)
     screens = HyperVScreens(account, last_seen)
     backend = Windows(account, mirror, last_seen, acting=acting, forecast=forecast, screens=screens)
-    return backend if acts else ReadOnly(backend)
+    return with_access(backend, cluster, has_tags=False, acts=acts)
+
+
+def with_access(backend: Backend, cluster: Cluster, *, has_tags: bool, acts: bool) -> Backend:
+    """Return the backend as the console uses it: read-only unless it `acts`, and always with tags."""
+    limited = backend if acts else ReadOnly(backend)
+    return WithKeptTags(limited, cluster.pk, cluster_has_tags=has_tags, acts=acts) if cluster.pk else limited
 
 
 def _windows_account(cluster: Cluster, secrets: Secrets) -> Account:

@@ -72,6 +72,7 @@ KEPT = (
     Kept(ACCOUNTS, "auth", "User User_groups User_user_permissions Group Group_permissions Permission"),
     Kept(ACCOUNTS, "account", "EmailAddress"),
     Kept(ACCOUNTS, "clusters", "Grant GroupGrant LimitedPermission Program DirectoryGroup FactorRule FactorNotice"),
+    Kept("Permissions depend on them, and no cluster has them", "vms", "KeptTags"),
     Kept("The next check asks their source again", "clusters", "CompanyAccount OpenIdRenewal"),
     Kept(
         "Settings are what a restore is for",

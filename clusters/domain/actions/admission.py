@@ -25,8 +25,9 @@ def refusal(command: Command, context: ActionContext) -> Message:
         objects = [CLUSTER]
     if objects and not any(key in context.state for key in objects):
         return GONE
+    in_console = any(row.in_console(command) for row in rows if row.in_console)
     reasons = [
-        context.refusals.reason(row.command, key) or row.check(context, key)
+        context.refusals.reason(row.command, key, in_console=in_console) or row.check(context, key)
         for row in rows
         for key in objects
         if key in context.state and key.kind in row.kinds and row.applies(context.state, key)

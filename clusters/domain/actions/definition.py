@@ -211,6 +211,7 @@ class Action:
     tier: Tier = Tier.OPERATOR
     may_move_roles: bool = False  # the cluster may move or stop roles because of this setting
     uses_migration_slot: bool = False
+    in_console: Callable[[Command], bool] | None = None  # which of its commands also work on a read-only cluster
 
     @property
     def wants_reason(self) -> bool:

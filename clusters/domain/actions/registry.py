@@ -150,7 +150,8 @@ def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> 
     if key.kind in OBSERVED and context.state.get(key) is None:
         return GONE
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".
-    never = context.refusals.reason(action.command, key) or missing_feature(context.state, action.command)
+    limit = context.refusals.reason(action.command, key, in_console=action.in_console is not None)
+    never = limit or missing_feature(context.state, action.command)
     return never or _against_protections(action, context.state, key) or action.check(context, key)
 
 

@@ -16,7 +16,7 @@ from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
 from clustermgr.connections.models import ActionTestRun
 from clustermgr.connections.services import action_tests
 from clustermgr.connections.worker import action_test_worker
-from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
+from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS, with_access
 from clusters.contract.backend import Question
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import lease, processes, snapshots
@@ -35,7 +35,7 @@ PROCESS = processes.own_name()
 
 class ActingConsole:
     def __init__(self, lab, loop):
-        self.lab, self._loop = lab, loop
+        self.lab, self._loop, self.acts = lab, loop, True
         self.cluster = services.add_cluster("hv", "Hyper-V cluster", "windows")
         self.user, self.client = User.objects.create_superuser("root"), Client()
         self.client.force_login(self.user)
@@ -79,6 +79,13 @@ class ActingConsole:
         self.until(lambda: self.test.has_ended)
         return self.test
 
+    def step(self):
+        self._await(self._controller.step())
+
+    def open_role(self, key):
+        self._await(self._backend.ask(Question("details", subject=key)))
+        self.read_everything()
+
     def read_everything(self):
         self._await(self._backend.ask(Question("reach")))
         self._await(self._controller.step())
@@ -98,8 +105,9 @@ class ActingConsole:
 
         nodes = {name: {"host": "127.0.0.1"} for name in self.lab.nodes}
         account = StoredPassword(self.lab.password).account({"user": USER, "endpoint": "WsfcConsole", "nodes": nodes})
-        acting = Acting(WINDOWS_HANDLERS, COMMANDS, JournalStore(self.cluster.pk), True)
-        self._backend = Windows(account, partial(HyperVMirror, lists_files=True), last_seen, QUICK, acting)
+        acting = Acting(WINDOWS_HANDLERS, COMMANDS, JournalStore(self.cluster.pk), self.acts)
+        windows = Windows(account, partial(HyperVMirror, lists_files=True), last_seen, QUICK, acting)
+        self._backend = with_access(windows, self.cluster, has_tags=False, acts=self.acts)
         self._changed = Event()
         self._backend.watch(self._changed.set)
         lease.revoke(self.cluster.pk)

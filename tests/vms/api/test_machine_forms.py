@@ -112,12 +112,12 @@ def test_a_setting_that_cannot_be_changed_is_not_ignored(api, machine):
 
 
 @pytest.mark.slow
-def test_hyper_v_has_its_own_options_and_no_tags(superuser):
+def test_hyper_v_has_its_own_options(superuser):
     store(services.add_cluster("hv", "hv", "windows"), **OFF)
     path = f"clusters/hv/machines/{ROLE}/settings"
     assert superuser.get(path).json()["has_tpm"] is False
     assert not superuser.send("PATCH", path, {"has_tpm": False, "tags": []}).json()["changed"]
-    assert superuser.send("PATCH", path, {"tags": ["web"]}).json()["code"] == "setting-not-offered"
+    assert superuser.send("PATCH", path, {"monitored_services": ["x"]}).json()["code"] == "setting-not-offered"
     assert superuser.send("PATCH", path, {"has_tpm": True}).json()["field"] == "tpm_confirmed"
     superuser.send("PATCH", path, {"has_tpm": True, "tpm_confirmed": True})
     assert requested() == SetMachine(ROLE, (("has_tpm", "on"),))

@@ -41,7 +41,7 @@ def store(cluster, **fields):
 
 def test_a_running_machine_is_promised_nothing_for_its_next_start(alice, cluster):
     entered = form(alice, cluster) | {"cpus": "12"}
-    assert not entered.keys() & {"tags", "services", "vlan-a"}  # the adapter is a trunk
+    assert not entered.keys() & {"services", "vlan-a"}  # the adapter is a trunk
     summary = text(alice.post(CHANGES, entered))
     assert "Only while the virtual machine is off" in summary
     assert "next start" not in summary

@@ -81,7 +81,7 @@ class ChangedSettings(Input):
     tpm_confirmed: bool = Field(False, description="Each node needs the certificates of the TPM to start the machine.")
     processor_compatibility: bool | None = Field(None, description="Only on Hyper-V.")
     integration_services: list[ChangedIntegrationService] = Field([], max_length=100, description="Only on Hyper-V.")
-    tags: Texts | None = Field(None, description="Replaces the list. Not on Hyper-V.")
+    tags: Texts | None = Field(None, description="Replaces the list.")
     notes: str | None = Field(None, max_length=10_000)
     disks: list[ChangedDisk] = Field([], max_length=300, description="Others stay as they are.")
     adapters: list[ChangedAdapter] = Field([], max_length=100, description="Others stay as they are.")

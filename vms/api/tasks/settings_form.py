@@ -39,7 +39,7 @@ def filled_form(state: State, vm: VirtualMachine, role: Role, body: ChangedSetti
     shown = MachineSettingsForm(state, vm, role)
     entered = dict((*_settings(shown, body), *_memory(shown, body), *_disks(shown, body), *_adapters(shown, body)))
     # The dialog does not offer these, and its form would ignore them.
-    hidden = {*(("tags", "services") if shown.hyperv else ()), *(("name",) if shown.has_definition_file else ())}
+    hidden = {*(("services",) if shown.hyperv else ()), *(("name",) if shown.has_definition_file else ())}
     for field, value in entered.items():
         if field not in shown.fields or (field in hidden and value != shown.stored[field]):
             raise ApiProblem(422, say("setting-not-offered", field=name_in_api(field)), field=name_in_api(field))

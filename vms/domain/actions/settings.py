@@ -61,6 +61,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, TEXTS)),
         questions=tuple(Question(name, AnswerKind.TEXT, clears=True) for name in TEXTS),
         refuses=settings.refusal,
+        in_console=lambda command: isinstance(command, commands.SetMachine) and command.changes_only_tags,
         applies=is_machine,
         submenu=PROPERTIES,
     ),

@@ -41,6 +41,10 @@ class SetMachine(WithValues, OfRole):
     monitored: Values = ()  # by service of the guest: "on" or "off". The others stay as they are
 
     @property
+    def changes_only_tags(self) -> bool:
+        return self == SetMachine(self.role, self.values) and dict(self.values).keys() == {"tags"}
+
+    @property
     def needs_windows(self) -> bool:
         return bool(self.macs or self.integration_services or self.monitored)
 

@@ -97,8 +97,6 @@ def _fixed(form: MachineSettingsForm) -> Iterator[tuple[str, str, str]]:
 def _absent(form: MachineSettingsForm) -> Iterator[str]:
     if form.has_definition_file:
         yield from ("start_action", "stop_action")
-    if form.hyperv:
-        yield "tags"
     if form.vm.has_tpm or "has_tpm" not in form.fields:
         yield "tpm_confirmed"
 

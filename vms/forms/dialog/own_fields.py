@@ -9,11 +9,14 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import Command
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.limits import Refusals
 from clusters.domain.state import State
 from clusters.presenters.actions.links import refusal_text
 from clusters.presenters.as_command.texts import Call
 from clusters.presenters.properties.edits import OwnFields
 from clusters.presenters.properties.sections import Section
+from clusters.presenters.words.names import names_of
+from clusters.presenters.words.sentences import sentence
 from vms.domain.actions.settings import MONITORING
 from vms.domain.commands import SetMachine
 from vms.domain.items import VirtualMachine
@@ -52,7 +55,9 @@ class MachineFields:
         self._shown = shown
         actions = {ACTION, *NARROWER_ACTIONS.values(), *OTHER_COMMANDS.values()}
         self._refusals = {name: refusal_text(name, shown.state, key_of(shown.role), rights) for name in actions}
-        needs_form = not self._refusals[ACTION] and any(self._refusals[name] for name in OTHER_COMMANDS.values())
+        limit = Refusals(shown.state).reason(SetMachine, key_of(shown.role))
+        self._against_others = self._refusals[ACTION] or sentence(limit, names_of(shown.state))  # than tags
+        needs_form = not self._against_others and any(self._refusals[name] for name in OTHER_COMMANDS.values())
         has_all = "offline_action" in posted if posted else needs_form
         self._omitted = () if has_all else tuple(OTHER_COMMANDS)
         self._entries = entries = Entries(shown, posted, self._omitted)
@@ -72,7 +77,7 @@ class MachineFields:
         notes = []
         if self._shown.vm.pending:
             notes.append(_("Some settings are stored and applied at the next start. They are shown below."))
-        if self._shown.must_be_off_for_some and not self._refusals[ACTION]:
+        if self._shown.must_be_off_for_some and not self._against_others:
             notes.append(
                 _(
                     "Some settings can be changed only while the virtual machine is off, such as processors, Secure "
@@ -95,4 +100,6 @@ class MachineFields:
         )
 
     def _refusal(self, field: str) -> str:
-        return self._refusals[ACTION] and self._refusals[NARROWER_ACTIONS.get(field, ACTION)]
+        if field in NARROWER_ACTIONS:
+            return self._against_others and self._refusals[NARROWER_ACTIONS[field]]
+        return self._refusals[ACTION] if field == "tags" else self._against_others

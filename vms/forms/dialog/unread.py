@@ -56,7 +56,7 @@ class UnreadFields:
         missing = dict.fromkeys(unknown_settings(self._vm), _("unknown"))
         if has_unread_services(self._state):
             missing["monitored_services"] = str(values.NOT_READ)
-        omitted = {*ASKED, "memory", "offline_action", *(["tags"] if is_real_windows(self._state) else [])}
+        omitted = {*ASKED, "memory", "offline_action"}
         texts = {
             setting.field: missing.get(setting.name) or setting.show(setting.read(self._vm, self._role)) or "–"
             for setting in SETTINGS

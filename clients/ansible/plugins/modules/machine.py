@@ -43,7 +43,7 @@ options:
     description: What happens to the machine when its role is taken offline.
     type: str
     choices: [save, shut-down, shut-down-forced, turn-off]
-  tags: {description: All tags of the machine. Hyper-V has none., type: list, elements: str}
+  tags: {description: All tags of the machine., type: list, elements: str}
   notes: {description: The notes of the machine., type: str}
   size_mb: {description: The size of the disk of a new machine., type: int}
   template: {description: The template image that is copied for a new machine., type: str}

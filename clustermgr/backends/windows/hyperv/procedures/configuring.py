@@ -26,7 +26,8 @@ from vms.domain.commands import SetMachine
 from vms.domain.items import VirtualMachine
 
 TABLES = ("machines", "drives", "adapters", "checkpoints", "dvds", "services", "options", "boot")
-OF_ROLE = frozenset({"priority", "offline_action", "monitor_heartbeat", "monitor_applications"})
+OF_ROLE = frozenset({"priority", "offline_action", "monitor_heartbeat", "monitor_applications", "tags"})
+"""Settings that need no call to Hyper-V. The console keeps tags itself."""
 
 
 @handles(SetMachine)

@@ -1,0 +1,1 @@
+"""Reads and changes what the console stores about virtual machines."""
