@@ -59,6 +59,7 @@ class VirtualMachine(Observed):
     integration_version = models.CharField(max_length=255, blank=True, default="")
     start_delay_s = models.BigIntegerField(null=True)
     has_tpm = models.BooleanField(null=True)
+    tpm_certificates = models.JSONField(default=list, null=True)
     processor_compatibility = models.BooleanField(null=True)
     integration_services = models.JSONField(default=list)
     remarks = models.JSONField(default=list)
@@ -97,6 +98,7 @@ class HostOffer(Observed):
     machine_types = models.JSONField(default=list)
     connections = models.JSONField(default=list)
     has_tpm = models.BooleanField(default=False)
+    tpm_certificates = models.JSONField(default=list, null=True)
     local_switches = models.JSONField(default=list)
     shared_folders = models.JSONField(default=list)
 

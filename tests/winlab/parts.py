@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 Tables = dict[str, Rows]
 MAX_GROUPS_WITH_OWNERS = 5
+OF_EACH_MACHINE = ("hardware", "drives", "adapters", "protectors", "guests", "checkpoints")
 
 PARTS = {
     "Cluster": (
@@ -72,7 +73,7 @@ def tables_of_host(node: "LabNode") -> Tables:
     view, item = node.lab.view, node.item
     found = machines.machines_on(view, node.id)
     tables: Tables = {"machines": machines.summaries(view, found)}
-    for name in ("hardware", "drives", "adapters", "guests", "checkpoints"):
+    for name in OF_EACH_MACHINE:
         tables[name] = [row for machine in found for row in getattr(hardware, name)(view, machine)]
     return tables | host_tables(view, node.id, item.cpus, item.memory_mb, system_tables(node))
 
@@ -81,7 +82,7 @@ def tables_of_machine(node: "LabNode", machine: VirtualMachine, only_files: bool
     view = node.lab.view
     if only_files:
         return {"files": hardware.files(view, machine)}
-    names = ("hardware", "drives", "adapters", "guests", "checkpoints", "dvds", "services", "options", "boot")
+    names = (*OF_EACH_MACHINE, "dvds", "services", "options", "boot")
     sources = {name: getattr(hardware, name) for name in names}
     sources["checkpoints"] = partial(hardware.checkpoints, with_sizes=True)
     return {"machines": machines.summaries(view, [machine])} | {n: rows(view, machine) for n, rows in sources.items()}

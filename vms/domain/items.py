@@ -145,6 +145,7 @@ class VirtualMachine(Named):
     warnings: tuple[Message, ...] = ()  # likewise, but somebody should look at it
     ip_addresses: tuple[str, ...] = ()  # as the guest reports them, after `usable_addresses`; empty: none are known
     startup_mb: int = 0  # of dynamic memory on Hyper-V, where `memory_mb` of a running machine is what it uses
+    tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those that its TPM needs on Hyper-V
 
     @property
     def known_memory_mb(self) -> int:
@@ -220,6 +221,7 @@ class HostOffer(Named):
     has_tpm: bool = False  # for new machines, with keys that all nodes have
     local_switches: tuple[str, ...] = ()  # those of `switches` that do not leave the node: internal and private ones
     shared_folders: tuple[str, ...] = ()  # where it has mounted file systems such as NFS, with or without the cluster
+    tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those with a private key; None: not read
 
 
 ITEMS = (VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer)

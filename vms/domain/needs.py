@@ -1,4 +1,4 @@
-"""What a virtual machine needs of a node: switches, processors, firmware and its files."""
+"""What a virtual machine needs of a node: switches, processors, firmware, TPM certificates and its files."""
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
@@ -10,13 +10,14 @@ from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.recorded import is_recorded
-from clusters.domain.versions.windows_versions import is_windows
+from clusters.domain.versions.windows_versions import is_windows, windows_version
 from vms.domain.file_places import FilePlace, file_places
 from vms.domain.hardware import Firmware
 from vms.domain.items import HostOffer, VirtualMachine
 
 NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
 """Settings that other nodes do not know while they are changed outside the cluster, and not refreshed (F21)."""
+CERTIFICATES_OF_A_GUARDIAN = 2  # for signing and for encryption
 NOT_ALLOWED = "not-allowed"
 """Stands for the cause of a failed connection if the console's account may not test it."""
 
@@ -41,6 +42,9 @@ class MachineNeeds:
             lambda folder: frozenset(offer.id for offer in self._offers if folder in offer.shared_folders)
         )
         self.of_switch: Callable[[str], Sequence[Lack]] = cache(lambda name: tuple(self._switch(name)))
+        self._of_certificates: Callable[[tuple[str, ...] | None, str], Sequence[Lack]] = cache(
+            lambda needed, owner: tuple(lack for lack in self._certificates(needed, owner) if lack.nodes)
+        )
         self.of_host: Callable[[int | None, Firmware, str], Sequence[Lack]] = cache(
             lambda cpus, firmware, owner: (*self._processors(cpus, owner), *self._offer(firmware, owner))
         )
@@ -58,6 +62,7 @@ class MachineNeeds:
         # libvirt leaves out a missing DVD.
         if machine.dvd and is_windows(self._state.cluster):
             lacks += self._file(machine.dvd, machine, is_disk=False)
+        lacks += self.of_tpm(machine)
         if machine.pending and self._is_real:
             lacks += self._memory_of_next_start(machine)
         if not machine.is_hardware_known:
@@ -67,6 +72,27 @@ class MachineNeeds:
     def without_switch(self, name: str) -> frozenset[str]:
         """Return the nodes that have listed their switches, and not this one."""
         return frozenset(offer.id for offer in self._offers if name not in offer.switches)
+
+    def of_tpm(self, machine: VirtualMachine) -> Sequence[Lack]:
+        """Return the other nodes that cannot open the machine's TPM, or may not. Paused ones count too."""
+        if machine.tpm_certificates == () or machine.has_tpm is False:
+            return ()
+        return self._of_certificates(machine.tpm_certificates, machine.owner)
+
+    def _certificates(self, needed: tuple[str, ...] | None, owner: str) -> Iterator[Lack]:
+        others = frozenset(self._cpus) - {owner}
+        if needed is None:
+            version = windows_version(self._state.cluster)
+            if version and version.secure_boot_templates:  # TPMs came with the same version
+                yield Lack(others, say("tpm-unread"), is_certain=False)
+            return
+        read = {offer.id: offer.tpm_certificates for offer in self._offers if offer.tpm_certificates is not None}
+        having = {node for node, present in read.items() if set(needed).issubset(present)}
+        # With further guardians, or with one that no node has, a Host Guardian Service may release the key.
+        is_local = bool(having) and len(needed) <= CERTIFICATES_OF_A_GUARDIAN
+        message = say("tpm-certificates-missing-there" if is_local else "tpm-guardian-unknown")
+        yield Lack(others.intersection(read) - having, message, is_certain=is_local)
+        yield Lack(others.difference(read), say("tpm-certificates-unread"), is_certain=False)
 
     def _switch(self, name: str) -> Iterator[Lack]:
         having = {offer.id for offer in self._offers if name in offer.switches}

@@ -30,7 +30,7 @@ RULES = (
     role_needs.STARTUP_MEMORY.plus(needs.startup_memory),
     other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
-    margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread"),
+    margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"),
     relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind),
     relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),

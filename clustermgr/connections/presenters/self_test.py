@@ -43,6 +43,7 @@ TITLES = {
     "log-cluster": lazy("Failover Clustering log"),
     "log-clustered-machines": lazy("Hyper-V High Availability log"),
     "log-hyper-v": lazy("Hyper-V VMMS log"),
+    "tpm": lazy("TPM certificates"),
     "counters": lazy("Completeness of the counters"),
 }
 WORST_FIRST = (AccessVerdict.FAILED, AccessVerdict.WARNING, AccessVerdict.WELL, AccessVerdict.SKIPPED)

@@ -97,6 +97,7 @@ MACHINES = {
     "self-test-migration-seen": lazy("The cluster reported a virtual machine that was being moved, copied or merged."),
     "self-test-no-migration": lazy("The status can be read, but no migration was seen during the test."),
     "self-test-no-running-machine": lazy("No running virtual machine with a disk or an adapter was found here."),
+    "self-test-tpm-found": lazy("TPMs whose certificates were found on their own node: %(found)s of %(total)s."),
     "self-test-counters-found": lazy("All disks and adapters of running virtual machines (%(total)s) have counters."),
     "self-test-counters-missing": lazy(
         "Disks and adapters of running virtual machines with counters: %(found)s of %(total)s. The use of the others "

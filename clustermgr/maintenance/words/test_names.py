@@ -65,6 +65,7 @@ TESTS: Table[str, Promise] = Table(
         "machine-migrations": lazy("Live migrations can connect to other nodes"),
         "machine-switches": lazy("Virtual switches exist on all nodes"),
         "machine-switch-types": lazy("Virtual switches have the same type on all nodes"),
+        "machine-tpm": lazy("Every node has the certificates of each TPM"),
         "machine-macs": lazy("Duplicate MAC addresses"),
         "machine-processors": lazy("Every node has enough processors for each virtual machine"),
         "machine-witness": lazy("No virtual machine of the cluster contains the witness"),

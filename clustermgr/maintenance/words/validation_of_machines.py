@@ -30,6 +30,7 @@ SENTENCES = Sentences({
     "found-switch-not-external": lazy(
         "The virtual switch %(switch)s is internal or private on %(nodes)s, but external on other nodes."
     ),
+    "found-tpm-certificates-missing": lazy("TPM certificates of %(roles)s are missing on %(nodes)s."),
     "found-mac-twice": lazy("These running virtual machines share a MAC address with another one: %(roles)s."),
     "found-too-many-processors": lazy(
         "These virtual machines have more processors than the %(cpus)s of %(nodes)s: %(roles)s."

@@ -102,6 +102,8 @@ FOUND = [
     ("machine-switch-types", WARNING, "found-switch-not-external",
      (replace(OFFERS[2], local_switches=("Production",)),)),
     ("machine-switch-types", NOT_RUN, "found-value-not-reported", (Node("n4", "HV04"),)),
+    ("machine-tpm", FAILED, "found-tpm-certificates-missing", every((WEB_VM, OFFERS[0]), tpm_certificates=("A", "B"))),
+    ("machine-tpm", NOT_RUN, "tpm-unread", (replace(WEB_VM, tpm_certificates=None),)),
     ("machine-macs", WARNING, "found-mac-twice", every((WEB_VM, DB_VM), adapters=(CARD,))),
     ("machine-macs", NOT_RUN, "found-machines-not-read", (replace(WEB_VM, is_hardware_known=False),)),
     ("machine-processors", FAILED, "found-too-many-processors", (replace(N3, cpus=8), replace(WEB_VM, cpus=12))),
@@ -138,6 +140,7 @@ USUAL = [
     ("drain-on-shutdown", ()),
     ("machine-switch-types", every(OFFERS, local_switches=("Production",))),
     ("machine-macs", (replace(WEB_VM, adapters=(CARD,)), replace(DB_VM, adapters=(replace(CARD, vlan=7),)))),
+    ("machine-tpm", every((WEB_VM, *OFFERS), tpm_certificates=("A", "B"))),
     ("machine-processors", (replace(WEB_VM, cpus=32),)),
     ("machine-witness", (SHARE,)),
 ]  # fmt: skip

@@ -43,7 +43,7 @@ Invoke-Script ". '$PSScriptRoot/../module/stubs.ps1'; Import-Cluster ([System.IO
 $exported = (Import-PowerShellDataFile "$folder/reading/WsfcConsole/WsfcConsole.psd1").FunctionsToExport
 Test 'the loader loads all functions' "$($exported.Count) 0" { $result = Invoke-Call $plain $console.loader -Script; "$($result.Output) $($result.Errors.Count)" }
 Test 'private functions stay hidden' 'CommandNotFoundException' { (Invoke-Call $plain @{ command = 'Write-WsfcBegin'; parameters = @{} }).Errors }
-Invoke-Script '& (Get-Module WsfcConsole) { $script:Registry = $global:FakeRegistry }'
+Invoke-Script '& (Get-Module WsfcConsole) { $script:Registry = $global:FakeRegistry; $script:CertificateStore = $global:FakeStore }'
 foreach ($call in $console.reads) {
     Test "$($call.part) is read without errors" $call.last {
         $result = Invoke-Call $plain $call

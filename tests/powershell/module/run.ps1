@@ -16,6 +16,7 @@ $module = Import-Module $source -Force -PassThru
 $errors = $Error.Count
 & $module {
     $script:Registry = $global:FakeRegistry
+    $script:CertificateStore = $global:FakeStore
 }
 
 # Windows PowerShell 5.1 turns an array in a PSObject into {"value": [...], "Count": 2}, and PowerShell 7 does not. So look for them.
@@ -251,6 +252,22 @@ Test 'a version of Windows without TPM' 'True 0 MicrosoftWindows  , 0' {
     Rename-Item Function:Get-VMSecurity2 Get-VMSecurity
     "$(($answer | Where-Object { $_.table -eq 'options' }).rows[0]), $(@(($answer | Where-Object { $_.table -eq 'problems' }).rows).Count)"
 }
+function Get-Protector([int]$Seconds) {
+    & $module { Write-WsfcProtector $global:Machines -Seconds $args[0] } $Seconds | ForEach-Object {
+        if ($_ -is [string]) { (ConvertFrom-Json $_).rows | ForEach-Object { "$($_[1])$($_[2])" } } else { 'problem' }
+    }
+}
+Test 'without time, only machines without a TPM are listed' 'False' { Get-Protector 0 }
+Test 'machines without a TPM need no call' 'False False' {
+    $Tables['Msvm_SecuritySettingData'][0].TpmEnabled = $false
+    "$(Get-Protector 0)"
+    $Tables['Msvm_SecuritySettingData'][0].TpmEnabled = $true
+}
+$global:EncryptionThumbprint = $null
+Test 'all thumbprints of a TPM, or none' 'True False' { "$(Get-Protector 20)" }
+$global:EncryptionThumbprint = 'denied'
+Test 'a key protector that cannot be read' 'problem True False' { "$(Get-Protector 20)" }
+$global:EncryptionThumbprint = 'B' * 40
 $global:Moved = $Machines[1].Id
 Test 'a machine leaves during the read: the others are read, and "problems" names the tables' '1 drives adapters' {
     $answer = @(Get-WsfcMachine | ForEach-Object { ConvertFrom-Json $_ })

@@ -17,7 +17,8 @@ $global:SwitchNames = ConvertFrom-Json ([System.IO.File]::ReadAllText("$folder/s
 function global:Start-Job {
     # Reads here, where the stubs are. A real job returns the results, which are serialised as between two computers.
     param($ScriptBlock, $ArgumentList)
-    $code = [scriptblock]::Create("$ScriptBlock".Replace('[Microsoft.Win32.Registry]', '$global:FakeRegistry'))
+    $code = "$ScriptBlock".Replace('[Microsoft.Win32.Registry]', '$global:FakeRegistry')
+    $code = [scriptblock]::Create($code.Replace('[System.Security.Cryptography.X509Certificates.X509Store]', '$global:FakeStore'))
     $env:COMPUTERNAME = $ArgumentList[1]
     $sent = @(& $code @ArgumentList | ForEach-Object { [System.Management.Automation.PSSerializer]::Serialize($_) })
     $env:COMPUTERNAME = 'N1'

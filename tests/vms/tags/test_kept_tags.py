@@ -6,13 +6,13 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.rehearsals.services.copies import setup_of
+from clustermgr.rehearsals.services.copies import add_copy, setup_of
 from clustermgr.server.backend_table import create_simulator
 from clustermgr.server.backend_table.real import with_access
 from clusters.domain.items import Role, key_of
 from clusters.domain.operations import OPEN
 from clusters.ledger import lease, processes, snapshots
-from clusters.models import Operation, Transition
+from clusters.models import Copy, Operation, Transition
 from clusters.operations import services
 from clusters.operations.controller import Controller
 from tests.clusters.pages.limits.oracle import Given
@@ -94,7 +94,7 @@ def test_rights_lists_copies_and_the_inventory_use_the_tags_of_this_cluster(cons
 
 def test_a_cluster_with_tags_of_its_own_takes_over_when_actions_are_allowed():
     setup = "cluster observed name=A\nnode N1\nvm web on=N1 uuid=A1 tags=own\n----\nok"
-    cluster = services.add_cluster("a", "A", "simulator", {"scenario": setup})
+    cluster = add_copy(Copy(setup=setup, taken_at=timezone.now()), None, "A", "UTC")
     user = User.objects.create_superuser("root")
     term = lease.acquire(cluster.pk, processes.own_name(), timezone.now())
     seen = []

@@ -8,10 +8,11 @@ from clusters.domain.messages import say
 from tests.winlab.commands.call import Call, listed, refuse, translates
 from tests.winlab.commands.refusals import hyperv_error, not_in_lab
 from tests.winlab.tables.hardware import MAX_MEMORY_MB, MIN_MEMORY_MB, TEMPLATES
+from tests.winlab.tables.tpm import guardian_of
 from vms.domain import settings
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, Firmware, SecureBoot
-from vms.domain.items import Power, StartAction, StopAction, UnclusteredMachine, VirtualMachine
+from vms.domain.items import HostOffer, Power, StartAction, StopAction, UnclusteredMachine, VirtualMachine
 from vms.domain.live_changes import waits_for_start
 
 MB = 1024 * 1024
@@ -121,6 +122,10 @@ def add_key(call: Call, new_local_key_protector: bool) -> None:
     _need_generation_2(call)
     need_off(call.item)
     call.state.key_protectors.add(call.item.id)
+    guardian = guardian_of(call.item.owner)
+    store(call, call.item, tpm_certificates=guardian)
+    if offer := call.facts.find(HostOffer, call.item.owner):
+        call.put(replace(offer, tpm_certificates=tuple(sorted({*(offer.tpm_certificates or ()), *guardian}))))
 
 
 @translates("Machine", "Get-VMKeyProtector")

@@ -107,6 +107,7 @@ SWITCHES: dict[str, Switch] = {
     "counters": _distorting(
         *(rows_changed(table, lambda _node, row: {"Name": row["Name"][::-1]}) for table in ("diskload", "networkload"))
     ),
+    "tpm": _distorting(blank("protectors", "Thumbprints")),
     "listed-volumes": _distorting(
         rows_changed("resources", lambda _node, row: None if row["IsClusterSharedVolume"] else {})
     ),

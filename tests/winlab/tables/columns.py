@@ -73,6 +73,7 @@ COLUMNS = {
     "drives": "VMId Id Path ControllerType ControllerNumber ControllerLocation",
     "adapters": "VMId Id Name SwitchName MacAddress ClusterMonitored DynamicMacAddressEnabled IPAddresses VlanMode"
     " VlanId",
+    "protectors": "VMId TpmEnabled Thumbprints",
     "guests": "VMId ComputerName",
     "checkpoints": "VMId Id Name ParentSnapshotId CreationTime SizeOfSystemFiles",
     "dvds": "VMId Id Path ControllerNumber ControllerLocation",
@@ -84,6 +85,7 @@ COLUMNS = {
     "host": "LogicalProcessorCount MemoryCapacity MaximumVirtualMachineMigrations",
     "computer": "Manufacturer Model PartOfDomain",
     "system": "Caption OperatingSystemSKU OSLanguage",
+    "certificates": "Thumbprint HasPrivateKey",
     "switches": "Name SwitchType",
     "shares": "Name Path ScopeName",
 }

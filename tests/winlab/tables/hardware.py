@@ -5,6 +5,7 @@ import re
 from tests.winlab import ids
 from tests.winlab.tables.columns import MB, ROW, Row, time_text
 from tests.winlab.tables.machines import HEARTBEATS
+from tests.winlab.tables.tpm import SHARED
 from tests.winlab.tables.view import View
 from tests.winlab.versions import W2016
 from vms.domain.hardware import Checkpoint, Firmware, SecureBoot, VirtualDisk, VlanMode
@@ -111,6 +112,11 @@ def services(view: View, vm: VirtualMachine) -> list[Row]:
         )
         for name, identity in SERVICES.items()
     ]  # fmt: skip
+
+
+def protectors(view: View, vm: VirtualMachine) -> list[Row]:
+    thumbprints = list(vm.tpm_certificates or SHARED) if vm.has_tpm else None
+    return [ROW["protectors"](ids.machine_id(vm), bool(vm.has_tpm), thumbprints)]
 
 
 def options(view: View, vm: VirtualMachine) -> list[Row]:

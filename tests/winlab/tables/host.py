@@ -2,6 +2,7 @@
 
 from tests.winlab import ids
 from tests.winlab.tables.columns import MB, ROW, Rows
+from tests.winlab.tables.tpm import certificates
 from tests.winlab.tables.view import View
 from vms.domain.items import HostOffer
 
@@ -15,6 +16,7 @@ def host_tables(view: View, node: str, processors: int, memory_mb: int, system: 
         "host": [ROW["host"](processors, memory_mb * MB, migrations)],
         **system,
         "switches": [ROW["switches"](name, EXTERNAL) for name in (offer.switches if offer else ())],
+        "certificates": certificates(view, node),
         "shares": _shares(view, node),
     }
 

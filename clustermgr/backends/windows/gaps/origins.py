@@ -26,6 +26,7 @@ STATES = Origin("states", VIRTUALIZATION, HYPERV_ADMINISTRATORS)
 SETTINGS = Origin("settings", VIRTUALIZATION, HYPERV_ADMINISTRATORS)
 ACCESS = Origin("access", is_optional=True)
 COUNTERS = Origin("counters", CIMV2, "Performance Monitor Users", is_optional=True)
+TPM = Origin("tpm", r"root\Microsoft\Windows\Hgs", HYPERV_ADMINISTRATORS, is_optional=True)
 ALL_MACHINES = Origin("all-machines", r"root\HyperVCluster\v2", HYPERV_ADMINISTRATORS, is_optional=True)
 OF_PARTS = {
     Part.STORAGE: Origin("storage", MS_CLUSTER),
@@ -40,6 +41,8 @@ OF_TABLES = {
     "faults": Origin("faults", STORAGE, is_optional=True),
     "computer": Origin("computer", CIMV2),
     "system": Origin("system", CIMV2),
+    "protectors": TPM,
+    "certificates": TPM,
     "shares": Origin("shares", r"root\Microsoft\Windows\SMB"),
 }
 

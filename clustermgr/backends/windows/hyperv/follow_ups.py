@@ -7,16 +7,20 @@ from datetime import datetime, timedelta
 from clustermgr.backends.windows.hyperv.notes import work_of
 from clustermgr.backends.windows.hyperv.power import CHANGING, STARTED
 from clustermgr.backends.windows.hyperv.summaries import Summaries
-from clustermgr.backends.windows.reads import Part
+from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS
 from clustermgr.backends.windows.state.records import guid
+from clusters.domain.items import Resource
 from vms.domain.items import Power, VirtualMachine
 
 LOCAL_EVERY_SECONDS = 30.0
 AFTER_START = (timedelta(minutes=1), timedelta(minutes=2), timedelta(minutes=5))
 """Guests report their names and addresses late."""
+OWNERS_AGAIN_SECONDS = 20.0
+MAX_READS_FOR_OWNERS = 100
+"""One read finds the possible owners of only so many machines, and those of some may never be readable."""
 MAX_SINGLE_READS = 5
 """For more machines of one node, a read of the whole node is faster."""
 
@@ -29,6 +33,7 @@ class FollowUps:
         self._summaries = summaries
         self._is_local_only = False  # no node describes the machines of the others
         self._unchecked: int | None = None  # the order of a read of all machines, until it is known what it lacks
+        self._reads_for_owners = 0
         self._new: list[VirtualMachine] = []  # or with other settings
         self._starting: list[VirtualMachine] = []
         self._started: dict[str, datetime] = {}  # roles whose guests may not have reported everything yet
@@ -59,6 +64,8 @@ class FollowUps:
             groups = filter(None, map(self._facts.groups.named, answer.read.groups))
             found = (self._facts.draft.find(VirtualMachine, group.id) for group in groups)
             self.ask_nodes(self._lacking(tuple(filter(None, found)), answer.order))
+        if answer.read.part is Part.ROLES and answer.records("owners"):
+            self._continue_with_owners()
         self._read_settings([(machine, 0.0) for machine in self._new])
         self._read_settings(self._after_starts(answer))
         self._new = []
@@ -68,6 +75,15 @@ class FollowUps:
         """Plan to read the states of the machines on these nodes."""
         for node in sorted(nodes):
             self._facts.plan_on(node, Part.LOCAL_MACHINES, after_s)
+
+    def _continue_with_owners(self) -> None:
+        draft = self._facts.draft
+        read = {resource.role for resource in draft.all(Resource) if resource.possible_owners is not None}
+        if all(machine.id in read for machine in draft.all(VirtualMachine)):
+            self._reads_for_owners = 0
+        elif self._reads_for_owners < MAX_READS_FOR_OWNERS:
+            self._reads_for_owners += 1
+            self._facts.plans.add(Read(Part.ROLES), OWNERS_AGAIN_SECONDS)
 
     def _lacking(self, machines: Collection[VirtualMachine], order: int) -> set[str]:
         """Return the owners of the machines that have no row since this read."""

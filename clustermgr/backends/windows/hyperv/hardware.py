@@ -3,6 +3,7 @@
 from clustermgr.backends.windows.hyperv import devices
 from clustermgr.backends.windows.hyperv.power import STOPPED
 from clustermgr.backends.windows.hyperv.settings import Tables
+from clustermgr.backends.windows.hyperv.tpm_certificates import with_tpm_certificates
 from clustermgr.backends.windows.state.records import NO_RECORD, UNLIMITED, Record
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.values.item_copies import updated
@@ -54,7 +55,7 @@ def with_hardware(machine: VirtualMachine, tables: Tables, folders: Folders) -> 
     if "guests" in rows:
         name = next(iter(rows["guests"]), NO_RECORD).text("ComputerName")
         machine = updated(machine, computer_name="" if machine.power in STOPPED else name)
-    return _with_details(machine, rows)
+    return with_tpm_certificates(_with_details(machine, rows), tables)
 
 
 def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:

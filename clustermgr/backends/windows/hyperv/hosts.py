@@ -6,6 +6,7 @@ from clustermgr.backends.windows.hyperv.hardware import unknown_machine
 from clustermgr.backends.windows.hyperv.machines import Machines
 from clustermgr.backends.windows.hyperv.power import STOPPED, with_summary
 from clustermgr.backends.windows.hyperv.stored_files import StoredFiles
+from clustermgr.backends.windows.hyperv.tpm_certificates import usable_thumbprints
 from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
@@ -47,7 +48,11 @@ class Hosts:
             return seen if seen and seen.name == node.name else None
         switches = tuple(sorted({row.text("Name") for row in rows} - {""}))
         local = {row.text("Name") for row in rows if row.code("SwitchType") in LOCAL_SWITCHES}
-        return HostOffer(node.id, node.name, switches, FIRMWARE, local_switches=tuple(sorted(local - {""})))
+        certificates = self._facts.of_host(node.id, "certificates")
+        return HostOffer(
+            node.id, node.name, switches, FIRMWARE, local_switches=tuple(sorted(local - {""})),
+            tpm_certificates=None if certificates is None else usable_thumbprints(certificates),
+        )  # fmt: skip
 
     def _unclustered(self, folders: Folders) -> Iterator[UnclusteredMachine]:
         facts = self._facts

@@ -18,6 +18,7 @@ from clustermgr.backends.windows.state.resources import MACHINE
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
+from clusters.domain.unread import has_unread_owners
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
 OF_HOSTS = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINES, Part.LOCAL_MACHINES, Part.FILES)
@@ -79,6 +80,8 @@ class HyperVMirror(ClusterMirror):
         if machine is None or not machine.uuid:
             return super().details(role)
         reads = [self.facts.read_on(machine.owner, part, machine.uuid) for part in (Part.MACHINE, Part.MACHINE_FILES)]
+        if has_unread_owners(self.facts.draft.state(), role) and (name := self.group_name(role)):
+            reads.append(Read(Part.GROUPS, groups=(name,)))
         return tuple(filter(None, (*reads, self.facts.read_on(machine.owner, Part.JOBS))))
 
     def snapshot(self) -> Snapshot:

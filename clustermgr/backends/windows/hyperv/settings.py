@@ -35,6 +35,9 @@ class Settings:
         for table in filter(answer.is_complete, OF_ALL):
             rows = _by_machine(answer.records(table))
             changed |= {machine for machine in hardware if self._keep(machine, table, answer.order, rows[machine])}
+        for machine, found in _by_machine(answer.records("protectors")).items():  # each row is complete by itself
+            if machine in hardware and self._keep(machine, "protectors", answer.order, found):
+                changed.add(machine)
         if answer.read.part is Part.MACHINE and (machine := guid(answer.read.machine)) in hardware:
             for table in filter(answer.is_complete, OF_ONE):
                 changed |= {machine} if self._keep(machine, table, answer.order, answer.records(table)) else set()

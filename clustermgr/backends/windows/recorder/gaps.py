@@ -51,7 +51,7 @@ def _of_machines(state: State, complete: Mapping[str, set[str]]) -> Iterator[Mes
 
 
 def _is_unread(role: Role, machine: VirtualMachine | None) -> bool:
-    return machine is not None and (role.memory_mb is None or not machine.is_hardware_known)
+    return machine is not None and (None in (role.memory_mb, machine.tpm_certificates) or not machine.is_hardware_known)
 
 
 def _complete_tables(replies: Sequence[Reply]) -> Mapping[str, set[str]]:

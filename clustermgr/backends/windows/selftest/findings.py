@@ -9,6 +9,7 @@ from clustermgr.backends.windows.selftest.machine_findings import (
     counter_finding,
     machine_list_finding,
     migration_finding,
+    tpm_findings,
 )
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit
 from clustermgr.backends.windows.selftest.pool_findings import pool_findings
@@ -105,6 +106,7 @@ def _of_node(measurements: Measurements, visit: Visit) -> Iterator[AccessFinding
     yield from (read_finding(call, has_machines) for call in own)
     if has_machines:
         yield counter_finding(visit)
+        yield from tpm_findings(visit)
 
 
 def _versions(measurements: Measurements, visit: Visit) -> AccessFinding:

@@ -1,5 +1,7 @@
 """Whether the sources for virtual machines are complete. Microsoft does not document this."""
 
+from collections.abc import Iterator
+
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit, plain_id
 from clustermgr.backends.windows.tables import Row
@@ -78,6 +80,16 @@ def counter_finding(visit: Visit) -> AccessFinding:
             "counters", AccessVerdict.WARNING, say("self-test-counters-missing", found=found, total=len(wanted))
         )
     return AccessFinding("counters", AccessVerdict.WELL, say("self-test-counters-found", total=len(wanted)))
+
+
+def tpm_findings(visit: Visit) -> Iterator[AccessFinding]:
+    """Yield whether a node has the certificates that the TPMs of its own machines name, if there are any."""
+    present = {row.get("Thumbprint") for row in visit.rows(Part.HOST, "certificates") if row.get("HasPrivateKey")}
+    needed = [row.get("Thumbprints") for row in visit.rows(Part.HOST, "protectors") if row.get("TpmEnabled")]
+    found = sum(present.issuperset(thumbprints) for thumbprints in needed if thumbprints)
+    if needed:
+        verdict = AccessVerdict.WELL if found == len(needed) else AccessVerdict.WARNING
+        yield AccessFinding("tpm", verdict, say("self-test-tpm-found", found=found, total=len(needed)))
 
 
 def _unfilled_columns(pairs: list[tuple[Row, Row]]) -> list[str]:

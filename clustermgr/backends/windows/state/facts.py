@@ -18,7 +18,7 @@ TABLES = {
     Part.ROLES: ("preferred", "types", "dependencies"),
     Part.STORAGE: ("disks", "volumes", "access", "available"),
 }
-OF_HOSTS = ("host", "computer", "system", "switches", "shares")
+OF_HOSTS = ("host", "computer", "system", "switches", "certificates", "shares")
 
 
 class Facts:

@@ -157,6 +157,13 @@ ASSUMPTIONS = {
         confirmed_by="self-test-counters-found",
         refuted_by=("counters",),
     ),
+    "tpm": Assumption(
+        lazy("The certificates of TPMs are readable."),
+        lazy("Verdicts on those machines are unknown."),
+        REPORT,
+        confirmed_by="self-test-tpm-found",
+        refuted_by=("tpm",),
+    ),
     "listed-volumes": Assumption(
         lazy("Shared volumes are listed as resources."),
         lazy("The console reads them separately."),

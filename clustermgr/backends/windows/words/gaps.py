@@ -16,6 +16,7 @@ SUBJECTS = {
     "settings": lazy("the settings of Hyper-V and its virtual machines"),
     "computer": lazy("its manufacturer and model"),
     "system": lazy("the edition and language of its Windows"),
+    "tpm": lazy("the certificates of virtual TPMs"),
     "shares": lazy("its file shares"),
     "counters": lazy("the storage and network use of its virtual machines"),
 }

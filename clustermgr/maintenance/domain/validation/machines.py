@@ -136,6 +136,25 @@ def migrations_connect(state: State, at: datetime) -> Findings:
         yield failed(say("found-migration-fails", nodes=listed(found), cause=cause), found)
 
 
+def tpm_certificates_everywhere(state: State, at: datetime) -> Findings:
+    """Find nodes that cannot open the TPM of a machine."""
+    needs = MachineNeeds(state)
+    lacks = [(vm, lack) for vm in state.all(VirtualMachine) for lack in needs.of_tpm(vm)]
+    if found := [vm for vm, lack in lacks if lack.is_certain]:
+        closed = frozenset[str]().union(*{lack.nodes for _, lack in lacks if lack.is_certain})
+        nodes = [node for node in state.nodes() if node.id in closed]
+        finding = say("found-tpm-certificates-missing", nodes=listed(nodes), roles=listed(found))
+        yield failed(finding, (*nodes, *_roles(state, found)))
+    for message in dict.fromkeys(lack.message for _, lack in lacks if not lack.is_certain):
+        yield unknown(message, _roles(state, (vm for vm, lack in lacks if lack.message == message)))
+    yield from _not_read(state, (vm for vm in state.all(VirtualMachine) if not vm.is_hardware_known))
+
+
+def may_need_certificates(state: State) -> bool:
+    """A copy of a Windows cluster has the certificates of its original."""
+    return on_hyper_v(state) or any(vm.tpm_certificates != () for vm in state.all(VirtualMachine))
+
+
 def tests_connections(state: State) -> bool:
     """Return whether the hosts connect to each other with a transport that an administrator prepares."""
     return has_machines(state) and Trait.MACHINE_FILES in state.cluster.traits and len(full_nodes(state)) > 1
@@ -268,6 +287,7 @@ TESTS = (
     ValidationTest("machine-switch-types", Category.MACHINES, equal_switch_types, on_hyper_v),
     ValidationTest("machine-macs", Category.MACHINES, unique_macs, on_hyper_v),
     ValidationTest("machine-processors", Category.MACHINES, enough_processors, on_hyper_v),
+    ValidationTest("machine-tpm", Category.MACHINES, tpm_certificates_everywhere, may_need_certificates),
     ValidationTest("machine-witness", Category.MACHINES, witness_outside, may_host_witness),
     ValidationTest("machine-files", Category.MACHINES, files_shared, has_machines),
     ValidationTest("machine-checkpoints", Category.MACHINES, no_old_checkpoints, has_machines),

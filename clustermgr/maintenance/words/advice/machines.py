@@ -30,6 +30,10 @@ ADVICE = {
         lazy("A virtual machine that moves to this node loses its connection to the network."),
         lazy("Connect the virtual switch to a network adapter of the node."),
     ),
+    "found-tpm-certificates-missing": Advice(
+        lazy("These virtual machines cannot move or fail over to a node without their certificates."),
+        lazy("Copy the certificates in Shielded VM Local Certificates to all nodes, with their private keys."),
+    ),
     "found-mac-twice": Advice(
         lazy("Their network connections fail at random."),
         lazy("Give one of them another MAC address. Check that each node has its own range of MAC addresses."),

@@ -41,6 +41,7 @@ EXPECTED = {
     "uptime": {"live": WORKS},
     "uptime event-ids": {"live": "hyperv-migration-unconfirmed"},
     "counters": {},
+    "tpm": {},
     "listed-volumes": {"create": WORKS},
     "newer-columns": {"drain": WORKS, "resume": WORKS},
     "language": {"live": WORKS},

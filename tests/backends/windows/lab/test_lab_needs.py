@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Node, Role
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.verdicts.can_run import can_run
@@ -9,6 +10,7 @@ from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.outage import failure
 from tests.backends.windows.forecasts.test_results import Follower
 from tests.backends.windows.lab.example_calls import find, send
+from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
 from tests.winlab.server.output import Error
 
@@ -63,3 +65,17 @@ def test_the_possible_owners_of_a_machine_are_read():
     assert loses(state, failure(id_of(state, "N1"))).is_yes
     _lab, state = followed("set resource web.vm possible_owners=N1\nsettle")
     assert loses(state, failure(id_of(state, "N1"))).reasons[0].cause.code == "no-possible-owner"
+
+
+def test_possible_owners_that_a_read_had_no_time_for_are_read_soon_or_when_the_machine_is_opened():
+    reader = LabReader(Lab.sized(nodes=2, machines=2))
+    reader.read(Read(Part.CLUSTER))
+    late = id_of(reader.state, "VM-0002")
+    reply = reader.reply_to(Read(Part.ROLES))
+    rows = reply.tables["owners"].values
+    rows[:] = [row for row in rows if late not in row[1].lower()]
+    assert Read(Part.ROLES) in [plan.read for plan in reader.mirror.take(reply)]
+    assert has_unread_owners(reader.state, late)
+    reader.read(*reader.mirror.details(late))
+    assert not has_unread_owners(reader.state, late)
+    assert Read(Part.ROLES) not in [plan.read for plan in reader.mirror.take(reply)]

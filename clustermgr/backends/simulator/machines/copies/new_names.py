@@ -9,6 +9,7 @@ from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk
 from vms.domain.items import GuestService, HostOffer, StoredFile, UnclusteredMachine, VirtualMachine
 
 SWITCH = labelled("switch")
+CERTIFICATE = labelled("certificate")
 CHECKPOINT = labelled("checkpoint")
 
 
@@ -47,7 +48,7 @@ RULES: Rules = {
     VirtualMachine: {
         **like_id(ROLE), "role": ROLE, "owner": NODE, "disk": DISK, "monitored_services": labelled("service"),
         "protected_network": NETWORK, "checkpoint": CHECKPOINT, "disks": _numbered("disk"),
-        "adapters": _numbered("adapter"), "pending": _numeric, "drift": _numeric,
+        "adapters": _numbered("adapter"), "pending": _numeric, "drift": _numeric, "tpm_certificates": CERTIFICATE,
     },
     VirtualDisk: {**like_id(_part), "volume": DISK},
     NetworkAdapter: {"id": _part, "switch": SWITCH},
@@ -60,5 +61,5 @@ RULES: Rules = {
         "state": kept,
     },
     StoredFile: {"id": _file_path, "name": _file_name, "volume": DISK},
-    HostOffer: {**like_id(NODE), "switches": SWITCH, "local_switches": SWITCH},
+    HostOffer: {**like_id(NODE), "switches": SWITCH, "local_switches": SWITCH, "tpm_certificates": CERTIFICATE},
 }  # fmt: skip
