@@ -73,6 +73,7 @@ INSTALLED_APPS = [
     "clustermgr.history",
     "clustermgr.rehearsals",
     "clustermgr.walls",
+    "clustermgr.housekeeping",
     "clustermgr.backends",
     "clustermgr.server",
     "allauth",

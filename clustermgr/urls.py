@@ -23,6 +23,7 @@ urlpatterns = [
     path("", include("clustermgr.approvals.urls")),
     path("", include("clustermgr.auditlog.urls")),
     path("", include("clustermgr.history.urls")),
+    path("", include("clustermgr.housekeeping.urls")),
     path("", include("clustermgr.maintenance.urls")),
     path("", include("clustermgr.walls.urls")),
     path("", include("vms.urls")),

@@ -14,6 +14,7 @@ from clusters.extending import Extension, on
 from clusters.ledger import identities, snapshots
 from clusters.ledger.kinds import STORED_KINDS
 from clusters.ledger.past import states
+from clusters.ledger.readings import weeks
 from clusters.live import loaded_changes
 from clusters.live.board_view import BOARD_REGIONS
 from clusters.live.core_regions import CORE_REGIONS
@@ -36,7 +37,7 @@ def _forget_api_texts(cluster_id: int) -> None:
     texts.forget(cluster_id)
 
 
-WITH_CACHES = (states, current_state, loaded_changes, processors, tiles, moves, role_counts, margins)
+WITH_CACHES = (weeks, states, current_state, loaded_changes, processors, tiles, moves, role_counts, margins)
 
 EXTENSION = Extension(
     stored=(

@@ -62,6 +62,7 @@ RECORDED = {
     "clusters.AlertRule": Watch(AuditEvent.SETTING_CHANGED, "alert rule"),
     "clusters.QuietHours": Watch(AuditEvent.SETTING_CHANGED, "quiet hours"),
     "clusters.Silence": Watch(AuditEvent.SETTING_CHANGED, "silence", "node begins_at ends_at reason"),
+    "clusters.KeptFinding": Watch(AuditEvent.SETTING_CHANGED, "kept finding", "kind reason until kept_by_name"),
     "clusters.Wall": Watch(AuditEvent.SETTING_CHANGED, "wall"),
     "clusters.Screen": Watch(AuditEvent.SETTING_CHANGED, "screen of a wall", "name wall"),
     "clusters.AuditReceiver": Watch(

@@ -15,6 +15,7 @@ from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Task
 from clusters.domain.state import State
+from clusters.domain.values.unused_files import UnusedFile
 
 LOGON_SOURCE = "logon"  # exists while nodes refuse the console's account
 MAIN_SOURCE = "engine"
@@ -85,12 +86,14 @@ class Observation:
 @dataclass(frozen=True, slots=True)
 class Question:
     """A question to the cluster: "forecast" (what would this command do), "reach" (which nodes respond), "details"
-    (read more about `subject`, for later observations), or "updating" (likewise, about Cluster-Aware Updating)."""
+    (read more about `subject`, for later observations), "updating" (likewise, about Cluster-Aware Updating), or
+    "unused-files" (which of the `files` would the harm gate let the console delete)."""
 
     kind: str
     command: Command | None = None
     also: tuple[Command, ...] = ()  # further commands of the same action
     subject: Key | None = None
+    files: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,7 +104,8 @@ class Answer:
     `messages` are sorted by severity. `transitions` are the statuses that roles would pass through, if known.
     `baseline` is the state without the commands, if operations are already in progress. `next_loss` calculates what the
     loss of one more node would mean afterwards, or returns NOTHING if that is unknown. This takes longer than the rest;
-    None if the commands do not take one node out of service.
+    None if the commands do not take one node out of service. `unused` are the files that are proven to be unused;
+    `messages` then say why there may be more.
     """
 
     messages: tuple[Message, ...] = ()
@@ -109,6 +113,7 @@ class Answer:
     transitions: tuple[Transition, ...] = ()
     baseline: State | None = None
     next_loss: Callable[[], Awaitable[Message]] | None = None
+    unused: tuple[UnusedFile, ...] = ()
 
 
 class BackendError(Exception):

@@ -39,6 +39,8 @@ class Sample(models.Model):
     at = models.DateTimeField()  # wall time; the start of the minute or the longer time
     body = models.BinaryField()  # processor and memory
     rates = models.BinaryField(default=b"")  # storage and network; empty if the cluster does not report them
+    peaks = models.BinaryField(default=b"")  # of the memory, in a minute or a quarter of an hour (`readings.peaks`)
+    summary = models.BinaryField(default=b"")  # of the quarters in a row of the week
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "minute"], name="one_sample_per_minute")]

@@ -15,7 +15,7 @@ from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_states_once
 from clusters.presenters.pages.navigation import Navigation, present_navigation
 from clusters.presenters.pages.notices import notices
-from clusters.presenters.pages.places import ALL_HISTORY, HELP, SETTINGS, START
+from clusters.presenters.pages.places import ALL_HISTORY, HELP, HOUSEKEEPING, SETTINGS, START
 from clusters.presenters.pages.tree import Tree, cluster_item, cluster_line, present_tree
 from clusters.views.login_required import signed_in
 
@@ -44,7 +44,13 @@ def navigation_context(request: HttpRequest) -> dict[str, Any]:
 
     return {
         "navigation": navigation,
-        "entries": {"start": START, "history": ALL_HISTORY, "settings": SETTINGS, "help": HELP},
+        "entries": {
+            "start": START,
+            "history": ALL_HISTORY,
+            "housekeeping": HOUSEKEEPING,
+            "settings": SETTINGS,
+            "help": HELP,
+        },
         "tree": cache(lambda: tree_of(request, readable()) if _may_navigate(request) else Tree(())),
         "notices_by_cluster": cache(lambda: tuple(map(notices, shown()))),
     }

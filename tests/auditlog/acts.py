@@ -177,6 +177,7 @@ IN_OWN_TESTS = {
     "vms/pages/test_released_settings_form.py": "machine-settings",
     "clusters/pages/configuration/test_network_settings.py": "network-settings",
     "clusters/pages/configuration/test_new_disks.py": "add-disk",
+    "housekeeping/test_keeping.py": "housekeeping-keep keep_finding list_finding_again",
     "walls/pages/test_pairing.py": "walls-approve walls-revoke",
     "accounts/pages/test_proxy_sign_in.py": "proxy-sign-in",
     "clusters/pages/configuration/test_quorum_page.py": "quorum",

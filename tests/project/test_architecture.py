@@ -28,6 +28,7 @@ pytestmark = pytest.mark.slow
 FEATURES = {
     "alerts": "",
     "auditlog": "",
+    "housekeeping": "",
     "accounts": "alerts auditlog",
     "connections": "maintenance",
     "maintenance": "accounts",

@@ -22,12 +22,14 @@ from clusters.domain.limits import refuse_all
 from clusters.domain.messages import Message, say
 from clusters.domain.operations import ENDINGS, Task
 from clusters.domain.state import State
+from clusters.domain.values.unused_files import UNUSED_FILES
 
 INTERVAL_SECONDS = 3.0  # between observations while nothing changes: they bring readings and the age of the data
 RIGHTS_SECONDS = 3.0  # the longest wait for the first test of the rights
 READ_ONLY = say("cluster-read-only")
 
 Forecast = Callable[[State, Question], Awaitable[Answer]]
+FindUnused = Callable[[Executor, tuple[str, ...]], Awaitable[Answer]]
 
 
 class Screens(Protocol):
@@ -54,6 +56,7 @@ class Windows:
         acting: Acting | None = None,
         forecast: Forecast | None = None,
         screens: Screens | None = None,
+        find_unused: FindUnused | None = None,
     ) -> None:
         self._account = account
         self._mirror = mirror
@@ -62,6 +65,7 @@ class Windows:
         self._acting = acting
         self._forecast = forecast
         self._screens = screens
+        self._find_unused = find_unused
         self._executor: Executor | None = None
         self._observer: Observer | None = None
         self._observing: asyncio.Task[None] | None = None
@@ -135,6 +139,10 @@ class Windows:
         if question.kind == "forecast" and self._forecast:
             snapshot = observer.interpreter.snapshot if observer else None
             return await self._forecast(snapshot.state if snapshot else await self._last_seen(), question)
+        if question.kind == UNUSED_FILES and self._find_unused:
+            if self._executor is None or not self._has_state:
+                return Answer((say("windows-still-reading"),))
+            return await self._find_unused(self._executor, question.files)
         if observer and question.kind == "details" and question.subject:
             await observer.read_details(question.subject.id)
             return Answer()

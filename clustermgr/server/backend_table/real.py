@@ -28,6 +28,7 @@ from clustermgr.backends.windows.cluster_logs import WindowsLogs
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clustermgr.backends.windows.hyperv import procedures as machine_procedures
 from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.hyperv.procedures.unused_files import unused_files
 from clustermgr.backends.windows.hyperv.screens.opening import HyperVScreens
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.recorder.replay import recorded_state
@@ -84,7 +85,9 @@ def create_windows(cluster: Cluster, secrets: Secrets) -> Backend:
     forecast = Forecaster(VIRTUAL_MACHINES, copies.assumptions, ZoneInfo(cluster.time_zone))
     mirror = partial(HyperVMirror, lists_files=acts)
     screens = HyperVScreens(account, last_seen)
-    backend = Windows(account, mirror, last_seen, acting=acting, forecast=forecast, screens=screens)
+    backend = Windows(
+        account, mirror, last_seen, acting=acting, forecast=forecast, screens=screens, find_unused=unused_files
+    )
     return with_access(backend, cluster, has_tags=False, acts=acts)
 
 

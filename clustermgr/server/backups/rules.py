@@ -47,6 +47,7 @@ DELETED: dict[str, dict[str, Any]] = {
     "clusters.Claim": {},
     "clusters.Blob": {"name__startswith": journal_store.PREFIX},  # the others are simulations and reports
     "clusters.Inquiry": {},
+    "clusters.FileCheck": {},
     "clusters.SelfTestRun": {"ended_at": None},
     "clusters.PairingCode": {},
     "clusters.OpenIdLinkRequest": {"is_separate": False},  # the next sign-in of the person asks again
@@ -97,6 +98,7 @@ KEPT = (
     Kept("They only describe the past", "admin", "LogEntry"),
     Kept("Their work runs on a simulation, never on the cluster", "clusters", "DrillRun NightlyDrill Recording"),
     Kept("Revoking a refresh token twice changes nothing", "clusters", "OpenIdRevocation"),
+    Kept("They only hide a line of a list, and run out by themselves", "clusters", "KeptFinding"),
     Kept("The counters run out by themselves", "clusters", "WrongTries"),
     Kept("`clustermgr.auditlog.services.restoring` adds the newer entries", "clusters", "AuditEntry AuditChain"),
     Kept("Receivers recognise an entry that arrives twice by its number", "clusters", "AuditReceiver"),

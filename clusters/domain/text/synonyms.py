@@ -128,6 +128,7 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
         "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},
         "connection": {EVERYWHERE: ("SSH key", "credentials", "time zone", "tijdzone")},
         "incidents": {EVERYWHERE: ("outages", "problems", "storingen")},
+        "housekeeping": {EVERYWHERE: ("orphaned disks", "rightsizing", "reclaim")},
         "handover": {EVERYWHERE: ("shift report", "overdracht")},
         "alerts": {
             VSPHERE: ("alarms",),

@@ -8,6 +8,7 @@ most the readings of the present minute are lost.
 import logging
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import count
 from time import perf_counter
@@ -20,8 +21,9 @@ from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.lease import LeaseLost
+from clusters.ledger.readings import peaks
 from clusters.ledger.readings.rows import Row, mean, pack, without
-from clusters.ledger.readings.spans import HOUR, PARTS, Span
+from clusters.ledger.readings.spans import HOUR, PARTS, WEEK, Span
 from clusters.models import Gauge, Ledger, Sample
 
 MIN_INTERVAL = timedelta(seconds=10)  # a page asks for new readings as often
@@ -30,9 +32,10 @@ PAUSE_FACTOR = 100
 
 # Inserts or replaces a sample if this process still controls the cluster.
 _SAVE = f"""
-    INSERT INTO {Sample._meta.db_table} (cluster_id, minute, at, body, rates)
-    SELECT cluster_id, %s, %s, %s, %s FROM {Ledger._meta.db_table} WHERE cluster_id = %s AND term = %s
-    ON CONFLICT (cluster_id, minute) DO UPDATE SET at = excluded.at, body = excluded.body, rates = excluded.rates
+    INSERT INTO {Sample._meta.db_table} (cluster_id, minute, at, body, rates, peaks, summary)
+    SELECT cluster_id, %s, %s, %s, %s, %s, %s FROM {Ledger._meta.db_table} WHERE cluster_id = %s AND term = %s
+    ON CONFLICT (cluster_id, minute) DO UPDATE SET at = excluded.at, body = excluded.body, rates = excluded.rates,
+        peaks = excluded.peaks, summary = excluded.summary
 """  # noqa: S608  (all names are constants)
 KEYS_PER_STATEMENT = 250  # keeps locks short
 
@@ -92,7 +95,8 @@ class Recorder:
             # Only once a minute, because it checks all slots.
             self._forget([key for key in slots if key not in state])
             if self._minute is not None and self._rows:
-                self._save(HOUR.number(self._minute), self._minute, mean(self._rows))
+                means = replace(mean(self._rows), peaks=peaks.of_readings(self._rows))
+                self._save(HOUR.number(self._minute), self._minute, means)
             self._minute = minute
             self._rows = []
             for span, parts in PARTS.items():
@@ -114,11 +118,13 @@ class Recorder:
         # A slot may have belonged to another object until then.
         new = dict(Gauge.objects.filter(cluster_id=self._cluster_id, since__gt=began).values_list("slot", "since"))
         rows = [
-            without(Row(bytes(use), bytes(rates)), [slot for slot, since in new.items() if at + parts.step <= since])
-            for at, use, rates in samples.order_by("at").values_list("at", "body", "rates")
+            without(Row(*map(bytes, columns)), [slot for slot, since in new.items() if at + parts.step <= since])
+            for at, *columns in samples.order_by("at").values_list("at", "body", "rates", "peaks")
         ]
-        if rows:
-            self._save(span.number(began), began, mean(rows))
+        if rows and span is WEEK:
+            self._save(span.number(began), began, mean(rows), peaks.summary(rows))
+        elif rows:
+            self._save(span.number(began), began, replace(mean(rows), peaks=peaks.of_means(rows)))
 
     def _forget(self, keys: Sequence[Key]) -> None:
         """Free the slots of objects that no longer exist."""
@@ -151,8 +157,8 @@ class Recorder:
                 raise LeaseLost
             yield
 
-    def _save(self, number: int, at: datetime, row: Row) -> None:
-        self._writes.add(_SAVE, number, at, row.use, row.rates, self._cluster_id, self._term)
+    def _save(self, number: int, at: datetime, row: Row, summary: bytes = b"") -> None:
+        self._writes.add(_SAVE, number, at, row.use, row.rates, row.peaks, summary, self._cluster_id, self._term)
 
     def _known_slots(self) -> dict[Key, int]:
         if self._slots is None:

@@ -33,14 +33,19 @@ _MAX_RATE = 65_504.0
 USE = Layout(Struct("<BI"), (NO_CPU, NO_MEMORY))  # percent, megabytes
 RATES = Layout(Struct("<5e"), (_NO_RATE,) * 5)
 """Megabytes per second read and written, thousands of requests, megabytes per second received and sent."""
+PEAK = Layout(Struct("<I"), (0,))  # megabytes
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """The readings of all slots: processor and memory, and the rates of storage and network or nothing."""
+    """The readings of all slots: processor and memory, and the rates of storage and network or nothing.
+
+    A row of means also has the `peaks` of the memory, unless an earlier version has stored it.
+    """
 
     use: bytes
     rates: bytes = b""
+    peaks: bytes = b""
 
 
 def pack(readings: Mapping[int, Reading], slots: int) -> Row:
@@ -80,11 +85,12 @@ def without(row: Row, slots: Iterable[int]) -> Row:
     """Return the row without the readings of these slots."""
     use = bytearray(row.use)
     rates = bytearray(row.rates)
+    peaks = bytearray(row.peaks)
     for slot in slots:
-        for part, layout in ((use, USE), (rates, RATES)):
+        for part, layout in ((use, USE), (rates, RATES), (peaks, PEAK)):
             if (slot + 1) * layout.size <= len(part):
                 layout.struct.pack_into(part, slot * layout.size, *layout.unknown)
-    return Row(bytes(use), bytes(rates))
+    return Row(bytes(use), bytes(rates), bytes(peaks))
 
 
 def _rates(reading: Reading) -> Iterator[float]:

@@ -22,6 +22,7 @@ EXPLAINED: Mapping[str, str] = {
     "alerts": "incidents incident handover",
     "alerts#who-receives-alerts": "alerts alert-address alert-address-add",
     "walls": "walls",
+    "housekeeping": "housekeeping",
     "history": "look-back timebar-clusters",
     "history#compare-two-moments": "compare",
     "rehearsals#ready-made-rehearsals": "rehearsals",

@@ -102,6 +102,7 @@ ALL_HISTORY = Entry("history", HISTORY, "calendar-event", (
     Tab("audit-log", lazy("Audit log"), "audit", Account.SUPERUSER),
     Tab("timebar-clusters", LOOK_BACK),
 ))  # fmt: skip
+HOUSEKEEPING = Entry("housekeeping", lazy("Housekeeping"), "clipboard-list")
 SETTINGS = Entry("settings", lazy("Console settings"), "settings", (
     Tab("access", lazy("Access"), "access view-as"),
     Tab("approvals", lazy("Requests"), "approval"),
@@ -115,7 +116,7 @@ SETTINGS = Entry("settings", lazy("Console settings"), "settings", (
     Tab("admin:index", lazy("Administration"), account=Account.STAFF, leads_away=True),
 ))  # fmt: skip
 HELP = Entry("document", lazy("Help"), "question-mark")
-CONSOLE_ENTRIES = (START, ALL_HISTORY, SETTINGS, HELP)
+CONSOLE_ENTRIES = (START, ALL_HISTORY, HOUSEKEEPING, SETTINGS, HELP)
 
 
 def place_of(page: str, entries: tuple[Entry, ...]) -> tuple[Entry | None, Tab | None]:

@@ -9,7 +9,7 @@ from tests.winlab.commands.machines import machine_here
 from tests.winlab.commands.settings import MB
 from tests.winlab.reads import tables
 from tests.winlab.server.output import net_object
-from tests.winlab.tables.columns import ROW
+from tests.winlab.tables.columns import ROW, time_text
 from tests.winlab.tables.host import host_tables
 from tests.winlab.tables.roles import expression_of
 from vms.domain.items import StoredFile
@@ -59,4 +59,5 @@ def files_in(call: Call, folder: str | list[str] = "", unused: str = "", by: str
     paths = (
         path for path in sorted(sizes) if any(parent in folders for parent in PureWindowsPath(path).parents[:levels])
     )
-    return tables(call.node, {"stored": [ROW["stored"](path, sizes[path] * MB) for path in paths]})
+    written = time_text(call.lab.view.engine.origin)  # the simulator keeps no times of files
+    return tables(call.node, {"stored": [ROW["stored"](path, sizes[path] * MB, written) for path in paths]})

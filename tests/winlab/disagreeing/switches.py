@@ -108,6 +108,7 @@ SWITCHES: dict[str, Switch] = {
         *(rows_changed(table, lambda _node, row: {"Name": row["Name"][::-1]}) for table in ("diskload", "networkload"))
     ),
     "tpm": _distorting(blank("protectors", "Thumbprints")),
+    "memory-demand": _distorting(rows_changed("machines", lambda _node, _row: {"MemoryAvailable": 2**31 - 1})),
     "listed-volumes": _distorting(
         rows_changed("resources", lambda _node, row: None if row["IsClusterSharedVolume"] else {})
     ),

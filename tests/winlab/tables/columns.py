@@ -62,7 +62,7 @@ COLUMNS = {
     "faults": "Reason RecommendedActions FaultingObjectDescription FaultingObjectLocation",
     "machines": "Name ElementName EnabledState Heartbeat HostComputerSystemName NumberOfProcessors MemoryUsage"
     " ProcessorLoad UpTime GuestOperatingSystem CreationTime Notes OperationalStatus HealthState ApplicationHealth"
-    " ReplicationState ReplicationHealth ReplicationMode",
+    " ReplicationState ReplicationHealth ReplicationMode MemoryAvailable",
     "moves": "Id OwnerGroup OwnerNode State ResourceSpecificData1 MigrationState MigrationProgress"
     " MigrationFailureReason",
     "jobs": "Id VMId JobType JobState PercentComplete Cancellable ErrorCode ErrorDescription",
@@ -81,7 +81,7 @@ COLUMNS = {
     "options": "CompatibilityForMigrationEnabled SecureBoot SecureBootTemplate TpmEnabled Shielded",
     "boot": "Device",
     "files": "Path Size FileSize VhdType ParentPath",
-    "stored": "FullName Length",
+    "stored": "FullName Length LastWriteTimeUtc",
     "host": "LogicalProcessorCount MemoryCapacity MaximumVirtualMachineMigrations",
     "computer": "Manufacturer Model PartOfDomain",
     "system": "Caption OperatingSystemSKU OSLanguage",

@@ -89,4 +89,5 @@ def _summary(view: View, machine: VirtualMachine, reading: Reading | None, now: 
         HealthState=CRITICAL if machine.power is Power.PAUSED_CRITICAL else HEALTHY,
         ApplicationHealth=APPLICATION_HEALTH.get(machine.heartbeat),
         ReplicationState=replication, ReplicationHealth=health, ReplicationMode=mode,
+        MemoryAvailable=100 - 100 * reading.memory_mb // machine.memory_mb if reading and machine.memory_mb else None,
     )  # fmt: skip

@@ -23,6 +23,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situ
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import needed
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
 from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import Shutdowns, destroy, is_going_off, turn_off
+from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
 from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
@@ -32,7 +33,7 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
     Subject,
     blackouts_of,
-    contradiction,
+    contradictions,
     forecast_machines,
     machine,
     migrating_away,
@@ -71,6 +72,7 @@ from clusters.domain.observing.lifecycle import CRITICAL
 from clusters.domain.operations import Task
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
+from clusters.domain.values.unused_files import UNUSED_FILES
 from vms.domain.commands import COMMANDS, AddMachine, RefreshConfiguration, SetOfflineAction, TurnOffMachine
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
@@ -140,7 +142,7 @@ class Libvirt:
         tasks = self._shutdowns.with_messages(tasks, roles, self._cluster.view)
         tasks = with_progress(tasks, self._cluster.moves_in_progress(), self._machines)
         state = self._shutdowns.with_move_steps(self._shutdowns.with_deadlines(state, self._cluster.view))
-        correct = partial(self._corrected, self._contradictions(subjects, by_id))
+        correct = partial(self._corrected, contradictions(subjects, by_id, self._machines))
         state = with_machines(state, self._machines, sizes, correct)
         state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id)
         cluster_errors = {source.name: source.error for source in observation.sources if source.error}
@@ -246,12 +248,6 @@ class Libvirt:
             {subject.role.id: subject.started for subject in subjects if subject.domain_name in booted},
         )
 
-    def _contradictions(self, subjects: list[Subject], hosts: Mapping[str, Host]) -> dict[str, Power]:
-        states = {
-            subject.role.id: contradiction(subject, hosts, self._machines[subject.role.id]) for subject in subjects
-        }
-        return {role: power for role, power in states.items() if power}
-
     def _sources(self, errors: Mapping[str, TransportError]) -> tuple[Source, ...]:
         reasons = {node: error.message for node, error in errors.items()}
         pushed = self._notifications.is_connected
@@ -353,7 +349,9 @@ class Libvirt:
             await self._cluster.cancel(key)
 
     async def ask(self, question: Question) -> Answer:
-        """Ask for a forecast. Pacemaker's scheduler knows only moves and stops."""
+        """Ask for unused files, or for a forecast. Pacemaker's scheduler knows only moves and stops."""
+        if question.kind == UNUSED_FILES:
+            return await unused_files(question.files, self._managed)
         first = as_cluster_command(question.command) if question.command else None
         also = tuple(as_cluster_command(command) for command in question.also)
         answer = await self._cluster.ask(replace(question, command=first, also=also))

@@ -43,6 +43,7 @@ PAUSED_FOR_MIGRATION = (2, 12)  # for a migration, or after the guest has moved
 INCOMING_MIGRATION = 4
 OUTGOING_MIGRATION = 5
 MIGRATIONS = (INCOMING_MIGRATION, OUTGOING_MIGRATION)  # source and target report the same numbers
+MAX_REPORT_AGE_SECONDS = 300
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +60,13 @@ class Stats:
     migrated: bool = False  # it is running because a live migration brought it there
     moving: bool = False  # it is paused for a migration; it also stays so if libvirt failed during the migration
     assigned_mb: int | None = None  # its present memory; `memory_mb` is the maximum
+    occupied_mb: int | None = None  # of the host's memory
+    reported_s: int | None = None  # when the guest last reported its memory, in seconds since 1970
+
+    def demand_at(self, at: datetime) -> int | None:
+        """Return the demand. Without `<stats period>` a guest reports only when it starts, which soon says nothing."""
+        is_old = self.reported_s is not None and at.timestamp() - self.reported_s > MAX_REPORT_AGE_SECONDS
+        return self.occupied_mb if is_old else self.demand_mb
 
 
 @dataclass(frozen=True, slots=True)
@@ -156,14 +164,21 @@ def _stats(name: str, values: dict[str, str]) -> Stats:
         state == RUNNING and reason == MIGRATED,
         state == PAUSED and reason in PAUSED_FOR_MIGRATION,
         _mb(parse_number(values.get("balloon.current"))),
+        _mb(_occupied(values)),
+        parse_number(values.get("balloon.last-update")),
     )
 
 
 def _demand(values: dict[str, str]) -> int | None:
     """Return the memory that the guest uses, in KiB. If the guest does not report it, its memory on the host counts."""
-    assigned, spare, occupied = (parse_number(values.get(f"balloon.{name}")) for name in ("current", "usable", "rss"))
+    assigned, spare = (parse_number(values.get(f"balloon.{name}")) for name in ("current", "usable"))
     if assigned is not None and spare is not None:
         return max(0, assigned - spare)
+    return _occupied(values)
+
+
+def _occupied(values: dict[str, str]) -> int | None:
+    assigned, occupied = (parse_number(values.get(f"balloon.{name}")) for name in ("current", "rss"))
     return min(occupied, assigned) if assigned is not None and occupied is not None else None
 
 

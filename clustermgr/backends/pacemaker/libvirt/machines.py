@@ -194,6 +194,14 @@ def _with_migration(vm: VirtualMachine, job: Job | None, before: VirtualMachine 
     )
 
 
+def contradictions(
+    subjects: list[Subject], hosts: Mapping[str, Host], machines: Mapping[str, VirtualMachine]
+) -> dict[str, Power]:
+    """Return the `contradiction` of each role that has one."""
+    states = {subject.role.id: contradiction(subject, hosts, machines[subject.role.id]) for subject in subjects}
+    return {role: power for role, power in states.items() if power}
+
+
 def contradiction(subject: Subject, hosts: Mapping[str, Host], vm: VirtualMachine) -> Power | None:
     """Return the state that the hypervisor reports, if the cluster wrongly reports the role as online or offline.
 

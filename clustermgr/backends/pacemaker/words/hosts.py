@@ -109,6 +109,8 @@ KEPT_FILES = {
         "Files that another virtual machine needs are kept. While a node does not respond, all files are kept."
     ),
     "file-is-needed": lazy("%(file)s was not deleted, because it is needed by: %(machines)s."),
+    "volume-not-listed": lazy("The files on %(disk)s have not been read. Check that a node has mounted this volume."),
+    "file-users-unread": lazy("These nodes or virtual machines did not report which files they use: %(names)s."),
     "files-kept-for-nodes": lazy(
         "These files were not deleted: %(files)s. Other virtual machines may need them, and these nodes did not "
         "report theirs in time: %(hosts)s. Check that no virtual machine there needs the files, and then delete them "

@@ -95,6 +95,12 @@ class Executor:
     def start(self, key: str, command: Command) -> None:
         self._start(self._add(key, command, Journal()))
 
+    def reading_run(self, like: Command) -> Run:
+        """Return a run that can only read, and is no operation. Refusals are explained like those of this command."""
+        job = Job("", like, Journal(), self._store, lambda: None)
+        job.against_calls = say("cluster-read-only")
+        return Run(job, (), self._inspector, self._sender, self._timing)
+
     async def cancel(self, key: str) -> None:
         """Stop a procedure that has sent nothing, also one that waits for its turn. Others get the request."""
         if (running := self._running.get(key)) is None or (job := self._jobs[key]).journal.end:

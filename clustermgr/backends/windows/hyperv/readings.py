@@ -51,7 +51,8 @@ class Readings(Mapping[Key, Reading]):
                 traffic = self._traffic.get(host, NO_TRAFFIC)
                 own = [(vm, _reading(vm, loads.get(vm.uuid, NO_LOAD), traffic, names)) for vm in by_node[node.id]]
                 readings |= {Key("role", machine.id): reading for machine, reading in own}
-                readings[Key("node", node.id)] = _of_node(node, own, traffic)
+                assigned_mb = _sum(loads.get(vm.uuid, NO_LOAD).memory_mb for vm in by_node[node.id])
+                readings[Key("node", node.id)] = _of_node(node, own, assigned_mb, traffic)
         return {key: reading for key, reading in readings.items() if reading != Reading()}
 
 
@@ -61,7 +62,7 @@ def _reading(machine: VirtualMachine, load: Load, traffic: Traffic, names: Count
     rates = [(traffic.disks or {}).get(name) if names[name] == 1 else None for name in own]
     read, written = _total(rates) if rates else (None, None)
     received, sent = _total([(traffic.adapters or {}).get(machine.uuid)])
-    return Reading(load.cpu, load.memory_mb, read, written, None, received, sent)
+    return Reading(load.cpu, load.demand_mb, read, written, None, received, sent)
 
 
 def _total(rates: list[Rate | None]) -> tuple[float | None, float | None]:
@@ -71,14 +72,16 @@ def _total(rates: list[Rate | None]) -> tuple[float | None, float | None]:
     )
 
 
-def _of_node(node: Node, own: list[tuple[VirtualMachine, Reading]], traffic: Traffic) -> Reading:
+def _of_node(
+    node: Node, own: list[tuple[VirtualMachine, Reading]], assigned_mb: int | None, traffic: Traffic
+) -> Reading:
     processors = _sum(None if use.cpu is None or not vm.cpus else use.cpu * vm.cpus for vm, use in own)
     cpu = min(round(processors / node.cpus), 100) if processors is not None and node.cpus else None
     storage = (None, None) if traffic.disks is None else _total(list(traffic.disks.values()))
     network = (None, None) if traffic.adapters is None else _total(list(traffic.adapters.values()))
     if not traffic.adapters and any(adapter.switch for machine, _use in own for adapter in machine.adapters):
         network = None, None  # no counter was recognized
-    return Reading(cpu, _sum(use.memory_mb for _machine, use in own), *storage, None, *network)
+    return Reading(cpu, assigned_mb, *storage, None, *network)
 
 
 def _sum(values: Iterable[int | None]) -> int | None:

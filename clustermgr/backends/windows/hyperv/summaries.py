@@ -12,7 +12,8 @@ MAX_UPTIME_MS = 30 * 365 * 86_400_000
 MAX_DURATION = timedelta(minutes=10)
 RUNNING = 2
 OFF = 3
-ALWAYS_CHANGING = ("ProcessorLoad", "UpTime")
+ALWAYS_CHANGING = ("ProcessorLoad", "UpTime", "MemoryAvailable")
+LEAST_AVAILABLE = -10_000  # percent; a lower number is no measurement
 
 
 @dataclass(slots=True)
@@ -26,10 +27,11 @@ class Summary:
 
 @dataclass(frozen=True, slots=True)
 class Load:
-    """What a machine uses: percent of its own processors, and memory."""
+    """What a machine uses: percent of its own processors, its assigned memory, and the memory that it needs."""
 
     cpu: int | None
     memory_mb: int | None
+    demand_mb: int | None = None
 
 
 class Summaries:
@@ -59,7 +61,7 @@ class Summaries:
                 self._starts.pop(machine, None)  # the next start is a new one, however soon it comes
             summary = Summary(answer.order, row, self._start(answer, machine, row))
             self._rows.setdefault(machine, {})[host] = summary
-            self.loads.setdefault(host, {})[machine] = Load(row.number("ProcessorLoad", 100), row.number("MemoryUsage"))
+            self.loads.setdefault(host, {})[machine] = _load(row)
             if old is None or old.started_at != summary.started_at or _lasting(old.row) != _lasting(row):
                 changed.append(machine)
         return changed
@@ -90,6 +92,19 @@ class Summaries:
             here = former
         self._starts[machine] = on_node, here
         return here
+
+
+def _load(row: Record) -> Load:
+    return Load(row.number("ProcessorLoad", 100), row.number("MemoryUsage"), _demand(row))
+
+
+def _demand(row: Record) -> int | None:
+    """Return the memory that the guest needs, or None. The available share is negative while memory is short."""
+    assigned_mb = row.number("MemoryUsage")
+    available = row.raw("MemoryAvailable")
+    if row.code("EnabledState") != RUNNING or not assigned_mb or type(available) is not int:
+        return None
+    return round(assigned_mb * (100 - available) / 100) if LEAST_AVAILABLE <= available < 100 else None
 
 
 def _is_off(row: Record) -> bool:

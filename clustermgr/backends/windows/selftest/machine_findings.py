@@ -9,7 +9,7 @@ from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
 
 RUNNING = 2  # EnabledState
-VARYING = frozenset({"ProcessorLoad", "Heartbeat", "ApplicationHealth", "GuestOperatingSystem"})
+VARYING = frozenset({"ProcessorLoad", "MemoryAvailable", "Heartbeat", "ApplicationHealth", "GuestOperatingSystem"})
 """Columns that can be empty in one read of a running machine, and filled in the next."""
 
 

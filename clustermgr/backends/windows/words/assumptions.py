@@ -164,6 +164,11 @@ ASSUMPTIONS = {
         confirmed_by="self-test-tpm-found",
         refuted_by=("tpm",),
     ),
+    "memory-demand": Assumption(
+        lazy("Running machines report their memory demand."),
+        lazy("Their demand is unknown."),
+        lazy("Install the current endpoint, and use dynamic memory."),
+    ),
     "listed-volumes": Assumption(
         lazy("Shared volumes are listed as resources."),
         lazy("The console reads them separately."),

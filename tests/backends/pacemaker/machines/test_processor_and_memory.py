@@ -93,6 +93,12 @@ def test_a_damaged_counter_is_unknown(time: str) -> None:
     assert read_domstats(f"Domain: 'vm'\n  vcpu.0.time=7\n  vcpu.1.time={time}\n")["vm"].busy_ns is None
 
 
+def test_what_a_guest_reported_only_at_its_start_is_not_its_demand() -> None:
+    values = {"current": 98304, "usable": 88064, "rss": 81920, "last-update": 1000}
+    stats = read_domstats("Domain: 'vm'\n" + "".join(f"  balloon.{name}={kib}\n" for name, kib in values.items()))["vm"]
+    assert [stats.demand_at(datetime.fromtimestamp(seconds, UTC)) for seconds in (1010, 2000)] == [10, 80]
+
+
 def test_very_large_counters_are_read() -> None:
     assert read_domstats("Domain: 'vm'\n  vcpu.0.time=4000000000000000000\n")["vm"].busy_ns == 4 * 10**18
 

@@ -13,6 +13,7 @@ from itertools import count
 from clustermgr.backends.windows.acting.executor import Acting
 from clustermgr.backends.windows.backend import Windows
 from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
+from clustermgr.backends.windows.hyperv.procedures.unused_files import unused_files
 from clustermgr.server.backend_table.real import COMMANDS, WINDOWS_HANDLERS
 from clusters.contract.backend import BackendError, Question, Refused
 from clusters.domain.items import Node, Role, key_of
@@ -140,7 +141,7 @@ class ControlledLab:
         account = (self._account or StoredPassword(self.lab.password).account)(self._options)
         mirror = partial(HyperVMirror, lists_files=True)
         acting = Acting(WINDOWS_HANDLERS, COMMANDS, self.store, self.may_send)
-        return Windows(account, mirror, last_seen, self._timing, acting)
+        return Windows(account, mirror, last_seen, self._timing, acting, find_unused=unused_files)
 
 
 @asynccontextmanager

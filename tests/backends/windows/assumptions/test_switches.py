@@ -42,6 +42,7 @@ EXPECTED = {
     "uptime event-ids": {"live": "hyperv-migration-unconfirmed"},
     "counters": {},
     "tpm": {},
+    "memory-demand": {},
     "listed-volumes": {"create": WORKS},
     "newer-columns": {"drain": WORKS, "resume": WORKS},
     "language": {"live": WORKS},
@@ -139,3 +140,15 @@ async def test_counters_with_other_names_are_unknown_and_not_zero(switches):
 async def test_no_answer_of_cluster_aware_updating_is_an_error():
     async with first_hour("updating") as hour:
         assert (await checked(hour.console, lambda found: found.error)).error
+
+
+@pytest.mark.simulation
+@pytest.mark.parametrize("switches", [(), ("memory-demand",)])
+async def test_a_demand_that_is_not_reported_is_unknown(switches):
+    lab = Lab.sized(nodes=2, machines=2)
+    disagree(lab, *switches)
+    async with controlled(lab) as console:
+        await console.read_everything()
+        role = console.find(Role, "VM-0001")
+        demand = console.observations[-1].readings[key_of(role)].memory_mb
+        assert demand is None if switches else 0 < demand < role.memory_mb

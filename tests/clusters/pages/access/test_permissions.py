@@ -20,7 +20,7 @@ from tests.support.menus import whole_menu
 
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
-USER_ADDRESSES |= {"first-steps": ()}
+USER_ADDRESSES |= {"first-steps": (), "housekeeping": (), "housekeeping-sheet": ()}
 USER_ADDRESSES |= {"timebar-clusters": (), "access": (), "view-as-stop": ()}
 USER_ADDRESSES |= {"approvals": (), "approval-count": (), "document-picture": ("nodes",)}
 USER_ADDRESSES |= {f"approval-{end}": ("ap-1",) for end in ("approve", "reject", "withdraw", "emergency", "forecast")}
@@ -66,6 +66,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys("role machine-settings machine-changes machine-screen machine-screen-ticket".split(), ("dc-02",)),
     "machine-screen-rdp": ("dc-02",),
     "checkpoint": ("apply", "dc-02"),
+    "housekeeping-keep": ("1",),
     "evacuation": ("csv-02",),
     "balancing": (),
     "timebar-moment": (),

@@ -103,7 +103,8 @@ def counts(
         stats = host.machines.get(subject.domain_name) if host else None
         if host and stats and machines[subject.role.id].power in RUNNING:
             name = f"{subject.role.owner}/{stats.name}"
-            yield Count(Key("role", subject.role.id), name, host.at, stats.busy_ns, stats.cpus, stats.demand_mb)
+            demand_mb = stats.demand_at(host.at)
+            yield Count(Key("role", subject.role.id), name, host.at, stats.busy_ns, stats.cpus, demand_mb)
     for node, host in hosts.items():
         if host.load:
             processors, _ = sizes.get(node, (0, 0))

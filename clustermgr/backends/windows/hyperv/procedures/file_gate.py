@@ -66,7 +66,7 @@ def merge_gate(run: Run, role: str) -> Gate:
 
 async def _pass(run: Run, files: Collection[str], own: VirtualMachine | None, parents_of_roles: bool) -> datetime:
     nodes = [node.id for node in run.state.nodes()]
-    is_shared = any(_is_in_share(run.state, path) for path in files)  # their permissions do not name the machines
+    is_shared = any(is_in_share(run.state, path) for path in files)  # their permissions do not name the machines
     parents: dict[str, tuple[str, ...]] = {}
 
     def unread(machines: Iterable[Placed]) -> list[Placed]:
@@ -151,7 +151,7 @@ def _is_of_checkpoint(path: str) -> bool:
     return paths.without_checkpoint(path) != path
 
 
-def _is_in_share(state: State, path: str) -> bool:
+def is_in_share(state: State, path: str) -> bool:
     """Return whether a file server of the cluster shares a folder that contains this file."""
     roots = {disk.id: disk.path.rstrip("\\") for disk in state.all(Disk)}
     folders = (roots.get(share.disk, "") + share.path for role in state.all(Role) for share in role.shares)

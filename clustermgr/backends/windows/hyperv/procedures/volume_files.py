@@ -5,12 +5,12 @@ from contextlib import suppress
 
 from clustermgr.backends.windows.acting.calls import Call, Gate, step
 from clustermgr.backends.windows.acting.checks import Check, View
-from clustermgr.backends.windows.acting.endings import Declined, Failed, Unread
+from clustermgr.backends.windows.acting.endings import Declined, Unread
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.hyperv.procedures.file_gate import IN_USE, file_gate
+from clustermgr.backends.windows.hyperv.procedures.file_gate import IN_USE, Needed, file_gate
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import exact
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.state.records import safe_text
+from clustermgr.backends.windows.state.records import Record, safe_text
 from clusters.domain.items import Disk
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -53,13 +53,13 @@ def present(wanted: Iterable[str], files: Collection[str]) -> list[str]:
 
 
 async def require_unused(run: Run, path: str) -> None:
-    """Raise Failed if a machine uses the file: also as the parent of a disk, or on a node that is down."""
+    """Raise Needed if a machine uses the file: also as the parent of a disk, or on a node that is down."""
     try:
         await run.query(Call((step("Get-WsfcFile", Unused=path),)))
     except Declined as declined:
         if declined.error_id != IN_USE:
             raise
-        raise Failed(say("hyperv-file-in-use", file=safe_text(path))) from declined
+        raise Needed(say("hyperv-file-in-use", file=safe_text(path))) from declined
 
 
 async def delete_files(run: Run, name: str, *files: str) -> None:
@@ -90,6 +90,11 @@ async def _delete(run: Run, name: str, files: Iterable[str], gate: Gate | None) 
 
 
 def _files(view: View) -> set[str]:
+    return {paths.compared(exact(row, "FullName")) for row in listed_rows(view)}
+
+
+def listed_rows(view: View) -> Iterable[Record]:
+    """Return the rows of a listing. Raises Unread unless it is complete."""
     if not view.answers or not all(answer.is_complete("stored") for answer in view.answers):
         raise Unread(say("hyperv-files-unread"))
-    return {paths.compared(exact(row, "FullName")) for row in view.records("stored")}
+    return view.records("stored")

@@ -1,0 +1,1 @@
+"""Housekeeping: what wastes disk space and memory in all clusters."""

@@ -1,0 +1,7 @@
+"""The app for housekeeping."""
+
+from clusters import extending
+
+
+class HousekeepingConfig(extending.App):
+    name = "clustermgr.housekeeping"

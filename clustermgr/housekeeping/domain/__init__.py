@@ -1,0 +1,1 @@
+"""What counts as old, unused, too large, too small or idle."""

@@ -1,0 +1,1 @@
+"""Turns findings into the page Housekeeping and its CSV file."""

@@ -1,0 +1,72 @@
+"""Has real clusters confirm which of their files are unused, and stores the results."""
+
+import asyncio
+import logging
+from collections.abc import Collection
+from datetime import datetime
+
+from clustermgr.housekeeping.domain import files
+from clustermgr.housekeeping.domain.files import CheckedFiles
+from clustermgr.housekeeping.models import FileCheck
+from clusters.access import permissions, selectors
+from clusters.contract.backend import Answer, Backend, BackendError, Question
+from clusters.domain import codec
+from clusters.domain.messages import say
+from clusters.domain.values.unused_files import UNUSED_FILES
+from clusters.ledger.database.threads import in_database_thread
+from clusters.models import Cluster
+from clusters.operations.connections import is_simulated
+from clusters.presenters.current_state import state_of
+
+CHECK_SECONDS = 600
+
+log = logging.getLogger(__name__)
+
+
+def lists_files(cluster: Cluster) -> bool:
+    """On Windows, only the endpoint's role for operators can list files."""
+    return cluster.backend != "windows" or cluster.options.get("acts") is True
+
+
+def last_checks(cluster_ids: Collection[int]) -> dict[int, CheckedFiles]:
+    rows = FileCheck.objects.filter(cluster_id__in=cluster_ids).values_list("cluster_id", "result")
+    return {cluster_id: codec.decode(result) for cluster_id, result in rows}
+
+
+def due_checks(cluster_ids: Collection[int], now: datetime) -> dict[int, tuple[str, ...]]:
+    """Return the files to examine, for those of the clusters whose check is due."""
+    states = {one.pk: state_of(one) for one in _real_clusters() if one.pk in cluster_ids and lists_files(one)}
+    last = last_checks(states.keys())
+    return {
+        cluster_id: files.to_examine(state)
+        for cluster_id, state in states.items()
+        if files.has_volumes(state) and files.is_due(state, last.get(cluster_id), now)
+    }
+
+
+async def check_files(cluster_id: int, backend: Backend, paths: tuple[str, ...], now: datetime) -> None:
+    """Store the answer of the cluster, or why there is none."""
+    try:
+        async with asyncio.timeout(CHECK_SECONDS):
+            answer = await backend.ask(Question(UNUSED_FILES, files=paths))
+    except BackendError as error:
+        answer = Answer((error.message,))
+    except TimeoutError:
+        answer = Answer((say("no-answer-in-time", seconds=CHECK_SECONDS),))
+    except Exception:
+        # A fault in one backend must not keep the other clusters from their checks.
+        log.exception("cluster %s: its files could not be checked", cluster_id)
+        answer = Answer((say("backend-failed"),))
+    await in_database_thread(_store, cluster_id, paths, answer, now)
+
+
+def _store(cluster_id: int, paths: tuple[str, ...], answer: Answer, now: datetime) -> None:
+    clusters = {cluster.pk: cluster for cluster in _real_clusters()}
+    if clusters.pop(cluster_id, None):  # it may have been removed meanwhile
+        elsewhere = files.named_elsewhere(answer.unused, map(state_of, clusters.values()))
+        result = codec.encode(CheckedFiles(now, paths, answer.unused, answer.messages, elsewhere))
+        FileCheck.objects.update_or_create(cluster_id=cluster_id, defaults={"result": result})
+
+
+def _real_clusters() -> list[Cluster]:
+    return [cluster for cluster in selectors.clusters(permissions.EVERYTHING) if not is_simulated(cluster.backend)]

@@ -1,0 +1,56 @@
+"""The page Housekeeping, its CSV file, and the dialog "Keep on purpose"."""
+
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+from django_htmx.http import HttpResponseClientRefresh
+
+from clustermgr.housekeeping.forms import KeepForm
+from clustermgr.housekeeping.presenters.lines import present_line
+from clustermgr.housekeeping.presenters.page import FindingFilter, present_housekeeping
+from clustermgr.housekeeping.presenters.sheet import finding_sheet
+from clustermgr.housekeeping.services import keeping
+from clustermgr.housekeeping.services.survey import survey_for
+from clusters.access import permissions
+from clusters.domain.messages import say
+from clusters.views.frame import Crumb, UserRequest, cluster_view, context_of_all_clusters, refusal
+from clusters.views.login_required import signed_in
+from clusters.views.sheets import sheet_response
+from clusters.views.visit import Visit
+
+
+@signed_in
+@require_safe
+def page(request: UserRequest) -> HttpResponse:
+    _clusters, context = context_of_all_clusters(request)
+    chosen = FindingFilter.parse(request.GET)
+    context["housekeeping"] = present_housekeeping(survey_for(request.user), chosen, permissions.audience(request.user))
+    context["crumbs"] = (Crumb(_("Housekeeping")),)
+    return render(request, "housekeeping/page.html", context)
+
+
+@signed_in
+@require_safe
+def sheet(request: UserRequest) -> HttpResponseBase:
+    lines = finding_sheet(survey_for(request.user), FindingFilter.parse(request.GET))
+    return sheet_response(request, "housekeeping", lines)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@cluster_view
+def keep(request: UserRequest, visit: Visit, finding: str) -> HttpResponse:
+    """Show the dialog (GET). Keep the finding, or list it again (POST)."""
+    found = keeping.find_to_change(visit.user, visit.cluster, finding)
+    if found is None:
+        return refusal(request, say("housekeeping-finding-gone"), status=404)
+    stored = {"reason": found.kept.reason, "until": found.kept.until} if found.kept else {}
+    form = KeepForm(request.POST if request.method == "POST" else None, initial=stored)
+    if "list-again" in request.POST:
+        keeping.list_again(found)
+    elif form.is_valid():
+        keeping.keep(found, visit.user, **form.cleaned_data)
+    else:
+        context = {"form": form, "line": present_line(found, visit.audience)}
+        return render(request, "housekeeping/keep.html", context, status=422 if form.is_bound else 200)
+    return HttpResponseClientRefresh() if request.htmx else redirect("housekeeping")

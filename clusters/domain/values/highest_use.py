@@ -1,0 +1,28 @@
+"""The most that machines have used of processors and memory in a week."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import NamedTuple
+
+
+class HighestUse(NamedTuple):
+    """`cpu` and `lasting_mb` are the highest means of a quarter of an hour, and `peak_mb` is the highest reading.
+
+    They say something only about the quarters that have readings, which the last two fields count.
+    """
+
+    cpu: int = 0
+    peak_mb: int = 0
+    lasting_mb: int = 0
+    cpu_quarters: int = 0
+    memory_quarters: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class MeasuredWeek:
+    """The use by role, from the first readings of the week to the last, in wall time. None: there are no readings."""
+
+    began_at: datetime | None = None
+    ended_at: datetime | None = None
+    roles: Mapping[str, HighestUse] = field(default_factory=dict)

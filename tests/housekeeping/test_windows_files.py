@@ -1,0 +1,44 @@
+"""Windows confirms unused files with the checks of a deletion, and changes nothing."""
+
+import pytest
+
+from clustermgr.housekeeping.domain.files import to_examine
+from clusters.contract.backend import Question
+from clusters.domain.values.unused_files import UNUSED_FILES
+from tests.backends.windows.acting.controlled_lab import controlled
+from tests.backends.windows.acting.lab_with_files import TEMPLATE, VOLUME, lab_with
+from vms.domain.items import FileType, StoredFile
+
+pytestmark = pytest.mark.simulation
+LEFT, BASE = f"{VOLUME}\\left.vhdx", f"{VOLUME}\\base.vhdx"
+
+
+async def answer_after(lines, failing=()):
+    lab = lab_with()
+    volume = lab.engine.facts.find(StoredFile, TEMPLATE).volume
+    for path in LEFT, BASE:
+        lab.engine.put(StoredFile(path, path, FileType.DISK, volume, 700))
+    lab.view.parents[f"{VOLUME}\\web2\\System.vhdx"] = BASE
+    lab.run(f"{lines}\nsettle")
+    async with controlled(lab) as console:
+        await console.until(lambda: {LEFT, BASE} <= set(to_examine(console.state)))
+        lab.set(failing=failing)
+        answer = await console.backend.ask(Question(UNUSED_FILES, files=(BASE, LEFT, f"{VOLUME}\\gone.vhdx")))
+        assert not console.store.journals
+        return answer
+
+
+@pytest.mark.parametrize("lines", ["", "remove web2"])
+async def test_the_parent_of_a_differencing_disk_is_in_use(lines):
+    answer = await answer_after(lines)
+    (file,) = answer.unused
+    assert (file.path, file.used_mb, bool(file.written_at), answer.messages) == (LEFT, 700, True, ())
+
+
+@pytest.mark.parametrize(
+    ("lines", "failing", "why"),
+    [("shut-down-node N3", (), "hyperv-machines-unread"), ("", ("stored",), "hyperv-files-unread")],
+)
+async def test_without_a_complete_answer_no_file_is_unused(lines, failing, why):
+    answer = await answer_after(lines, failing)
+    assert (answer.unused, [message.code for message in answer.messages]) == ((), [why])
