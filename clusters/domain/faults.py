@@ -24,6 +24,8 @@ class FaultType(StrEnum):
     GUEST_DEAF = "guest-deaf"  # VM: it ignores requests to shut down
     GUEST_SLOW = "guest-slow"  # VM: a shutdown takes longer; params seconds=
     MIGRATION_FAILS = "migration-fails"  # VM: the next live migration fails; params percent=
+    BACKUP = "backup"  # VM: it is being backed up, which ends by itself; params minutes=
+    BACKUP_LEFTOVER = "backup-leftover"  # VM: a failed backup has left its checkpoint; params hours= (its age)
     SLOW_NETWORK = "slow-network"  # less bandwidth for live migrations; params mbit=
     PATCH_FAILS = "patch-fails"  # a node: its patch command fails
     FLAP = "flap"  # a node disconnects and reconnects repeatedly; params seconds=

@@ -27,6 +27,7 @@ from clusters.domain.states import (
     WitnessKind,
     WitnessState,
 )
+from clusters.domain.values.backups import Backup
 from clusters.domain.values.file_shares import FileShare
 from clusters.domain.values.legible import Named
 from clusters.domain.values.replication import ReplicationHealth, ReplicationMode
@@ -244,6 +245,7 @@ class Role(Named):
     replication_mode: ReplicationMode = ReplicationMode.NONE  # of its virtual machine
     replication_health: ReplicationHealth = ReplicationHealth.NONE
     ip_addresses: tuple[str, ...] = ()  # of its virtual machine
+    backup: Backup = Backup.NONE  # of its virtual machine
 
     @property
     def known_memory_mb(self) -> int:

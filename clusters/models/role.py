@@ -37,6 +37,7 @@ class Role(Observed):
     replication_mode = models.CharField(max_length=20, blank=True, default="")
     replication_health = models.CharField(max_length=20, blank=True, default="")
     ip_addresses = models.JSONField(default=list)
+    backup = models.CharField(max_length=20, blank=True, default="")
 
 
 class Resource(Observed):

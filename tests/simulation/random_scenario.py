@@ -272,6 +272,7 @@ def _break_guest(scenario: RandomScenario, chance: Random) -> str:
         f"fail guest-service {chance.choice([vm, *scenario.guests])}", f"fail guest-slow {vm} seconds=90",
         f"fail migration-fails {vm} percent={chance.choice((0, 40, 95))}", f"fail resource-fails {resource}",
         f"fail start-fails {resource} node={chance.choice(scenario.nodes)}", f"fail start-fails {resource}",
+        f"fail backup {vm} minutes=1", f"fail backup {vm} minutes=10", f"fail backup-leftover {vm}",
     ))  # fmt: skip
 
 

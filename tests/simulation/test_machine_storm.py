@@ -37,6 +37,7 @@ def _line(scenario: RandomScenario, chance: Random) -> str:
         f"checkpoint {machine} name=one", f"apply-checkpoint {machine} name=one keep=two",
         f"delete-checkpoint {machine} name=one", f"move-storage {machine} to={volume}", f"evacuate {volume}",
         f"set vm {machine} cpus=4 tags=a,b", f"cancel {name}", f"cancel {volume}", f"live-migrate {name}",
+        f"fail backup {machine} minutes=2",
     ))  # fmt: skip
 
 

@@ -30,7 +30,15 @@ from clusters.presenters.words.verdict import forecast_subject, verdict
 from tests.fixtures.api import reader  # noqa: F401
 from tests.fixtures.pages import alice, cluster, pretend  # noqa: F401
 from tests.rehearsals.pages.test_rehearsals import observe
-from tests.simulation.weak_clusters import COMMANDS, nodes_in_service, serving, settle, suffer, weak_cluster
+from tests.simulation.weak_clusters import (
+    COMMANDS,
+    begin_backup,
+    nodes_in_service,
+    serving,
+    settle,
+    suffer,
+    weak_cluster,
+)
 from tests.support.responses import text
 from vms.domain.balancing import movable
 from vms.domain.commands import LiveMigrate
@@ -109,7 +117,8 @@ class Promises:
                 yield "dialog", None if words.startswith("Unknown") else is_yes, self.is_safe(node, manner)
 
     def targets(self):
-        for role in sorted(serving(self.engine))[:2]:
+        """No targets are offered for a machine that is being backed up."""
+        for role in sorted(role for role in serving(self.engine) if not self.engine.facts.role(role).backup)[:2]:
             for command in (MoveRole, LiveMigrate):
                 for option in node_options(self.state, [Key("role", role)], False, command is LiveMigrate):
                     later = checkpoint.fork(self.engine)
@@ -162,6 +171,8 @@ class Promises:
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_promise_is_false(seed, cluster, alice, reader, tally):  # noqa: F811
     engine = weak_cluster(seed)
+    if seed % 3 == 1:
+        begin_backup(engine, seed)
     observe(cluster, engine.state())
     read = Promises(engine, alice, reader)
     answers = [

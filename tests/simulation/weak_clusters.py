@@ -12,7 +12,7 @@ from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.commands import InjectFault, PauseNode, ShutDownNode, StopNode
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Disk, Node, Role
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.states import Priority
@@ -91,7 +91,20 @@ def suffer(engine, outage):
         here = (role for role in facts.all(Role) if role.owner in outage.nodes)
         lost -= {role.id for role in here if role.priority == Priority.NO_AUTO_START}
     stops_others = outage.manner is Manner.RESTART and any(one.node in outage.nodes for one in other_machines(facts))
-    return later, bool(lost) or stops_others or not later.facts.cluster.has_quorum
+    breaks_backup = outage.manner is not Manner.FAIL and _moves_during_backup(facts, outage.nodes)
+    return later, bool(lost) or stops_others or breaks_backup or not later.facts.cluster.has_quorum
+
+
+def _moves_during_backup(facts, nodes):
+    """Return whether a machine that is being backed up, or its volume, is on one of the nodes."""
+    machines = (machine for machine in facts.all(VirtualMachine) if facts.role(machine.role).backup)
+    return any({machine.owner, facts.find(Disk, machine.disk).owner} & set(nodes) for machine in machines)
+
+
+def begin_backup(engine, seed):
+    """It lasts for longer than `settle` runs by itself."""
+    machine = _machine(engine, Random(seed))
+    engine.submit("backup", InjectFault(Fault(FaultType.BACKUP, machine.id, (("minutes", "20"),))))
 
 
 COMMANDS = {

@@ -5,6 +5,7 @@ import threading
 import time
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import cached_property
 from typing import Any, Self
@@ -37,6 +38,7 @@ class Lab:
     def __init__(self, source: Engine | Script, *, german: bool = False) -> None:
         self.script = source if isinstance(source, Script) else Script.of_engine(source)
         self.engine, self.is_german, self.lock = self.script.cluster, german, threading.RLock()
+        self.engine.tables = replace(self.engine.tables, guards=())  # these are the console's, not those of Windows
         self.users, self.readers = {USER: PASSWORD, READER: PASSWORD}, {READER}
         self.has_programs = True  # the endpoint was written with --programs
         self.view = View(self.engine, german)

@@ -7,6 +7,7 @@ from clusters.domain.actions.definition import ActionContext, Check
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
@@ -80,6 +81,11 @@ repairable = machine_condition(lambda machine: NOTHING if machine.repairs else s
 def critical(machine: VirtualMachine) -> Message:
     """A monitored service in the machine must have failed (P20)."""
     return NOTHING if machine.heartbeat == "application-critical" else say("not-critical")
+
+
+def no_backup(context: ActionContext, key: Key) -> Message:
+    """Also a backup that is only presumed counts."""
+    return backups.refusal(backups.of_role(context.state, key.id))
 
 
 def has_migration_network(context: ActionContext, key: Key) -> Message:

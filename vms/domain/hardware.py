@@ -39,6 +39,16 @@ class VlanMode(StrEnum):
     PRIVATE = "private"
 
 
+class CheckpointType(StrEnum):
+    """For whom Hyper-V keeps a checkpoint."""
+
+    STANDARD = "standard"  # a person
+    RECOVERY = "recovery"  # a backup
+    REPLICA = "replica"
+    OTHER = "other"  # planned, missing, or a newer type
+    UNKNOWN = "unknown"  # older endpoints do not report it
+
+
 class BootDevice(StrEnum):
     DISK = "disk"
     DVD = "dvd"
@@ -112,6 +122,7 @@ class Checkpoint:
     created_at: datetime | None = None
     has_memory: bool | None = False  # None: unknown
     size_mb: int | None = None
+    type: CheckpointType = CheckpointType.STANDARD
 
     def __str__(self) -> str:
         return self.name

@@ -12,6 +12,7 @@ from clusters.domain.observing import move_steps
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
 DEFAULT = OfflineAction.SAVE
+LOCKED_GUEST = say("locked-guest-is-turned-off")
 
 
 class Occasion(StrEnum):
@@ -48,7 +49,9 @@ class Effect:
 
 EFFECTS: dict[OfflineAction, Effect] = {
     OfflineAction.SAVE: Effect(Power.SAVING, (say("loses-connections"),)),
-    OfflineAction.SHUT_DOWN: Effect(Power.STOPPING, (say("loses-connections"), say("waits-for-processes"))),
+    OfflineAction.SHUT_DOWN: Effect(
+        Power.STOPPING, (say("loses-connections"), say("waits-for-processes"), LOCKED_GUEST)
+    ),
     OfflineAction.SHUT_DOWN_FORCED: Effect(Power.STOPPING, (say("loses-connections"), say("loses-unsaved-work"))),
     OfflineAction.TURN_OFF: Effect(Power.STOPPING, (say("loses-connections"), say("loses-data-like-power-cut"))),
 }

@@ -17,8 +17,10 @@ from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.words import values
-from vms.domain.hardware import Checkpoint
+from vms.domain.actions.checkpoint_rules import OF_PROGRAMS
+from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import Power, VirtualMachine
+from vms.words.backups import CHECKPOINT_TYPES
 
 OLD = timedelta(days=30)
 """After this time, the page recommends to delete a checkpoint: it makes the disks slower and takes space."""
@@ -41,6 +43,7 @@ class CheckpointLine:
     is_old: bool = False
     content: str = ""
     size: str = ""
+    type: str = ""
     apply_href: str = ""
     rename_href: str = ""
     delete_href: str = ""
@@ -116,6 +119,7 @@ def _line(
         f"{reverse('checkpoint', args=[subject.slug, name, subject.id])}?{urlencode({'checkpoint': checkpoint.id})}"
         for name in DIALOGS
     )
+    is_of_program = checkpoint.type in OF_PROGRAMS
     return CheckpointLine(
         checkpoint.name,
         branches,
@@ -124,9 +128,10 @@ def _line(
         is_old=bool(now and checkpoint.created_at and now - checkpoint.created_at > OLD),
         content=_content(checkpoint),
         size=values.size(checkpoint.size_mb) if checkpoint.size_mb else "",
-        apply_href=apply_href,
-        rename_href=rename_href,
-        delete_href=delete_href,
+        type=str(CHECKPOINT_TYPES.get(checkpoint.type, "")),
+        apply_href="" if is_of_program else apply_href,
+        rename_href="" if is_of_program else rename_href,
+        delete_href="" if checkpoint.type is CheckpointType.REPLICA else delete_href,
     )
 
 

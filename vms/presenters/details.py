@@ -22,6 +22,7 @@ from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Note, TableRow
 from clusters.presenters.words import replication, states, values
 from clusters.presenters.words.actions import CHOICES, action_label
+from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import drift_text, sentence
 from vms.domain.items import GuestService, Heartbeat, OfflineAction, Power, VirtualMachine
@@ -30,6 +31,7 @@ from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
 from vms.presenters.summary import MachineSummary
 from vms.words.actions import HEARTBEATS, MIGRATIONS, OFFLINE_ACTIONS
+from vms.words.backups import BACKUP_NOTES
 from vms.words.repairs import corrections
 
 
@@ -121,6 +123,8 @@ def _hardware(subject: TabSubject, vm: VirtualMachine) -> tuple[Fact, ...]:
 def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
     notes = [Note(sentence(warning, subject.names), "", "warn") for warning in vm.warnings]
     notes += [*(Note("", sentence(remark, subject.names)) for remark in vm.remarks), *pending_notes(vm)]
+    if backup := subject.item.backup:
+        notes.append(Note(str(BACKUP_STATES[backup]), str(BACKUP_NOTES[backup])))
     if changes := drift_text(subject.item, subject.names):
         text = _("A later move may fail until the configuration is refreshed.")
         # Without a dialog, because the note already says what the cluster will adopt.

@@ -16,6 +16,8 @@ from clusters.presenters.actions.links import address, command_address
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import UserRequest, cluster_view
 from clusters.views.visit import Visit
+from vms.domain.actions import checkpoint_rules
+from vms.domain.commands import DeleteCheckpoint
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import VirtualMachine
 from vms.presenters.checkpoints import DIALOGS
@@ -35,6 +37,8 @@ class CheckpointDialog:
     title: str
     button: str
     refusal: str
+    warnings: tuple[str, ...]
+    later_warnings: tuple[str, ...]  # about the checkpoints that continue this one
     keep_as: str
     has_later: bool
     name_to_type: str
@@ -52,7 +56,11 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
         raise Http404
     action = registry.ACTIONS[f"{name}-checkpoint"]
     keys = [Key("role", key)]
+    command = action.make(keys[0], {"checkpoint": checkpoint.id, "label": checkpoint.name})
     refusal = registry.check_action(action, visit.state, keys, visit.rights).refusal
+    refusal = refusal or action.refuses(visit.state, command)
+    warnings = checkpoint_rules.warnings(visit.state, command)
+    later = checkpoint_rules.warnings(visit.state, DeleteCheckpoint(key, checkpoint.id, with_later=True))
     titles = {
         "apply": _("Apply %(checkpoint)s"),
         "rename": _("Rename %(checkpoint)s"),
@@ -70,6 +78,8 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
         title=titles[name] % {"checkpoint": checkpoint.name},
         button=buttons[name],
         refusal=sentence(refusal, visit.names),
+        warnings=() if refusal else tuple(map(sentence, warnings)),
+        later_warnings=tuple(sentence(warning) for warning in later if warning not in warnings and not refusal),
         keep_as=_("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name},
         has_later=any(later.parent == checkpoint.id for later in vm.checkpoints),
         name_to_type=confirming_text(visit.cluster, visit.state, keys) if name == "delete" else "",

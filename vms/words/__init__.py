@@ -11,6 +11,7 @@ from clusters.presenters.words.sentences import catalogue_plus
 from clusters.presenters.words.submenus import HINTS
 from vms.words import (
     actions,
+    backups,
     comparison,
     events,
     hardware,
@@ -27,6 +28,7 @@ TEXTS = (
     *catalogue_plus(
         lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, needs.SENTENCES, repairs.SENTENCES, sentences.SENTENCES
     ),
+    *catalogue_plus(backups.SENTENCES),
     ACTIONS.plus(actions.ACTIONS | lifecycle_actions.ACTIONS | repairs.ACTIONS),
     OPERATIONS.plus(actions.OPERATIONS | lifecycle_actions.OPERATIONS | repairs.OPERATIONS),
     QUESTIONS.plus(actions.QUESTIONS | lifecycle_actions.QUESTIONS),

@@ -16,6 +16,7 @@ from clusters.domain.commands import Command, PauseNode
 from clusters.domain.log import Transition
 from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
+from clusters.domain.placement.backups import after_backups
 from clusters.domain.state import State
 
 MAX_FORECAST_MS = 1_800_000
@@ -30,6 +31,7 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     for spontaneous in ("life", "balance"):
         engine.timeline.stop(spontaneous)
     engine.random.seed(SEED)
+    _skip_backups(engine)
     # Disks can be copied for hours. That work continues, and no other change waits for its end.
     copying = frozenset(job.task for job in engine.jobs.values())
     baseline, expected = _without_commands(engine, copying)
@@ -45,6 +47,13 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     after = engine.state()
     messages = (*_failures(engine, commands), *([takes] if seconds else []))
     return Answer(messages, after, transitions, baseline)
+
+
+def _skip_backups(engine: Engine) -> None:
+    """The forecast shows what happens after backups, whose end is unknown. The verdict names them."""
+    for role in after_backups(engine.facts):
+        engine.facts.put(role)
+        engine.timeline.stop(f"backup-age:{role.id}")
 
 
 def _without_commands(engine: Engine, copying: Collection[str]) -> tuple[State | None, Sequence[Transition]]:

@@ -12,6 +12,7 @@ from clusters.domain.items import ActiveFault, Disk, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
+from clusters.domain.placement import backups
 from clusters.domain.placement.choice import fits, rank
 from clusters.domain.state import State, T
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
@@ -158,6 +159,15 @@ def role_not_moving(role: Role) -> Message:
     if role.status in ("live-migrating", "quick-migrating", "moving", "queued"):
         return say("already-moving", target=role.target)
     return say("busy", doing=role.status) if role.state is RoleState.PENDING else NOTHING
+
+
+@condition_of(Role)
+def role_not_backed_up(role: Role) -> Message:
+    return backups.against_moving(role)
+
+
+def volume_not_backed_up(context: ActionContext, key: Key) -> Message:
+    return backups.against_moving_volume(context.state, key.id)
 
 
 def owner_in_service(context: ActionContext, key: Key) -> Message:

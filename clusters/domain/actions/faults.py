@@ -70,6 +70,8 @@ FAULT_DEFINITIONS = (
     FaultDefinition(FaultType.GUEST_DEAF, MACHINE, "ban"),
     FaultDefinition(FaultType.GUEST_SLOW, MACHINE, "hourglass", (Question("seconds", NUMBER),)),
     FaultDefinition(FaultType.MIGRATION_FAILS, MACHINE, "transfer", (Question("percent", NUMBER, most=100),)),
+    FaultDefinition(FaultType.BACKUP, MACHINE, "database", (Question("minutes", NUMBER, least=1, most=100_000),)),
+    FaultDefinition(FaultType.BACKUP_LEFTOVER, MACHINE, "history", (Question("hours", NUMBER, most=100_000),)),
     FaultDefinition(FaultType.RESOURCE_FAILS, kinds("resource"), "flask"),
     FaultDefinition(
         FaultType.START_FAILS, kinds("resource"), "ban", (Question("node", AnswerKind.NODE, optional=True),)

@@ -10,6 +10,7 @@ from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement import backups
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
@@ -36,7 +37,8 @@ def drain_effects(state: State, key: Key) -> tuple[Message, ...]:
     moves = say("drain-moves-roles", count=len(_owned(state, key.id)))
     # Without this threshold, a drain live migrates all virtual machines that support it, whatever their priority.
     has_threshold = "MoveTypeThreshold" in dict(state.cluster.properties)
-    return (moves, say("drain-low-priority-saved")) if has_threshold else (moves,)
+    waits = backups.announced_wait(backups.holding_node(state, key.id))
+    return (*waits, moves, say("drain-low-priority-saved")) if has_threshold else (*waits, moves)
 
 
 def one_node_remains(state: State, keys: Sequence[Key]) -> Message:

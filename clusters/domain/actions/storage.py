@@ -24,7 +24,7 @@ from clusters.domain.unread import has_unread_maintenance
 from clusters.domain.values.traits import Trait
 
 DISK = kinds("disk")
-MOVABLE = first(when.has_quorum, when.disk_moves_alone, when.another_node_up)
+MOVABLE = first(when.has_quorum, when.disk_moves_alone, when.another_node_up, when.volume_not_backed_up)
 
 
 def set_mode(name: str, value: str) -> Make:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import say
+from clusters.domain.placement import backups
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
@@ -47,6 +48,7 @@ class Judge:
         self.away = frozenset[str]()
         self.drained = frozenset[str]()
         self.completeness = completeness(state)
+        self._has_backups = bool(backups.in_backup(state))
         self._at_present = votes.at_present(state)
         self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
 
@@ -79,6 +81,7 @@ class Judge:
             self.failover.suffer(outage),
             *clones.without_nodes(self.clones, self.away | self.drained, closed_before),
             *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
+            *(self._backups(node, outage.manner) for node in outage.nodes if self._has_backups),
         ))  # fmt: skip
 
     def verdict_on_pools(self, outage: Outage) -> Verdict:
@@ -87,6 +90,14 @@ class Judge:
             return YES
         has_witness = not any(earlier.witness for earlier in self.votes.outages)
         return self.storage.pools.verdict(outage, Absence(self.away, self.drained, has_witness))
+
+    def _backups(self, node: str, manner: Manner) -> Verdict:
+        """A drain waits for backups, so none is left on the node afterwards. A stop or restart does not wait."""
+        if manner is Manner.DRAIN:
+            return Verdict(remarks=backups.announced_wait(backups.holding_node(self.state, node)))
+        if manner is Manner.FAIL or node in self.drained:
+            return YES
+        return join(no(Limit.STORAGE, loss) for loss in backups.interruption(backups.holding_node(self.state, node)))
 
     def _rest_of_node(self, node: str, manner: Manner) -> Iterator[Verdict]:
         """Yield what happens to the machines that are no roles. Without its Cluster service, a node has no volumes."""

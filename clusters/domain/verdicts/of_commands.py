@@ -9,7 +9,7 @@ from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
-from clusters.domain.placement import choice
+from clusters.domain.placement import backups, choice
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.needs import Way
@@ -63,6 +63,7 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     stops = _stopping_too(requested, state)
     if not (outages or moves or starts):
         return stops
+    backed_up = [role for command in moves for role in backups.of_role(state, command.subject.id)]
     judge = Judge(state)
     for earlier in together(open_commands, state):
         judge.suffer(earlier)
@@ -70,6 +71,7 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         stops,
         *map(judge.suffer, outages),
         *(_move(command, state, judge.failover.capacity) for command in moves),
+        *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
         *(_start(command, state, judge.failover.capacity) for command in starts),
     ))  # fmt: skip
 

@@ -22,7 +22,7 @@ IGNORED_FIELDS = Table({
     PoolVirtualDisk.kind: "footprint_mb",
     StorageJob.kind: "bytes_done bytes_total",
     Witness.kind: "checked_at",
-    Role.kind: "status severity progress information failovers failing home ip_addresses replication_health",
+    Role.kind: "status severity progress information failovers failing home ip_addresses replication_health backup",
     Resource.kind: "state restarts information failing",
 })  # fmt: skip
 

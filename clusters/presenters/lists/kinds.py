@@ -19,6 +19,7 @@ from clusters.models import Operation
 from clusters.presenters.lists.definition import STATE, Cell, Chip, Column, ListKind
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.moves import with_move
 from clusters.presenters.words.names import Names, machine_text, subject_name
 from clusters.presenters.words.replication import replication_text
@@ -74,7 +75,8 @@ def _processor_use(node: items.Node, names: Names) -> Cell:
 
 
 def _role_information(role: items.Role, names: Names) -> str:
-    text = sentence(role.information, names) or drift_text(role, names) or replication_text(role)
+    backup = str(BACKUP_STATES.get(role.backup, ""))
+    text = sentence(role.information, names) or drift_text(role, names) or backup or replication_text(role)
     return with_move(text, role, names) or machine_text(role, names)
 
 
@@ -135,7 +137,7 @@ _ROLE_COLUMNS = (
         _role_information,
         (),
         "info",
-        ("information", "target", "drift", "replication_mode", "replication_health"),
+        ("information", "target", "drift", "backup", "replication_mode", "replication_health"),
     ),
     Column("tags", lazy("Tags"), lambda role, names: ", ".join(role.tags), _by("tags"), "tags"),
 )

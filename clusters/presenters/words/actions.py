@@ -177,6 +177,8 @@ ACTIONS: Table[str, ActionText] = Table(
         "break-migration-fails": ActionText(
             lazy("Fail the next migration"), hint=lazy("the virtual machine stays on its node")
         ),
+        "break-backup": ActionText(lazy("Start a backup"), hint=lazy("drains and storage moves wait")),
+        "break-backup-leftover": ActionText(lazy("Fail a backup"), hint=lazy("its checkpoint stays")),
         "break-resource-fails": ActionText(lazy("Make the resource fail"), hint=lazy("restarted, then failed over")),
         "break-start-fails": ActionText(lazy("Make every start fail"), hint=lazy("several attempts, then failover")),
         **role_actions.ACTIONS,
@@ -234,6 +236,8 @@ QUESTIONS: Table[str, QuestionText] = Table(
         "pending_timeout_s": QuestionText(lazy("Pending timeout (seconds)")),
         "looks_alive_ms": QuestionText(lazy("Basic health check interval (ms)")),
         "side": QuestionText(lazy("Nodes on one side")),
+        "minutes": QuestionText(lazy("Minutes"), default="30"),
+        "hours": QuestionText(lazy("Age in hours"), default="48"),
         "seconds": QuestionText(lazy("Seconds"), default="20"),
         "mbit": QuestionText(lazy("Megabits per second"), default="100"),
         "percent": QuestionText(lazy("Failure at (percent)"), default="60"),

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.values.tables import Table
 from clusters.presenters.words import actions, replication, states, values
+from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 
 if TYPE_CHECKING:
     from django.utils.functional import _StrPromise
@@ -110,6 +111,7 @@ FIELDS: Table[str, _StrPromise] = Table(
         "access_name": lazy("client access name"),
         "folder": lazy("folder"),
         "shares": lazy("file shares"),
+        "backup": lazy("backup"),
         "replication_mode": lazy("replication mode"),
         "replication_health": lazy("replication health"),
         "setting": lazy("setting"),
@@ -170,6 +172,8 @@ FIELDS: Table[str, _StrPromise] = Table(
         "acknowledged_at": lazy("acknowledged at"),
         "note": lazy("note"),
         "count": lazy("count"),
+        "minutes": lazy("minutes"),
+        "hours": lazy("hours"),
         "seconds": lazy("seconds"),
     }
 )
@@ -231,6 +235,7 @@ VALUES: Table[tuple[str, str], Format] = Table(
         ("role", "state"): state_from(states.ROLE),
         ("role", "status"): state_from(states.ROLE),
         ("role", "priority"): text_from(values.PRIORITIES),
+        ("role", "backup"): text_from(BACKUP_STATES),
         ("role", "replication_mode"): text_from(replication.MODES),
         ("role", "replication_health"): text_from(replication.HEALTH),
         ("resource", "type"): text_from(values.RESOURCE_TYPES),

@@ -1,5 +1,6 @@
 """The checkpoints of a virtual machine: the tree on its page, and their dialogs."""
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 from html import unescape
@@ -8,11 +9,13 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from clusters.domain.items import Role
+from clusters.domain.values.backups import Backup
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
 from tests.support.sample_cluster import NOON
-from vms.domain.hardware import Checkpoint
+from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import VirtualMachine
 from vms.presenters.checkpoints import NOW, tree
 
@@ -79,3 +82,49 @@ def test_each_dialog_requests_its_action(alice: Client, name: str) -> None:
     operation = Operation.objects.get()
     assert (operation.action, operation.command["checkpoint"]) == (f"{name}-checkpoint", "b")
     assert alice.get(f"{address}?checkpoint=gone").status_code == 404
+
+
+def store_types(cluster: Cluster, backup: Backup = Backup.NONE, **types: CheckpointType) -> None:
+    state = state_of(cluster)
+    checkpoints = tuple(replace(one, type=types.get(one.id, one.type)) for one in CHECKPOINTS)
+    vm = replace(state.find(VirtualMachine, "dc-02"), checkpoints=checkpoints, checkpoint="c")
+    sample_cluster.store(cluster, instead=(vm, replace(state.find(Role, "dc-02"), backup=backup)))
+
+
+def dialog_for(client: Client, name: str, identity: str) -> str:
+    return unescape(client.get(reverse("checkpoint", args=["ams", name, "dc-02"]), {"checkpoint": identity}).text)
+
+
+def test_the_checkpoint_of_a_backup_is_marked_and_only_deleted_after_a_warning(alice: Client, cluster: Cluster) -> None:
+    store_types(cluster, c=CheckpointType.RECOVERY, d=CheckpointType.REPLICA, a=CheckpointType.UNKNOWN)
+    page = alice.get(reverse("role", args=["ams", "dc-02"]) + "?tab=checkpoints").text
+    assert "Belongs to a backup" in page
+    assert re.findall(r'aria-label="(\w+: [CD])"', page) == ["Delete: C"]
+    assert "C belongs to a backup that may still be running" in dialog_for(alice, "delete", "c")
+    assert "C belongs to a backup that may still be running" in dialog_for(alice, "delete", "b")
+    assert "does not report the types" in dialog_for(alice, "apply", "a")
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("name", "identity", "backup", "reason"),
+    [
+        ("apply", "c", Backup.NONE, "cannot be applied"),
+        ("delete", "c", Backup.PRESUMED, "A backup of DC-02 is in progress"),
+        ("delete", "b", Backup.NONE, "D is a recovery point"),
+    ],
+)
+def test_a_request_past_the_dialog_is_refused(alice, cluster, name, identity, backup, reason) -> None:
+    store_types(cluster, backup, c=CheckpointType.RECOVERY, d=CheckpointType.REPLICA)
+    action = dialog_for(alice, name, identity).partition('action="')[2].partition('"')[0]
+    answers = {"key": "dc-02", "checkpoint": identity, "keep_as": "Old", "with_later": "on", "typed": "DC-02"}
+    response = alice.post(action, answers | {"token": name})
+    assert reason in response.text + str(response.headers)
+    assert not Operation.objects.exclude(status="refused").exists()
+
+
+@pytest.mark.slow
+def test_a_machine_says_that_it_is_being_backed_up(alice: Client, cluster: Cluster) -> None:
+    store_types(cluster, Backup.REPORTED)
+    assert "Backing up" in alice.get(reverse("roles", args=["ams"])).text
+    assert "wait for the backup" in alice.get(reverse("role", args=["ams", "dc-02"])).text

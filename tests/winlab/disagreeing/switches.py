@@ -104,6 +104,13 @@ SWITCHES: dict[str, Switch] = {
     "event-ids": _distorting(rows_changed("log", lambda _node, row: {"Id": row["Id"] + 30_000})),
     "migration-status": _distorting(*(blank(table, "ResourceSpecificData1") for table in ("resources", "moves"))),
     "uptime": lambda lab: _distorting(distortions.uptime_per_host())(lab),
+    "backup-status": _distorting(
+        rows_changed(
+            "machines",
+            lambda _node, row: {"OperationalStatus": ["2"]} if "32776" in (row["OperationalStatus"] or ()) else {},
+        )
+    ),
+    "checkpoint-types": _distorting(rows_changed("checkpoints", lambda _node, _row: {"SnapshotType": 1})),
     "counters": _distorting(
         *(rows_changed(table, lambda _node, row: {"Name": row["Name"][::-1]}) for table in ("diskload", "networkload"))
     ),

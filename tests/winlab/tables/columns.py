@@ -75,7 +75,7 @@ COLUMNS = {
     " VlanId",
     "protectors": "VMId TpmEnabled Thumbprints",
     "guests": "VMId ComputerName",
-    "checkpoints": "VMId Id Name ParentSnapshotId CreationTime SizeOfSystemFiles",
+    "checkpoints": "VMId Id Name ParentSnapshotId CreationTime SizeOfSystemFiles SnapshotType",
     "dvds": "VMId Id Path ControllerNumber ControllerLocation",
     "services": "Id Name Enabled PrimaryOperationalStatus",
     "options": "CompatibilityForMigrationEnabled SecureBoot SecureBootTemplate TpmEnabled Shielded",

@@ -8,12 +8,18 @@ from tests.winlab.tables.machines import HEARTBEATS
 from tests.winlab.tables.tpm import SHARED
 from tests.winlab.tables.view import View
 from tests.winlab.versions import W2016
-from vms.domain.hardware import Checkpoint, Firmware, SecureBoot, VirtualDisk, VlanMode
+from vms.domain.hardware import Checkpoint, CheckpointType, Firmware, SecureBoot, VirtualDisk, VlanMode
 from vms.domain.items import Power, StartAction, StopAction, VirtualMachine
 
 START_ACTIONS = {StartAction.NOTHING: 2, StartAction.IF_IT_RAN: 3, StartAction.ALWAYS: 4}
 STOP_ACTIONS = {StopAction.TURN_OFF: 2, StopAction.SAVE: 3, StopAction.SHUT_DOWN: 4}
 VLAN_MODES = {VlanMode.ACCESS: 1, VlanMode.TRUNK: 2, VlanMode.PRIVATE: 3}
+SNAPSHOT_TYPES = {
+    CheckpointType.STANDARD: 0,
+    CheckpointType.RECOVERY: 1,
+    CheckpointType.OTHER: 5,
+    CheckpointType.REPLICA: 6,
+}
 TEMPLATES = {
     SecureBoot.UEFI_AUTHORITY: "MicrosoftUEFICertificateAuthority",
     SecureBoot.SHIELDED: "OpenSourceShieldedVM",
@@ -90,7 +96,7 @@ def checkpoints(view: View, vm: VirtualMachine, with_sizes: bool = False) -> lis
         ROW["checkpoints"](
             ids.machine_id(vm), ids.checkpoint_id(vm, checkpoint.id), checkpoint.name,
             _checkpoint_id(vm, checkpoint.parent), time_text(checkpoint.created_at),
-            _system_files(vm, checkpoint) if with_sizes else None,
+            _system_files(vm, checkpoint) if with_sizes else None, SNAPSHOT_TYPES.get(checkpoint.type),
         )
         for checkpoint in vm.checkpoints
     ]  # fmt: skip

@@ -5,8 +5,9 @@ from datetime import datetime, timedelta
 
 from clustermgr.backends.simulator.machines.readings import uses
 from clusters.contract.backend import Reading
-from clusters.domain.items import ActiveFault, Node
+from clusters.domain.items import ActiveFault, Node, Role
 from clusters.domain.state import State
+from clusters.domain.values.backups import Backup
 from tests.winlab import ids
 from tests.winlab.tables.columns import ROW, Row, Rows, time_text
 from tests.winlab.tables.groups import ACTIVITIES, MACHINE, Group, activity_of
@@ -73,6 +74,12 @@ def _with_migration(row: Row, machine: VirtualMachine) -> Row:
     )  # fmt: skip
 
 
+def _status(view: View, machine: VirtualMachine, activity: str) -> list[str]:
+    if (role := view.state.find(Role, machine.role)) and role.backup is Backup.REPORTED:
+        return ["11", "32776"]
+    return ["2"] if activity in ("Ok", "WaitingToStart") else ["2", str(ACTIVITIES[activity])]
+
+
 def _summary(view: View, machine: VirtualMachine, reading: Reading | None, now: datetime) -> Row:
     is_on, activity = machine.power not in WITHOUT_MEMORY, activity_of(view, machine)
     has_uptime = is_on and machine.started_at and machine.power is not Power.STARTING
@@ -85,7 +92,7 @@ def _summary(view: View, machine: VirtualMachine, reading: Reading | None, now: 
         UpTime=str((now - machine.started_at) // MILLISECOND if has_uptime else 0),
         GuestOperatingSystem=machine.guest_os or None if is_on else None,
         CreationTime=time_text(machine.created_at or view.engine.origin), Notes=machine.notes,
-        OperationalStatus=["2"] if activity in ("Ok", "WaitingToStart") else ["2", str(ACTIVITIES[activity])],
+        OperationalStatus=_status(view, machine, activity),
         HealthState=CRITICAL if machine.power is Power.PAUSED_CRITICAL else HEALTHY,
         ApplicationHealth=APPLICATION_HEALTH.get(machine.heartbeat),
         ReplicationState=replication, ReplicationHealth=health, ReplicationMode=mode,

@@ -33,6 +33,7 @@ class CheckpointData(Identity):
     created_at: datetime | None
     has_memory: bool | None
     size_mb: int | None
+    type: Annotated[str, Field(description="`standard`, `recovery` (of a backup), `replica`, `other` or `unknown`.")]
 
 
 class CheckpointList(ClusterPage):
@@ -66,4 +67,5 @@ def _describe(checkpoint: Checkpoint, machine: VirtualMachine) -> CheckpointData
         "created_at": checkpoint.created_at,
         "has_memory": checkpoint.has_memory,
         "size_mb": checkpoint.size_mb,
+        "type": checkpoint.type,
     }

@@ -9,6 +9,7 @@ from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from vms.domain import conditions as vm
+from vms.domain.actions import checkpoint_rules
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.disks_on_shares import share_warnings
@@ -31,7 +32,7 @@ ACTIONS = (
         icon="history",
         command=CreateCheckpoint,
         make=create,
-        check=first(when.has_quorum, when.role_not_moving, vm.at_rest),
+        check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup),
         effects=lambda state, key: (say("checkpoint-takes-space"),),
         questions=(
             Question("label", AnswerKind.TEXT, optional=True),
@@ -48,6 +49,7 @@ ACTIONS = (
         risk=Risk.INTERRUPTS,
         icon="arrow-back-up",
         command=ApplyCheckpoint,
+        refuses=checkpoint_rules.refusal,
         make=lambda key, answers: ApplyCheckpoint(key.id, answers["checkpoint"], answers.get("keep_as", "").strip()),
         check=HAS_CHECKPOINTS,
         effects=lambda state, key: (say("present-state-is-lost"), say("loses-connections")),
@@ -63,6 +65,7 @@ ACTIONS = (
         risk=Risk.REVERSIBLE,
         icon="file-text",
         command=RenameCheckpoint,
+        refuses=checkpoint_rules.refusal,
         make=lambda key, answers: RenameCheckpoint(key.id, answers["checkpoint"], answers["label"].strip()),
         check=HAS_CHECKPOINTS,
         questions=(WHICH, Question("label", AnswerKind.TEXT)),
@@ -77,6 +80,7 @@ ACTIONS = (
         risk=Risk.INTERRUPTS,
         icon="trash",
         command=DeleteCheckpoint,
+        refuses=checkpoint_rules.refusal,
         make=lambda key, answers: DeleteCheckpoint(key.id, answers["checkpoint"], answers.get("with_later") == "on"),
         check=HAS_CHECKPOINTS,
         effects=lambda state, key: (say("checkpoint-is-deleted"), *share_warnings(state, key.id)),

@@ -4,13 +4,13 @@ from clusters.domain.actions.definition import Effects, kinds
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
-from clusters.domain.placement import dependents
+from clusters.domain.placement import backups, dependents
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.values.traits import Trait
 from vms.domain.disks_on_shares import share_warnings
 from vms.domain.items import OfflineAction, VirtualMachine
-from vms.domain.offline import EFFECTS, Occasion, effects
+from vms.domain.offline import EFFECTS, LOCKED_GUEST, Occasion, effects
 from vms.domain.windows_paths import without_checkpoint
 
 CLUSTER = kinds("cluster")
@@ -28,7 +28,8 @@ def is_known(state: State, key: Key) -> bool:
 
 
 def losses(action: OfflineAction) -> tuple[Message, ...]:
-    return EFFECTS[action].loses
+    """Return what may be lost if a user does this, and not the cluster as the offline action."""
+    return tuple(loss for loss in EFFECTS[action].loses if loss != LOCKED_GUEST)
 
 
 def offline_effects(occasion: Occasion, *more: Message) -> Effects:
@@ -36,7 +37,8 @@ def offline_effects(occasion: Occasion, *more: Message) -> Effects:
 
     def all_effects(state: State, key: Key) -> tuple[Message, ...]:
         machine = state.find(VirtualMachine, key.id)
-        return (*more, *effects(occasion, machine)) if machine else more
+        backup = backups.interruption(backups.of_role(state, key.id))
+        return (*backup, *more, *effects(occasion, machine)) if machine else more
 
     return all_effects
 

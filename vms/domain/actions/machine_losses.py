@@ -13,6 +13,7 @@ from clusters.domain.placement.dependents import dependent_roles
 from clusters.domain.placement.recovery import MoveMethod, drain_method
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
+from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import ApplyCheckpoint, DeleteCheckpoint, LiveMigrate, SetMachine, SetOfflineAction
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine
@@ -95,6 +96,11 @@ def checkpoint_lost(command: DeleteCheckpoint, state: State) -> Iterator[Command
     yield CommandEffect(
         Risk.DESTROYS, say("checkpoints-not-restorable" if command.with_later else "checkpoint-not-restorable")
     )
+    yield from checkpoint_needed(command, state)
+
+
+def checkpoint_needed(command: ApplyCheckpoint | DeleteCheckpoint, state: State) -> Iterator[CommandEffect]:
+    yield from (CommandEffect(Risk.INTERRUPTS, warning) for warning in checkpoint_rules.warnings(state, command))
 
 
 def dependents_moved(command: LiveMigrate, state: State) -> Iterator[CommandEffect]:

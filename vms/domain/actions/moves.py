@@ -20,7 +20,7 @@ from vms.domain.offline import Occasion
 
 TARGET = Question("target", AnswerKind.NODE)
 SAVED_AND_RESTORED = (say("saved-and-restored"), say("loses-connections"))
-PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving)
+PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving, when.role_not_backed_up)
 LIVE_MIGRATABLE = first(PLANNED, vm.can_live_migrate, vm.has_migration_network, when.another_node_fits)
 
 

@@ -28,7 +28,7 @@ SIDE_EFFECTS: dict[type, Row] = {
     commands.EvacuateVolume: row("disk target"),
     commands.CreateCheckpoint: row("role label memory"),
     commands.RenameCheckpoint: row("role checkpoint label"),
-    commands.ApplyCheckpoint: row("role checkpoint", keep_as=losses.present_state_lost),
+    commands.ApplyCheckpoint: row("role", checkpoint=losses.checkpoint_needed, keep_as=losses.present_state_lost),
     commands.DeleteCheckpoint: row("role", checkpoint=losses.checkpoint_lost, with_later=losses.checkpoint_lost),
     commands.AddMachine: row("config"),
     commands.DiscardMachine: row("machine volume"),

@@ -6,6 +6,7 @@ from clusters.domain.actions.storage import is_shared
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.traits import Trait
@@ -19,7 +20,8 @@ from vms.domain.volumes import unread_machines
 
 def move_effects(state: State, key: Key) -> tuple[Message, ...]:
     with_configuration = (say("configuration-moves-too"),) if Trait.WINDOWS in state.cluster.traits else ()
-    return say("storage-moves-in-use"), *with_configuration, *share_warnings(state, key.id)
+    waits = backups.announced_wait(backups.of_role(state, key.id))
+    return *waits, say("storage-moves-in-use"), *with_configuration, *share_warnings(state, key.id)
 
 
 def evacuation_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -29,7 +31,8 @@ def evacuation_effects(state: State, key: Key) -> tuple[Message, ...]:
     moving = say("machines-change-volume", count=sum(bool(move.target) for move in plan))
     left = (say("machines-stay-on-volume", machines=staying),) if staying else ()
     unread = (say("machines-may-be-on-volume", machines=listed(found)),) if (found := unread_machines(state)) else ()
-    return moving, say("storage-moves-in-use"), *left, *unread
+    waits = backups.announced_wait([role for move in plan for role in backups.of_role(state, move.machine.role)])
+    return *waits, moving, say("storage-moves-in-use"), *left, *unread
 
 
 ACTIONS = (

@@ -17,7 +17,6 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.states import ResourceState
 
-MOMENTARY = frozenset({FaultType.GUEST_CRASH})
 OF_NODES = (
     FaultType.POWER,
     FaultType.ISOLATE,
@@ -25,6 +24,7 @@ OF_NODES = (
     FaultType.PATCH_FAILS,
     FaultType.STORAGE_MAINTENANCE_FAILS,
 )
+MOMENTARY = frozenset({FaultType.GUEST_CRASH, FaultType.BACKUP_LEFTOVER})
 FLAP_SECONDS = 30
 FULL_SPEED_MB_S = 1100
 
@@ -83,6 +83,8 @@ def no_such_target(engine: Engine, fault: Fault) -> Message:
     is_unknown_drive = fault.type is FaultType.DRIVE and engine.facts.find(PhysicalDisk, fault.target) is None
     if is_unknown_drive or (fault.type is FaultType.ENDLESS_REPAIR and fault.target):
         return say("no-such-object", target=fault.target)
+    if fault.type in (FaultType.BACKUP, FaultType.BACKUP_LEFTOVER) and Key("vm", fault.target) not in engine.facts:
+        return say("backup-needs-machine")
     return NOTHING if fault.type in engine.tables.faults else say("no-such-fault")
 
 

@@ -188,7 +188,7 @@ class Engine:
         """Carry out a command, unless its key is known already."""
         if key not in self.tasks:
             self.report(key, Phase.RUNNING)
-            self._carry_out(key, command)  # after `report`, because the handler may finish the task immediately
+            self.carry_out(key, command)  # after `report`, because the handler may finish the task immediately
             self._forget_tasks()
 
     def cancel(self, key: str) -> None:
@@ -211,13 +211,14 @@ class Engine:
         task = self.tasks.get(key)
         return task is not None and task.phase not in ENDINGS
 
-    def _carry_out(self, key: str, command: Command) -> None:
+    def carry_out(self, key: str, command: Command) -> None:
+        """Carry out the command of an open task."""
         handler = self.tables.commands.get(type(command))
         if handler is None:
             self.finish(key, say("not-supported", command=command.name))
         elif refused := _unknown_object(self.facts, command) or not_in_version(self.facts, command):
             self.finish(key, refused)
-        else:
+        elif not any(holds(self, key, command) for holds in self.tables.guards):
             handler(self, key, command)
 
     def _forget_tasks(self) -> None:
@@ -296,6 +297,8 @@ class Tables:
     faults: Mapping[FaultType, Callable[[Engine, Fault, bool], None]] = field(default_factory=dict)  # on or off
     resource_types: Mapping[str, ResourceType] = field(default_factory=dict)
     migrations: Mapping[RoleType, Migration] = field(default_factory=dict)
+    # What the console adds to Windows. Each returns whether it has refused a command, or lets it wait.
+    guards: tuple[Callable[[Engine, str, Command], bool], ...] = ()
     on_cancel: tuple[Callable[[Engine, str], None], ...] = ()  # the key of the task
     on_role_change: tuple[Callable[[Engine, Role, Role], None], ...] = ()  # the role before and after
     on_role_end: tuple[Callable[[Engine, str, Message], None], ...] = ()  # reason of a failure

@@ -8,6 +8,7 @@ IMMINENT_TIMERS = frozenset({"regroup", "form", "reconsider", "witness", "stop-c
 IMMINENT_PREFIXES = (
     "boot:", "join:", "start-", "restart:", "resource:", "drained:", "returns:", "volume:", "isolation:", "outsider:",
     "guest-cluster:", "guest-silent:", "guest-crashed:", "guest-service:", "guest-boots:", "going-offline:", "patch:",
+    "backup-wait:",
 )  # fmt: skip
 
 

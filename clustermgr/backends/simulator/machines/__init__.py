@@ -4,6 +4,8 @@ from clustermgr.backends.simulator.cluster.faults import no_immediate_effect
 from clustermgr.backends.simulator.engine.engine import Tables
 from clustermgr.backends.simulator.engine.handlers import handlers
 from clustermgr.backends.simulator.machines import (
+    backup_guard,
+    backups,
     balancer,
     checkpoints,
     creation,
@@ -51,6 +53,10 @@ MACHINES = Tables(
         "balance": balancer.check_regularly,
         "balance-after-join": balancer.balance,
         "checkpoint-grows": checkpoints.grow,
+        "backup-begins": backups.begin,
+        "backup-ends": backups.end,
+        "backup-ages": backups.check_age,
+        "backup-wait": backup_guard.check,
     },
     faults={
         FaultType.GUEST_HANG: health.stop_heartbeats,
@@ -58,8 +64,12 @@ MACHINES = Tables(
         FaultType.GUEST_SERVICE: health.fail_service,
         FaultType.GUEST_DEAF: no_immediate_effect,
         FaultType.GUEST_SLOW: no_immediate_effect,
+        FaultType.BACKUP: backups.set_fault,
+        FaultType.BACKUP_LEFTOVER: backups.leave_checkpoint,
     },
-    on_cancel=(creation.cancel, evacuation.cancel, storage_migration.cancel),
+    guards=(backup_guard.holds,),
+    on_role_change=(backups.role_changed,),
+    on_cancel=(backup_guard.cancel, creation.cancel, evacuation.cancel, storage_migration.cancel),
     on_role_end=(creation.role_ended, evacuation.role_ended),
     on_storage=(storage.access_changed,),
     on_power=(host_power.node_switched,),
@@ -67,7 +77,7 @@ MACHINES = Tables(
     on_join=(balancer.node_joined,),
     on_network=(storage.link_changed,),
     on_life=(demo_events.fail_service,),
-    on_copy=(copies.adopt,),
+    on_copy=(copies.adopt, backups.adopt),
     usage=(readings.uses,),
     copying=(storage_migration.copying,),
 )

@@ -56,7 +56,8 @@ def _recommended(engine: Engine, moments: Sequence[datetime]) -> tuple[Recommend
 
     def can_move(role: Role) -> bool:
         machine = state.find(VirtualMachine, role.id)
-        return machine is not None and machine.power is Power.RUNNING and role.id not in engine.transfers
+        is_free = role.id not in engine.transfers and not role.backup
+        return machine is not None and machine.power is Power.RUNNING and is_free
 
     use = readings.processor_use(engine.tables.usage, state, moments)
     return tuple(recommend(state, use, can_move, free_capacity(engine)))

@@ -11,12 +11,14 @@ from clustermgr.backends.simulator.roles import status
 from clustermgr.backends.simulator.roles.role_commands import by_user
 from clusters.domain.messages import Message, say
 from vms.domain import conditions as vm
+from vms.domain.actions.checkpoint_rules import affected
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.hardware import Checkpoint
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 
 GROWTH_MS = 3_600_000
 MIN_GROWTH_MB = 64  # in an hour, by a machine that writes little
+EMPTY_MB = 4
 ON = (Power.RUNNING, Power.PAUSED)
 
 
@@ -61,21 +63,21 @@ def delete(engine: Engine, key: str, command: DeleteCheckpoint) -> None:
     if reason := _refusal(engine, command.role, command.checkpoint):
         engine.finish(key, reason)
         return
-    machine = machine_of(engine, command.role)
-    gone = {command.checkpoint}
-    while command.with_later and (
-        later := {checkpoint.id for checkpoint in machine.checkpoints if checkpoint.parent in gone} - gone
-    ):
-        gone |= later
-    parent = next(checkpoint.parent for checkpoint in machine.checkpoints if checkpoint.id == command.checkpoint)
+    with engine.caused_by(by_user(key)):
+        remove(engine, command.role, command.checkpoint, {one.id for one in affected(engine.facts, command)})
+    engine.finish(key)
+
+
+def remove(engine: Engine, role: str, first: str, gone: set[str]) -> None:
+    """Remove the checkpoints in `gone`, which are `first` and some that continue it."""
+    machine = machine_of(engine, role)
+    parent = next(checkpoint.parent for checkpoint in machine.checkpoints if checkpoint.id == first)
     kept = [checkpoint for checkpoint in machine.checkpoints if checkpoint.id not in gone]
     left = tuple(replace(checkpoint, parent=parent) if checkpoint.parent in gone else checkpoint for checkpoint in kept)
     present = parent if machine.checkpoint in gone else machine.checkpoint
     size_mb = sum(checkpoint.size_mb or 0 for checkpoint in machine.checkpoints if checkpoint.id in gone)
-    with engine.caused_by(by_user(key)):
-        files.take_space(engine, machine.disk, -size_mb)
-        engine.change(machine, checkpoints=left, checkpoint=present)
-    engine.finish(key)
+    files.take_space(engine, machine.disk, -size_mb)
+    engine.change(machine, checkpoints=left, checkpoint=present)
 
 
 @handles(RenameCheckpoint)
@@ -111,12 +113,16 @@ def grow(engine: Engine, role: str) -> None:
 def _add(engine: Engine, role: str, key: str, label: str, *, with_memory: bool) -> None:
     machine = machine_of(engine, role)
     has_memory = with_memory and machine.power is not Power.OFF
-    size_mb = machine.known_memory_mb if has_memory else 4
+    size_mb = machine.known_memory_mb if has_memory else EMPTY_MB
     name = label or f"{machine.name} {engine.local_time():%Y-%m-%d %H:%M}"
     identity = blake2s(key.encode(), digest_size=8).hexdigest()
-    new = Checkpoint(identity, name, machine.checkpoint, engine.moment(), has_memory, size_mb)
-    engine.change(machine, checkpoints=(*machine.checkpoints, new), checkpoint=identity)
-    files.take_space(engine, machine.disk, size_mb)
+    append(engine, role, Checkpoint(identity, name, machine.checkpoint, engine.moment(), has_memory, size_mb))
+
+
+def append(engine: Engine, role: str, new: Checkpoint) -> None:
+    machine = machine_of(engine, role)
+    engine.change(machine, checkpoints=(*machine.checkpoints, new), checkpoint=new.id)
+    files.take_space(engine, machine.disk, new.size_mb or 0)
     engine.after(GROWTH_MS, f"checkpoint:{role}", "checkpoint-grows", role)
 
 

@@ -4,10 +4,12 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
 from clustermgr.backends.simulator.engine.records import SimulatedJob
 from clustermgr.backends.simulator.machines import storage_migration
+from clustermgr.backends.simulator.machines.backup_guard import CHECK_MS, MAX_WAIT_MS
 from clustermgr.backends.simulator.roles import role_commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
+from clusters.domain.placement import backups
 from vms.domain import sizing
 from vms.domain.commands import EvacuateVolume
 from vms.domain.items import VirtualMachine
@@ -31,6 +33,7 @@ def evacuate(engine: Engine, key: str, command: EvacuateVolume) -> None:
     roles = [machine.role for machine in machines_on(engine.facts, command.disk)]
     unread = [machine.role for machine in unread_machines(engine.facts) if machine.role not in roles]  # in a copy
     job = SimulatedJob(key, WORK, volume=command.target, parts=roles, failed=unread, total=len(roles) + len(unread))
+    job.began = engine.now
     engine.jobs[f"disk/{command.disk}"] = job
     advance(engine, command.disk)
 
@@ -40,7 +43,10 @@ def advance(engine: Engine, volume: str) -> None:
     job = engine.jobs.get(f"disk/{volume}")
     if job is None or job.current:
         return
+    is_late = engine.now - job.began >= MAX_WAIT_MS
     for role in list(job.parts):
+        if backups.of_role(engine.facts, role) and not is_late:
+            continue
         if engine.facts.find(VirtualMachine, role) and role_commands.busy(engine, role):
             continue
         if failure := _begin(engine, job, volume, role):
@@ -52,6 +58,9 @@ def advance(engine: Engine, volume: str) -> None:
         job.parts.remove(role)
     done = job.total - len(job.parts) - len(job.failed)
     engine.report(job.task, Phase.RUNNING, say("evacuating", done=done, total=job.total), done / max(job.total, 1))
+    if not job.current and (awaited := [role for part in job.parts for role in backups.of_role(engine.facts, part)]):
+        engine.report(job.task, Phase.WAITING, backups.waiting_for(awaited), done / job.total)
+        engine.after(CHECK_MS, f"evacuation:{volume}", "evacuation", volume)
     if not job.parts:
         del engine.jobs[f"disk/{volume}"]
         engine.finish(job.task, say("evacuation-incomplete", roles=",".join(job.failed)) if job.failed else NOTHING)
@@ -64,6 +73,7 @@ def role_ended(engine: Engine, role: str, failure: Message) -> None:
             continue
         if job.current == role:
             job.current = ""
+            job.began = engine.now  # of the wait for backups
             job.parts.remove(role)
             job.failed += [role] if failure else []
         volume = subject.partition("/")[2]
@@ -85,6 +95,8 @@ def _begin(engine: Engine, job: SimulatedJob, volume: str, role: str) -> Message
     move = next((move for move in plan if move.machine.role == role), None)
     if move is None:
         return NOTHING  # removed, or moved by a user meanwhile
+    if roles := backups.of_role(engine.facts, role):
+        return backups.waited_in_vain(roles)
     return move.refusal or storage_migration.begin(engine, "", role, move.target, move.disks)
 
 

@@ -9,6 +9,7 @@ from clustermgr.backends.simulator.machines.lookup import last_offline_action, m
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement import backups
 from clusters.domain.placement.recovery import MoveMethod, drain_method
 from clusters.domain.states import DiskUse, RoleState
 from vms.domain import migration
@@ -69,6 +70,8 @@ class MachineMigration:
     def refusal(self, engine: Engine, role: Role, target: str) -> Message:
         """Return which files cannot be read on the target node, or which settings that were changed outside the cluster
         may be missing there (F21)."""
+        if reason := backups.against_moving(role):
+            return reason
         if disks := unusable_volumes(engine, machine_of(engine, role.id), target):
             return say("volume-not-reached-there", disk=disks[0])
         missing = [name for name, _ in machine_of(engine, role.id).drift if name in NEEDED_ON_TARGET]

@@ -13,6 +13,7 @@ from clustermgr.backends.simulator.machines.lookup import machine_of, refusal
 from clustermgr.backends.simulator.roles import status
 from clustermgr.backends.simulator.roles.role_commands import by_user
 from clustermgr.backends.simulator.storage import volumes
+from clusters.domain.actions import conditions as when
 from clusters.domain.items import Disk, Resource
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
@@ -39,7 +40,7 @@ def move(engine: Engine, key: str, command: MoveStorage) -> None:
 def begin(engine: Engine, key: str, role: str, volume: str, only: Collection[str] = ()) -> Message:
     """Begin to copy the disks, and return why that is impossible, or NOTHING."""
     wanted = MoveStorage(role, volume, tuple(only))
-    if reason := refusal(engine, role) or storage_plans.refusal(engine.facts, wanted):
+    if reason := refusal(engine, role, when.role_not_backed_up) or storage_plans.refusal(engine.facts, wanted):
         return reason
     machine = machine_of(engine, role)
     if machine.power not in vm.AT_REST:

@@ -10,10 +10,12 @@ from clustermgr.backends.simulator.roles import moves, role_changes, start_order
 from clustermgr.backends.simulator.roles.free_memory import free_capacity
 from clustermgr.backends.simulator.storage import ownership
 from clusters.domain.bookings import INACTIVE
+from clusters.domain.commands import PauseNode
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import Phase
+from clusters.domain.placement import backups
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
@@ -160,6 +162,9 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
     if _is_changing(engine, role.id):
         drain.awaited.append(role.id)
         return
+    if drain.gentle and (locked := backups.against_moving(role)):
+        _role_left(engine, drain, role.id, locked)
+        return
     # Stopping the service (D14) takes roles offline with their offline action, as it does without a drain.
     method = _method(engine, role) if drain.gentle else MoveMethod.MOVE
     way = Way.LIVE if method is MoveMethod.LIVE else Way.STARTS
@@ -237,5 +242,13 @@ def _end_when_done(engine: Engine, drain: Drain) -> None:
     failure = say("drain-failed", roles=",".join(drain.failed)) if drain.failed else of_pool
     if drain.afterwards:
         engine.after(0, f"drained:{drain.node}", "drained", drain.node, drain.afterwards, drain.task)
+    elif _is_repeated(engine, drain):
+        engine.carry_out(drain.task, PauseNode(drain.node, target=drain.target))
     else:
         engine.finish(drain.task, failure)
+
+
+def _is_repeated(engine: Engine, drain: Drain) -> bool:
+    """Return whether a backup has begun during a drain of the console, whose guard then waits for its end."""
+    reasons = (engine.stayed.get(role, NOTHING).code for role in drain.failed)
+    return bool(engine.tables.guards) and engine.is_open(drain.task) and backups.BACKED_UP in reasons

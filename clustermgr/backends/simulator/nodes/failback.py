@@ -7,8 +7,8 @@ from clusters.domain.items import Role
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
+from clusters.domain.placement import backups, recovery
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement import recovery
 from clusters.domain.placement.recovery import MoveMethod, by_priority
 from clusters.domain.states import NodeState, RoleState
 
@@ -67,6 +67,9 @@ def check_returned(engine: Engine, node: str, operation: str, *roles: str) -> No
         engine.after(CHECK_MS, f"returns:{operation}", "roles-return", node, operation, *roles)
         return
     missing = [role for role in roles if engine.facts.role(role).owner != node]
+    if remark := backups.excused_from_failback([engine.facts.role(role) for role in missing]):
+        engine.report(operation, Phase.SUCCEEDED, remark)
+        return
     engine.finish(operation, say("roles-not-returned", roles=",".join(missing)) if missing else NOTHING)
 
 
@@ -94,6 +97,8 @@ def forget_drained(engine: Engine, node: str) -> None:
 
 
 def _return(engine: Engine, role: Role, node: str, evidence: Message, operation: str = "") -> None:
+    if backups.against_moving(role):
+        return
     busy = {*engine.role_changes, *engine.awaiting_providers, *engine.transfers, *engine.waiting}
     up = engine.facts.node(node).state is NodeState.UP
     if role.owner == node or role.id in busy or not up or placement.refusal(role, node, free_capacity(engine)):

@@ -20,6 +20,7 @@ from clustermgr.rehearsals.domain.judged import Plans, plan_of, verdict_on_case
 from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
 from clusters.domain.items import Role
 from clusters.domain.messages import say
+from clusters.domain.placement.backups import without_backups
 from clusters.domain.placement.balancing import Mode
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind
@@ -54,6 +55,7 @@ def run_all(
         progress(int(first + width * share))
         return time.process_time() < deadline
 
+    state = without_backups(state)  # the report is kept for longer than they run
     start = _copy(state, at, zone, machines)
     running = frozenset(role.id for role in start.facts.all(Role) if is_serving(role))
     subjects = Subjects(running, groups_of(start.facts, machines, running))

@@ -117,7 +117,8 @@ def move(engine: Engine, key: str, command: MoveRole) -> None:
 
 def move_refusal(engine: Engine, role_id: str, target: str) -> Message:
     """Return why the role cannot move to that node ("" for any), or NOTHING."""
-    reason = first_refusal(engine, "role", role_id, when.has_quorum, when.owner_in_service) or busy(engine, role_id)
+    checks = when.has_quorum, when.owner_in_service, when.role_not_backed_up
+    reason = first_refusal(engine, "role", role_id, *checks) or busy(engine, role_id)
     role = engine.facts.role(role_id)
     if reason or not target:
         return reason

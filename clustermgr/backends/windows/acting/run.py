@@ -98,6 +98,11 @@ class Run:
         journal = self._journal
         return cast(T, journal.get(name) if name in journal.values else journal.put(name, await find()))
 
+    def forget(self, *names: str) -> None:
+        """Let these steps be taken again. Their calls must have ended."""
+        for name in names:
+            self._journal.values.pop(name, None)
+
     async def save(self) -> None:
         """Store the steps now. Otherwise they are stored with the next call."""
         await self._job.save()

@@ -8,12 +8,17 @@ from clustermgr.backends.windows.state.disks import MAX_DISK_MB
 from clustermgr.backends.windows.state.records import MB, Record
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.values.item_copies import updated
-from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk, VlanMode
+from vms.domain.hardware import Checkpoint, CheckpointType, NetworkAdapter, VirtualDisk, VlanMode
 from vms.domain.items import VirtualMachine
 from vms.domain.vlans import MAX_VLAN
 
 ACCESS_VLAN = 1
 VLAN_MODES = {2: VlanMode.TRUNK, 3: VlanMode.PRIVATE}
+SNAPSHOT_TYPES = {
+    0: CheckpointType.STANDARD,
+    1: CheckpointType.RECOVERY,
+    **dict.fromkeys((6, 7, 8), CheckpointType.REPLICA),
+}
 MAX_ADDRESSES = 32
 WITH_MEMORY = 16 * MB  # the files of a checkpoint without memory are smaller
 MAC = re.compile(r"[0-9a-f]{12}")
@@ -62,9 +67,15 @@ def with_checkpoints(machine: VirtualMachine, rows: list[Record], current: str) 
         checkpoints.append(Checkpoint(
             identity, row.text("Name") or identity, _parent(identity, by_id), row.time("CreationTime"),
             old.has_memory if size is None else size >= WITH_MEMORY, old.size_mb if size is None else size // MB,
+            _type(row),
         ))  # fmt: skip
     checkpoints.sort(key=lambda checkpoint: checkpoint.created_at.timestamp() if checkpoint.created_at else 0)
     return updated(machine, checkpoints=tuple(checkpoints), checkpoint=current if current in by_id else "")
+
+
+def _type(row: Record) -> CheckpointType:
+    number = row.number("SnapshotType")
+    return CheckpointType.UNKNOWN if number is None else SNAPSHOT_TYPES.get(number, CheckpointType.OTHER)
 
 
 def _parent(identity: str, rows: dict[str, Record]) -> str:

@@ -66,8 +66,8 @@ class FollowUps:
             self.ask_nodes(self._lacking(tuple(filter(None, found)), answer.order))
         if answer.read.part is Part.ROLES and answer.records("owners"):
             self._continue_with_owners()
-        self._read_settings([(machine, 0.0) for machine in self._new])
-        self._read_settings(self._after_starts(answer))
+        self.read_settings([(machine, 0.0) for machine in self._new])
+        self.read_settings(self._after_starts(answer))
         self._new = []
         self._starting = []
 
@@ -113,7 +113,7 @@ class FollowUps:
             return answer.host == self._facts.host_of(machine.owner)
         return guid(answer.read.machine) == machine.uuid
 
-    def _read_settings(self, reads: list[tuple[VirtualMachine, float]]) -> None:
+    def read_settings(self, reads: list[tuple[VirtualMachine, float]]) -> None:
         by_node = defaultdict[str, dict[str, float]](dict)
         for machine, after_s in reads:
             if machine.uuid:

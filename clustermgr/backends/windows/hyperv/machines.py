@@ -1,5 +1,6 @@
 """The virtual machines of roles, and what their roles show of them."""
 
+from clustermgr.backends.windows.hyperv.backups import Backups
 from clustermgr.backends.windows.hyperv.hardware import unknown_machine, with_hardware
 from clustermgr.backends.windows.hyperv.inference import with_inference
 from clustermgr.backends.windows.hyperv.moves import Moves
@@ -25,6 +26,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.states import NodeState, ResourceState, RoleState
 from clusters.domain.text.ip_addresses import usable_addresses
+from clusters.domain.values.backups import Backup
 from clusters.domain.values.item_copies import updated
 from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 
@@ -42,6 +44,7 @@ class Machines:
         self.settings = Settings()
         self.moves = Moves(facts)
         self.jobs = Jobs(facts)
+        self.backups = Backups(facts)
         self.waiting: set[str] = set()  # roles whose host has not described the machine since their last change
         self.undescribed: set[str] = set()  # those of them whose host was asked, and has described no machine
         self._facts = facts
@@ -77,7 +80,8 @@ class Machines:
         machine = with_inference(machine, is_inferred=self._is_inferred(machine, member))
         machine = self.with_settings(machine, folders)
         machine = with_manager(machine, group.row.text("Name"), summary.row if summary else None)
-        return machine, _guest(group, state_of(member), machine, moving)
+        backup = self.backups.update(machine, summary.row if summary else None)
+        return machine, _guest(group, state_of(member), machine, moving, backup)
 
     def with_settings(self, machine: VirtualMachine, folders: Folders) -> VirtualMachine:
         tables = self.settings.of(machine.uuid)
@@ -126,7 +130,7 @@ def stop_machines(draft: Draft) -> None:
     for machine in draft.all(VirtualMachine):
         draft.put(unknown := _unknown(machine))
         if role := draft.find(Role, machine.role):
-            draft.put(updated(role, replication_health=health_of(unknown)))
+            draft.put(updated(role, replication_health=health_of(unknown), backup=Backup.NONE))
     for outside in draft.all(UnclusteredMachine):
         draft.put(updated(outside, machine=_unknown(outside.machine)))
 
@@ -156,7 +160,7 @@ def _with_addresses(machine: VirtualMachine) -> VirtualMachine:
     return updated(machine, ip_addresses=() if machine.power in STOPPED else usable_addresses(reported))
 
 
-def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str) -> Guest:
+def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str, backup: Backup) -> Guest:
     # While a machine migrates, its resource may be pending or offline, but it runs.
     state = RoleState.ONLINE if moving and machine.power not in STOPPED else None
     failure = machine.migration_failure
@@ -164,7 +168,7 @@ def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, movin
     status = moving or _status(machine, group, resource)
     progress = 0 if moving == "queued" else machine.migration_progress
     replication = mode_of(machine), health_of(machine)
-    return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses)
+    return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses, backup)
 
 
 def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> str:

@@ -94,7 +94,7 @@ class HyperVMirror(ClusterMirror):
     def take_machines(self, answer: TableAnswer) -> Collection[str]:
         machines = self._machines
         part = answer.read.part
-        changed = {*machines.summaries.take(answer)}
+        changed = {*machines.summaries.take(answer), *machines.backups.take(answer)}
         roles = set[str]()
         if part in (Part.HOST, Part.MACHINE, Part.MACHINE_FILES):
             changed.update(machines.settings.take(answer))
@@ -154,6 +154,7 @@ class HyperVMirror(ClusterMirror):
         self._has_other_machines = False
         self._files.plan(answer)
         self._follow_ups.plan(answer)
+        self._follow_ups.read_settings(self._machines.backups.take_reads())
         self._machines.moves.plan()
         if answer.read.part is Part.CLUSTER:
             known = self._roles.keys() | {machine.id for machine in self.facts.draft.all(UnclusteredMachine)}

@@ -1,10 +1,14 @@
 """Changes the coordinator of a shared volume, or the owner node of the group that has a disk."""
 
+from datetime import UTC, datetime
+from functools import partial
+
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.procedures.backup_waits import read_volumes
 from clustermgr.backends.windows.procedures.goals import refuse, row_of
 from clustermgr.backends.windows.procedures.resource_states import group_of, is_changing, of_group, read_group
 from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
@@ -14,6 +18,7 @@ from clusters.domain.editing import cluster_changes
 from clusters.domain.editing.disk_changes import WORKING
 from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.messages import say
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskUse, NodeState
 
@@ -51,9 +56,17 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
         if group
         else (WsfcKind.VOLUME, disk.id, "Move-ClusterSharedVolume")
     )
-    call = Call(pipeline(*found, Node=target.name, Wait=0), gate=gate if group else None)
+    call = Call(
+        pipeline(*found, Node=target.name, Wait=0), gate=gate if group else partial(_refuse_backups, run, disk.id)
+    )
     await run.send("move", call, of_group(group, has_begun))
     await run.wait("move: end", of_group(group, has_ended))
+
+
+async def _refuse_backups(run: Run, volume: str) -> datetime:
+    await read_volumes(run, {volume})
+    refuse(backups.against_moving_volume(run.state, volume))
+    return datetime.now(UTC)
 
 
 def _target(state: State, disk: Disk, chosen: str) -> Node:

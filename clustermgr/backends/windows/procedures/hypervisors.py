@@ -65,6 +65,11 @@ async def ask(run: Run, node: str, part: Part, machine: str = "") -> TableAnswer
     return None
 
 
+async def responds(run: Run, node: str) -> bool:
+    """Return whether a member answers at the first try."""
+    return is_serving(run.state, node) and await _query(run, node, Part.LOCAL_MACHINES) is not None
+
+
 def has_tables(answer: TableAnswer, *tables: str) -> bool:
     return all(answer.is_complete(table) and not answer.is_unsupported(table) for table in tables)
 

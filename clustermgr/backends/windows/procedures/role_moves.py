@@ -31,7 +31,7 @@ from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 
-PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving)
+PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving, when.role_not_backed_up)
 ARRIVED = {
     RoleState.ONLINE: {RoleState.ONLINE},
     RoleState.PARTIAL: {RoleState.ONLINE, RoleState.PARTIAL},

@@ -11,6 +11,7 @@ from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
 from clusters.domain.states import ResourceState, RoleState, RoleType
+from clusters.domain.values.backups import Backup
 from clusters.domain.values.replication import ReplicationHealth, ReplicationMode
 
 TYPES = {
@@ -60,6 +61,7 @@ class Guest:
     replication_mode: ReplicationMode = ReplicationMode.NONE
     replication_health: ReplicationHealth = ReplicationHealth.NONE
     ip_addresses: tuple[str, ...] = ()
+    backup: Backup = Backup.NONE
 
 
 NO_GUEST = Guest()
@@ -87,7 +89,7 @@ def role_of(facts: Facts, group: Group, resources: Sequence[Resource], guest: Gu
         memory_mb=guest.memory_mb, persistent_online=old.persistent_online if wanted is None else wanted,
         information=_information(status, flags, resources) or guest.information,
         shares=shares_of(facts, group, owner, old.shares), replication_mode=guest.replication_mode,
-        replication_health=guest.replication_health, ip_addresses=guest.ip_addresses,
+        replication_health=guest.replication_health, ip_addresses=guest.ip_addresses, backup=guest.backup,
     )  # fmt: skip
 
 

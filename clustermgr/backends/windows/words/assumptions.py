@@ -150,6 +150,16 @@ ASSUMPTIONS = {
         lazy("Events confirm the migration; otherwise its result is unknown."),
         lazy("Check the uptime inside the guest."),
     ),
+    "backup-status": Assumption(
+        lazy("Machines report backups, and stay during a drain."),
+        lazy("Drains also wait for young recovery checkpoints."),
+        lazy("Drain outside backup hours."),
+    ),
+    "checkpoint-types": Assumption(
+        lazy("Production checkpoints have the type Standard."),
+        lazy("They count as backups."),
+        REPORT,
+    ),
     "counters": Assumption(
         lazy("Counters are named after disks and adapters."),
         lazy("Storage and network use are unknown."),

@@ -63,6 +63,7 @@ class RoleData(RoleSummary):
     shares: list[ShareData]
     replication_mode: str | None
     replication_health: str | None
+    backup: Annotated[str | None, Field(description="While its machine is being backed up: `reported` or `presumed`.")]
     drift: Annotated[list[MessageOut], Field(description="Settings that were changed outside the cluster.")]
     placement_reasons: Annotated[list[MessageOut], Field(description="Why the role is on its node, or runs nowhere.")]
 
@@ -105,6 +106,7 @@ def describe_role(role: Role, others: References) -> RoleData:
             {"name": one.name, "disk": one.disk or None, "disk_name": others.name(Disk, one.disk), "path": one.path}
             for one in role.shares
         ],
+        "backup": role.backup or None,
         "replication_mode": role.replication_mode or None,
         "replication_health": role.replication_health or None,
         "drift": others.messages(role.drift),

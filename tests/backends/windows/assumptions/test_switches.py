@@ -40,6 +40,8 @@ EXPECTED = {
     "migration-status": {"live": WORKS},
     "uptime": {"live": WORKS},
     "uptime event-ids": {"live": "hyperv-migration-unconfirmed"},
+    "backup-status": {"drain": WORKS},
+    "checkpoint-types": {},
     "counters": {},
     "tpm": {},
     "memory-demand": {},

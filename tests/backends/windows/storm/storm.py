@@ -126,6 +126,8 @@ class Storm:
             node = lab.nodes[random.choice(sorted(lab.nodes))]
             for name, value in random.choice(READ_FAULTS).items():
                 setattr(node, name, value)
+        if random.random() < 0.3 and lab.engine.facts.all(VirtualMachine):
+            lab.run(f"fail backup {self._machine()} minutes=3")
         ticks, heals_at, restarts_at = count(1), random.randrange(5, 40), random.randrange(1, 60)
 
         async def between_observations():

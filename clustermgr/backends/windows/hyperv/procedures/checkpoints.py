@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.power import POWERS, STARTED
+from clustermgr.backends.windows.hyperv.procedures.backup_gate import backup_gate
 from clustermgr.backends.windows.hyperv.procedures.checkpoint_types import needed_type, restore_type, type_of, with_type
 from clustermgr.backends.windows.hyperv.procedures.file_gate import merge_gate
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, read_again, read_once
@@ -17,8 +18,10 @@ from clustermgr.backends.windows.hyperv.procedures.membership import refresh_aft
 from clustermgr.backends.windows.procedures.goals import leaving
 from clustermgr.backends.windows.procedures.role_states import start_group
 from clustermgr.backends.windows.state.records import safe_text
+from clusters.domain.commands import OfRole
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
+from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.conditions import AT_REST
 from vms.domain.items import Power, VirtualMachine
@@ -34,14 +37,14 @@ TABLES = ("checkpoints", "drives")
 
 @handles(CreateCheckpoint)
 async def create_checkpoint(run: Run, command: CreateCheckpoint) -> None:
-    await _create(run, await _read(run, command.role), command.label, with_memory=command.memory)
+    await _create(run, await _read(run, command), command.label, with_memory=command.memory)
     await read_again(run, command.role)
 
 
 @handles(ApplyCheckpoint)
 async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     """A running machine continues from a checkpoint with memory, and is off after one without."""
-    before = await _read(run, command.role, command.checkpoint)
+    before = await _read(run, command, command.checkpoint)
     machine = before.machine
     former_type = await type_of(run, "type", before.machine)
     if command.keep_as:
@@ -50,7 +53,7 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     run.report(say("applying-checkpoint", checkpoint=_name(machine, command.checkpoint)))
     is_applied = partial(_is_applied, before, command.checkpoint)
     steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Restore-VMSnapshot", Confirm=False)
-    call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS)
+    call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS, gate=backup_gate(run, machine.id, command))
     # Without an answer, a machine that is being saved may never get to the checkpoint.
     is_open = await run.send("apply", call, machine_check(machine.id, partial(_applying, is_applied), *TABLES)) == OPEN
     is_done = is_applied if is_open else partial(_continues, command.checkpoint)
@@ -69,7 +72,7 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
 @handles(DeleteCheckpoint)
 async def delete_checkpoint(run: Run, command: DeleteCheckpoint) -> None:
     """Hyper-V merges the disks afterwards. The machine shows that job."""
-    machine = (await _read(run, command.role, command.checkpoint)).machine
+    machine = (await _read(run, command, command.checkpoint)).machine
     run.report(say("deleting-checkpoint", checkpoint=_name(machine, command.checkpoint)))
 
     def is_gone(now: Found) -> bool:
@@ -77,7 +80,8 @@ async def delete_checkpoint(run: Run, command: DeleteCheckpoint) -> None:
 
     later = {"IncludeAllChildSnapshots": True} if command.with_later else {}
     steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Remove-VMSnapshot", **later, Confirm=False)
-    call = Call(steps, owner_of=machine.id, limit_s=LONG_SECONDS, gate=merge_gate(run, machine.id))
+    gate = backup_gate(run, machine.id, command, after=merge_gate(run, machine.id))
+    call = Call(steps, owner_of=machine.id, limit_s=LONG_SECONDS, gate=gate)
     await run.send("delete", call, _has_begun(machine.id, is_gone, DELETING))
     await run.wait("deleted", _has_ended(machine.id, is_gone, DELETING))
 
@@ -86,13 +90,13 @@ async def delete_checkpoint(run: Run, command: DeleteCheckpoint) -> None:
 async def rename_checkpoint(run: Run, command: RenameCheckpoint) -> None:
     if not command.label.strip():
         raise Failed(say("name-missing"))
-    machine = (await _read(run, command.role, command.checkpoint)).machine
+    machine = (await _read(run, command, command.checkpoint)).machine
     steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Rename-VMSnapshot", NewName=command.label, Confirm=False)
     await run.send("rename", Call(steps, owner_of=machine.id))
     await run.wait("renamed", _has_ended(machine.id, lambda now: command.checkpoint in _ids(now, command.label)))
 
 
-async def _read(run: Run, role: str, checkpoint: str | None = None) -> Found:
+async def _read(run: Run, command: OfRole, checkpoint: str | None = None) -> Found:
     """Return the machine before the command. The checkpoint must be its own: Windows finds those of all machines."""
 
     def refuse(now: Found, state: State) -> None:
@@ -100,8 +104,10 @@ async def _read(run: Run, role: str, checkpoint: str | None = None) -> Found:
             raise Failed(say("state-unknown") if power is Power.UNKNOWN else say("busy", doing=power))
         if checkpoint is not None and checkpoint not in _ids(now):
             raise Failed(say("no-such-checkpoint"))
+        if reason := checkpoint_rules.refusal(state, command):
+            raise Failed(reason)
 
-    return await read_once(run, "before", role, *TABLES, refuse=refuse)
+    return await read_once(run, "before", command.role, *TABLES, refuse=refuse)
 
 
 async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> None:

@@ -12,6 +12,7 @@ from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.notes import MERGES
 from clustermgr.backends.windows.hyperv.power import STOPPED
 from clustermgr.backends.windows.hyperv.procedures import volume_files
+from clustermgr.backends.windows.hyperv.procedures.backup_gate import backup_gate
 from clustermgr.backends.windows.hyperv.procedures.file_gate import IN_USE, Needed, Unproven, merge_gate
 from clustermgr.backends.windows.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import CONFIGURATION, MACHINE, Found, read_once
@@ -23,6 +24,7 @@ from clustermgr.backends.windows.procedures.group_removal import remove_group
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import safe_text
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from vms.domain import windows_paths as paths
 from vms.domain.commands import DeleteMachine
@@ -43,7 +45,7 @@ async def delete_machine(run: Run, command: DeleteMachine) -> Message:
     own, kept = run.remember("files", lambda: _files(run.state, found, shared))
     machine = found.machine
     run.report(say("deleting-files"))
-    await remove_group(run, role)
+    await remove_group(run, role, backup_gate(run, role))
     with leaving(say("hyperv-machine-not-deleted", name=machine.name)):
         await remove_machine(run, "machine", machine.uuid, machine.owner)
     in_use, doubt = await _delete_files(run, found, own)
@@ -56,6 +58,8 @@ async def delete_machine(run: Run, command: DeleteMachine) -> Message:
 def _refuse(found: Found, state: State) -> None:
     if (power := found.machine.power) not in STOPPED:
         raise Failed(say("state-unknown" if power is Power.UNKNOWN else "turn-off-first"))
+    if reason := backups.refusal(backups.of_role(state, found.machine.id)):
+        raise Failed(reason)
 
 
 async def _refuse_other_resources(run: Run, role: str) -> None:
@@ -79,7 +83,7 @@ async def _delete_checkpoints(run: Run, found: Found) -> None:
     """
     machine = found.machine
     rows = found.tables["checkpoints"]
-    gate = merge_gate(run, machine.id)
+    gate = backup_gate(run, machine.id, after=merge_gate(run, machine.id))
     identities = {row.guid("Id") for row in rows}
     for first in (row.guid("Id") for row in rows if row.guid("ParentSnapshotId") not in identities):
         steps = pipeline(WsfcKind.CHECKPOINT, first, "Remove-VMSnapshot", IncludeAllChildSnapshots=True, Confirm=False)

@@ -13,6 +13,7 @@ from clustermgr.backends.windows.hyperv.procedures.placed_machines import Placed
 from clustermgr.backends.windows.hyperv.procedures.storage_move import Progress
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from vms.domain import windows_paths as paths
@@ -50,7 +51,8 @@ async def _roles(run: Run, command: EvacuateVolume) -> list[str]:
     if command.target and command.target not in online - {command.disk}:
         raise Failed(say("volume-not-online", disk=command.target))
     await read_machines(run)
-    return [machine.role for machine in machines_on(run.state, command.disk)]
+    roles = (machine.role for machine in machines_on(run.state, command.disk))
+    return sorted(roles, key=lambda role: bool(backups.of_role(run.state, role)))
 
 
 async def _evacuate(run: Run, command: EvacuateVolume, role: str, report: Progress) -> tuple[Message, Message]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import asdict
+from functools import partial
 from typing import Any
 
 from clustermgr.backends.windows.acting.checks import read_on
@@ -9,6 +10,7 @@ from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import volume_files
+from clustermgr.backends.windows.hyperv.procedures.backup_gate import BackupRuns, read_backup
 from clustermgr.backends.windows.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, read_once
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
@@ -16,8 +18,10 @@ from clustermgr.backends.windows.hyperv.procedures.placed_machines import Placed
 from clustermgr.backends.windows.hyperv.procedures.registration import register
 from clustermgr.backends.windows.hyperv.procedures.storage_move import Move, Progress
 from clustermgr.backends.windows.hyperv.procedures.storage_plan import Plan, plan_move
+from clustermgr.backends.windows.procedures.backup_waits import wait_for_backups
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from vms.domain import windows_paths as paths
 from vms.domain.commands import MoveStorage
@@ -41,6 +45,17 @@ async def move_files(
     """Return a remark on the success. With `leaving`, the id of a volume, only what is on that one moves."""
     role = command.role
     await register(run, role)
+    while True:
+        try:
+            return await _move(run, command, machines, report, leaving)
+        except BackupRuns:
+            # Nothing was sent. A backup changes the files, so they are read and planned again.
+            run.forget(f"{role}: before", f"{role}: plan", f"{role}: former jobs")
+            await wait_for_backups(run, partial(read_backup, run, role), lambda state: backups.of_role(state, role))
+
+
+async def _move(run: Run, command: MoveStorage, machines: Machines, report: Progress, leaving: str) -> Message:
+    role = command.role
     found = await read_once(run, f"{role}: before", role, "drives", "files", refuse=_refuse)
 
     async def decide() -> dict[str, Any]:
@@ -59,6 +74,8 @@ async def move_files(
 
 
 def _refuse(found: Found, state: State) -> None:
+    if reason := backups.refusal(backups.of_role(state, found.machine.id)):
+        raise BackupRuns(reason)
     if (power := found.machine.power) not in AT_REST:
         raise Failed(say("state-unknown") if power is Power.UNKNOWN else say("busy", doing=power))
 

@@ -9,6 +9,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Failed, Unknow
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.notes import DISK_MOVES
 from clustermgr.backends.windows.hyperv.procedures import volume_files
+from clustermgr.backends.windows.hyperv.procedures.backup_gate import BackupRuns, backup_gate
 from clustermgr.backends.windows.hyperv.procedures.file_gate import Needed, Unproven, file_gate
 from clustermgr.backends.windows.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import read_once
@@ -73,14 +74,13 @@ class Move:
         # A disk to which a machine is writing cannot be a parent.
         may_be_parent = machine.power is not Power.RUNNING or len(self._plan.sources) > len(self._plan.drives)
         gate = file_gate(run, self._plan.sources, machine, parents_of_roles=may_be_parent)
-        call = Call(
-            steps, node=machine.owner, once=True, limit_s=MOVE_SECONDS, gate=gate if self._plan.sources else None
-        )
+        gate = backup_gate(run, machine.id, after=gate if self._plan.sources else None)
+        call = Call(steps, node=machine.owner, once=True, limit_s=MOVE_SECONDS, gate=gate)
         begun = Check(self._has_begun, [machine.id], lambda state: self._job_reads(state) + self._machine_reads(state))
         try:
             async with run.following(Check(self._show_progress, reads=self._job_reads)):
                 await run.send(f"{machine.id}: move", call, begun)
-        except (Needed, Unproven):
+        except (BackupRuns, Needed, Unproven):
             raise  # nothing was sent
         except (Failed, Unknown) as ended:
             return ended.message

@@ -9,6 +9,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Fail
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE, require, unmet
+from clustermgr.backends.windows.procedures.nodes.backup_drains import drain_between_backups
 from clustermgr.backends.windows.procedures.nodes.failbacks import is_moving, require_member, resume
 from clustermgr.backends.windows.procedures.nodes.update_task import require_task
 from clustermgr.backends.windows.reads import Read
@@ -16,6 +17,7 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.commands import Failback, PauseNode
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement import backups
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.recovery import by_priority
@@ -33,7 +35,10 @@ MAX_REASONS = 3
 async def pause_node(run: Run, command: PauseNode) -> None:
     if command.before_updates:
         await run.step("update task", partial(require_task, run, command.node))
-    await pause(run, command)
+    if command.drain:
+        await drain_between_backups(run, command.node, partial(pause, run, command))
+    else:
+        await pause(run, command)
 
 
 async def pause(run: Run, command: PauseNode) -> None:
@@ -161,6 +166,8 @@ def _reason(state: State, role: Role, target: str, capacity: Capacity) -> Messag
 
 
 def _why_no_place(state: State, role: Role, target: str, capacity: Capacity) -> Message:
+    if locked := backups.against_moving(role):
+        return locked
     if target:
         return placement.refusal(role, target, capacity)
     return placement.rank(state, role.id, {role.owner}, capacity).reason

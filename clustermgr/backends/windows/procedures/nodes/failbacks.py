@@ -15,8 +15,9 @@ from clustermgr.backends.windows.state.nodes import RETURN_FAILED, RETURNING
 from clusters.domain.actions import conditions as when
 from clusters.domain.commands import Failback, ResumeNode
 from clusters.domain.items import Node, Role
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.observing.move_methods import MOVE_STATUSES
+from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -25,17 +26,19 @@ FAILBACKS = {Failback.NONE: "NoFailback", Failback.IMMEDIATE: "Immediate", Failb
 
 
 @handles(ResumeNode)
-async def resume_node(run: Run, command: ResumeNode) -> None:
+async def resume_node(run: Run, command: ResumeNode) -> Message:
     await require(run, lambda state: unmet(state, command.subject, when.node_in_service))
     before = run.original(Node, command.node)
     if not before.paused:
-        return
+        return NOTHING
     # The state forgets this as soon as the node is up.
     drained = run.remember("drained", lambda: [role.id for role in run.state.all(Role) if role.home == before.id])
     await resume(run, command.node, command.failback, "resume")
     if command.failback is Failback.IMMEDIATE and (drained or before.drain is not DrainState.NONE):
         returning = _Return(run, command.node, drained)
         await run.wait("returned", Check(returning.has_ended, reads=returning.needed_reads))
+        return returning.excuse(run.state)
+    return NOTHING
 
 
 async def resume(run: Run, node: str, failback: Failback, name: str) -> None:
@@ -93,6 +96,8 @@ class _Return:
         is_quiet = time.monotonic() - self._moved_at >= self._run.timing.unanswered_s
         if not (view.is_late and view.answers) or (missing and status is None and not is_quiet):
             return False
+        if self.excuse(view.state):
+            return True
         if missing and not view.expect(self._has_begun or len(missing) < len(roles) or status == RETURN_FAILED):
             return False
         if missing or status == RETURN_FAILED:
@@ -100,6 +105,9 @@ class _Return:
                 say("roles-not-returned", roles=",".join(missing)) if missing else say("windows-failback-failed")
             )
         return True
+
+    def excuse(self, state: State) -> Message:
+        return backups.excused_from_failback([role for role in self._existing(state) if role.owner != self._node])
 
     def _existing(self, state: State) -> list[Role]:
         return [role for identity in self._roles if (role := state.find(Role, identity))]

@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Fail
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.history.records import MAX_RECORDS, OPERATIONAL, parse_records
+from clustermgr.backends.windows.procedures.goals import refuse
 from clustermgr.backends.windows.procedures.nodes.drains import pause
 from clustermgr.backends.windows.procedures.nodes.failbacks import resume
 from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member, is_running, searching
@@ -19,6 +20,7 @@ from clustermgr.backends.windows.tables import Malformed, parse_tables
 from clusters.domain.commands import Failback, PauseNode, ShutDownNode
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement import backups
 from clusters.domain.requests.announced_stops import machines_of, movable_roles
 from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -78,6 +80,8 @@ async def _needs_drain(run: Run, command: ShutDownNode) -> bool:
     if not any(machine.role in roles for machine in machines_of(run.state)):
         return False
     await require_only_roles(run, command)
+    # The gate has just read the node. A shutdown does not wait: nobody expects it hours later.
+    refuse(backups.refusal(backups.holding_node(run.state, command.node)))
     return True
 
 
