@@ -48,6 +48,8 @@ $rules = @{
     MaxLogRows = 100
     Forms = @(
         @{Columns = @('nodes.Id', 'StatusInformation', 'ResourceSpecificData1', 'LastOperationStatusCode', 'IPv6PrefixLengths', 'Size', 'FreeSpace', 'TotalSize', 'FileSize', 'SizeOfSystemFiles', 'MemoryUsage', 'MemoryCapacity', 'MemoryStartup', 'MemoryMinimum', 'MemoryMaximum', 'UpTime', 'OperationalStatus', 'ReadBytesPersec', 'WriteBytesPersec', 'BytesReceivedPersec', 'BytesSentPersec', 'Timestamp_Sys100NS'); Pattern = '\A(?:-?[0-9]{1,20})\z'}
+        @{Columns = @('members.Id', 'AllocatedSize', 'FootprintOnPool', 'BytesProcessed', 'BytesTotal'); Pattern = '\A(?:[0-9]{1,20})\z'}
+        @{Columns = @('ResiliencySettingName'); Pattern = '\A(?:Simple|Mirror|Parity)\z'}
         @{Columns = @('Time', 'CreationTime', 'cluster.Value'); Pattern = '\A(?:[0-9]{4}-[0-9][0-9]-[0-9][0-9]T[0-9][0-9]:[0-9][0-9]:[0-9][0-9](\.[0-9]+)?(Z|[+-][0-9][0-9]:[0-9][0-9]))\z'}
         @{Columns = @('PowerShell', 'IntegrationServicesVersion'); Pattern = '\A(?:[0-9]{1,2}\.[0-9]{1,2}(\.[0-9]{1,6}){0,2})\z'}
         @{Columns = @('cluster.Name', 'problems.Table', 'log.Names', 'EventProperty', 'FaultState'); Pattern = '\A(?:[A-Za-z][A-Za-z0-9_]{0,63})\z'}
@@ -63,7 +65,7 @@ $rules = @{
     NumericProperties = @('DumpPolicy', 'S2DCacheMetadataReserveBytes')
     CodeName = '\A(?:(?i).*(Code|Status|State|Reason|Count|Result|Type|Action|Threshold|Period|Duration)|Error)\z'
     Code = '\A(?:-?[0-9]{1,20}|(%%)[0-9]{1,10}|0x[0-9A-Fa-f]{1,16}|(Cluster(Group|Resource|Node))?(Online|Offline|Failed|Pending|PartialOnline|Up|Down|Paused|Joining)(Pending|CallIssued|DueToProvider|SavingCheckpoints)?|ProcessingFailure|WaitingTo(Terminate|ComeOnline|GoOffline)|Terminating|DelayRestartingResource|CannotComeOnlineOnThisNode)\z'
-    FreeTexts = @('Category', 'Description', 'ErrorDescription', 'GuestOperatingSystem', 'Keywords', 'Location', 'Message', 'Notes')
+    FreeTexts = @('Category', 'Description', 'ErrorDescription', 'FaultingObjectDescription', 'FaultingObjectLocation', 'GuestOperatingSystem', 'Keywords', 'Location', 'Message', 'Notes', 'PhysicalLocation', 'Reason', 'RecommendedActions', 'SerialNumber')
     Sentence = ' [^ ,;]+ [^ ,;]+ [^ ]'
     Token = '(?<structure>^(?:Site|Rack|Chassis|Node|Microsoft):|(?:^|(?<=\?[\\-]))[A-Z]:(?=[\\-]|$)(?:[\\-]ClusterStorage(?=[\\-]|$))?|\.(?:a?vhdx?|vhds|iso)$|(?<=[\])] )(?:and|or)(?= [\[(])|(?<=\\)(?:[0-9]{1,2}\\)+D$|^MSCluster_[A-Z]+\.Name=|^_Total$)|(?<guid>[0-9A-F]{8}(?:-[0-9A-F]{4}){3}-[0-9A-F]{12})|(?<address>[0-9]{1,3}(?:\.[0-9]{1,3}){3}|(?:[0-9A-F]{0,4}:){2,7}[0-9A-F]{0,4})(?![^\t\n\r -/:-@\[-`{-~])|(?<word>[^\t\n\r -/:-@\[-`{-~]+)'
     Word = '[^\t\n\r -/:-@\[-`{-~]+'
@@ -105,7 +107,7 @@ $script:ParameterColumns = 'Id', 'VmID', 'OfflineAction', 'CheckHeartbeat', 'Set
 
 $script:MachineColumns = 'Name', 'ElementName', 'EnabledState', 'Heartbeat', 'HostComputerSystemName', 'NumberOfProcessors',
     'MemoryUsage', 'ProcessorLoad', 'UpTime', 'GuestOperatingSystem', 'CreationTime', 'Notes', 'OperationalStatus',
-    'HealthState', 'ApplicationHealth', 'ReplicationState', 'ReplicationHealth', 'ReplicationMode'
+    'HealthState', 'ApplicationHealth', 'ReplicationState', 'ReplicationHealth', 'ReplicationMode', 'MemoryAvailable'
 
 $script:Settings = @{
     'IP Address' = 'Address'
@@ -550,6 +552,9 @@ function ConvertTo-WsfcSummary {
         ApplicationHealth = @{ OkApplicationsHealthy = 2; OkApplicationsCritical = 32782 }[$beat]
         NumberOfProcessors = $Machine.ProcessorCount; ProcessorLoad = $Machine.CPUUsage
         MemoryUsage = if ($Machine.MemoryAssigned) { [uint64]($Machine.MemoryAssigned / 1MB) } else { $null }
+        MemoryAvailable = if ($Machine.MemoryAssigned -and $Machine.MemoryDemand) {
+            [int](100 - 100 * $Machine.MemoryDemand / $Machine.MemoryAssigned)
+        } else { $null }
         UpTime = if ($null -ne $Machine.Uptime) { [uint64]$Machine.Uptime.TotalMilliseconds } else { $null }
         CreationTime = $Machine.CreationTime; Notes = $Machine.Notes
         OperationalStatus = @(foreach ($status in $Machine.OperationalStatus) { [int]$status })
@@ -589,6 +594,64 @@ function Get-WsfcChain {
         $Path = if ($disk) { $disk.ParentPath }
         $disk
     }
+}
+
+function Get-WsfcGuardianThumbprint {
+    # The certificates that the key protector of a machine names. The key protector itself stays on the node.
+    param($Machine)
+    Set-StrictMode -Off
+    $bytes = Hyper-V\Get-VMKeyProtector -VM $Machine -Confirm:$false -ErrorAction Stop
+    Import-Module HgsClient -ErrorAction Ignore
+    $protector = ConvertTo-HgsKeyProtector -Bytes $bytes -ErrorAction Stop
+    $found = @(foreach ($guardian in @($protector.Owner) + @($protector.Guardians | Where-Object { $_ })) {
+        [string]$guardian.SigningCertificate.Thumbprint
+        [string]$guardian.EncryptionCertificate.Thumbprint
+    })
+    if ($found -notcontains '') { $found }
+}
+
+function Write-WsfcProtector {
+    # Whether these machines have a TPM, and its certificates. One query finds those without one. Each of the others needs
+    # three calls: so this begins with any machine, and leaves out the rest after some seconds.
+    param([object[]]$Machine, [int]$Seconds)
+    Set-StrictMode -Off
+    $enabled = @{}
+    if ($Machine.Count -gt 1) {
+        $query = 'SELECT InstanceID,TpmEnabled FROM Msvm_SecuritySettingData'
+        try {
+            Get-CimInstance -Namespace root/virtualization/v2 -Query $query -ErrorAction Stop |
+                ForEach-Object { $enabled[$_.InstanceID.Split('\')[0]] = $_.TpmEnabled }
+        } catch { }  # then each machine is asked
+    }
+    $rows = [System.Collections.Generic.List[object]]::new()
+    $first = [System.Random]::new().Next($Machine.Count)
+    $watch = [System.Diagnostics.Stopwatch]::StartNew()
+    for ($i = 0; $i -lt $Machine.Count; $i++) {
+        $one = $Machine[($first + $i) % $Machine.Count]
+        $row = [pscustomobject]@{ VMId = $one.Id; TpmEnabled = $false; Thumbprints = $null }
+        if ($one.Generation -ne 1 -and $enabled["Microsoft:$($one.Id)"] -ne $false) {
+            if ($watch.Elapsed.TotalSeconds -ge $Seconds) { continue }
+            try { $row.TpmEnabled = (Get-VMSecurity -VM $one -ErrorAction Stop).TpmEnabled }
+            catch [System.Management.Automation.CommandNotFoundException] { }  # 2012 R2
+            catch { $row.TpmEnabled = $null; $_ }
+            if ($row.TpmEnabled) { try { $row.Thumbprints = @(Get-WsfcGuardianThumbprint $one) } catch { $_ } }
+        }
+        $rows.Add($row)
+    }
+    $rows | Sort-Object VMId | Write-WsfcTable -Table protectors -Columns VMId, TpmEnabled, Thumbprints
+}
+
+$script:CertificateStore = [System.Security.Cryptography.X509Certificates.X509Store]
+
+function Get-WsfcTpmCertificate {
+    # The store exists only on nodes that have had a TPM. An endpoint may lack the drive Cert:.
+    $name = 'Shielded VM Local Certificates'
+    $key = $script:Registry::LocalMachine.OpenSubKey("SOFTWARE\Microsoft\SystemCertificates\$name")
+    if ($null -eq $key) { return }
+    $key.Close()
+    $store = $script:CertificateStore::new($name, [System.Security.Cryptography.X509Certificates.StoreLocation]::LocalMachine)
+    $store.Open('ReadOnly, OpenExistingOnly')
+    try { $store.Certificates } finally { $store.Close() }
 }
 
 function Get-WsfcMachine {
@@ -639,6 +702,7 @@ function Get-WsfcMachine {
             } | Write-WsfcTable -Table adapters -Columns VMId, Id, Name, SwitchName, MacAddress, ClusterMonitored,
                 DynamicMacAddressEnabled, IPAddresses, VlanMode, VlanId
         }
+        protectors = { Write-WsfcProtector $machines.ToArray() -Seconds 20 }
         guests = {
             # The names that running guests report. Each item is an object in XML, with a Name and its Data.
             $path = "/INSTANCE[PROPERTY[@NAME='Name']/VALUE='FullyQualifiedDomainName']/PROPERTY[@NAME='Data']"
@@ -657,8 +721,9 @@ function Get-WsfcMachine {
                 [pscustomobject]@{
                     VMId = $_.VMId; Id = $_.Id; Name = $_.Name; ParentSnapshotId = $_.ParentSnapshotId; CreationTime = $_.CreationTime
                     SizeOfSystemFiles = if ($Id) { $_.SizeOfSystemFiles }  # Hyper-V has to look at the files
+                    SnapshotType = $_.SnapshotType
                 }
-            } | Write-WsfcTable -Table checkpoints -Columns VMId, Id, Name, ParentSnapshotId, CreationTime, SizeOfSystemFiles
+            } | Write-WsfcTable -Table checkpoints -Columns VMId, Id, Name, ParentSnapshotId, CreationTime, SizeOfSystemFiles, SnapshotType
         }
     }
     if ($Id) {
@@ -707,6 +772,7 @@ function Get-WsfcMachine {
                 Write-WsfcTable -Table system -Columns Caption, OperatingSystemSKU, OSLanguage
         }
         $blocks.switches = { Get-VMSwitch -ErrorAction Stop | Write-WsfcTable -Table switches -Columns Name, SwitchType }
+        $blocks.certificates = { Get-WsfcTpmCertificate | Write-WsfcTable -Table certificates -Columns Thumbprint, HasPrivateKey }
         $blocks.shares = {
             $where = "WHERE ScopeName<>'*' AND Special=FALSE"  # those of clustered file servers
             Write-WsfcClass shares MSFT_SmbShare Name, Path, ScopeName -Namespace root/Microsoft/Windows/SMB -Where $where
@@ -748,6 +814,116 @@ function Get-WsfcLog {
     foreach ($problem in $problems) {
         if ($problem.FullyQualifiedErrorId -match '^(NoMatchingLogsFound|LogInfoUnavailable),') { throw $problem }
     }
+}
+
+function Get-WsfcStorageClass {
+    param([string]$Class)
+    Get-CimInstance -Namespace root/Microsoft/Windows/Storage -Query "SELECT * FROM $Class" -ErrorAction Stop
+}
+
+function ConvertTo-WsfcStorageId {
+    # An ObjectId names the subsystem first, and ends with the GUID of the object.
+    param([string]$ObjectId)
+    if ($ObjectId -cmatch '\{([0-9A-Fa-f-]{36})\}"?\z') { $Matches[1] } else { $ObjectId }
+}
+
+function ConvertTo-WsfcStorageRow {
+    # Once the module Storage is loaded, it covers the numbers of WMI with words.
+    param($Instance, [string]$ParentId)
+    $row = @{}
+    foreach ($property in $Instance.CimInstanceProperties) { $row[$property.Name] = $property.Value }
+    $row['Id'] = ConvertTo-WsfcStorageId $row['ObjectId']
+    $row['ParentId'] = $ParentId
+    $row['Instance'] = $Instance
+    $row
+}
+
+function Get-WsfcClusteredPool {
+    Get-WsfcStorageClass MSFT_StoragePool | ForEach-Object { ConvertTo-WsfcStorageRow $_ } |
+        Where-Object { $_['IsClustered'] -and -not $_['IsPrimordial'] }
+}
+
+function Get-WsfcStorageChild {
+    param($Parents, [string]$Class)
+    foreach ($parent in $Parents) {
+        Get-CimAssociatedInstance -InputObject $parent['Instance'] -ResultClassName $Class -ErrorAction Stop |
+            ForEach-Object { ConvertTo-WsfcStorageRow $_ $parent['Id'] }
+    }
+}
+
+function Get-WsfcPhysicalDisk {
+    # A lost disk is connected to no node, and one in a shared enclosure to several.
+    $names = @{}
+    foreach ($node in Get-WsfcStorageClass MSFT_StorageNode) { $names[$node.ObjectId] = $node.Name.Split('.')[0] }
+    $connected = @{}
+    foreach ($link in Get-WsfcStorageClass MSFT_StorageNodeToPhysicalDisk) {
+        if (-not $link.IsPhysicallyConnected) { continue }
+        $connected[(ConvertTo-WsfcStorageId $link.PhysicalDisk.ObjectId)] += @($names[$link.StorageNode.ObjectId])
+    }
+    foreach ($disk in Get-WsfcStorageChild @(Get-WsfcClusteredPool) MSFT_PhysicalDisk) {
+        $disk['Nodes'] = $connected[$disk['Id']]
+        $disk
+    }
+}
+
+function Get-WsfcStorageFault {
+    try { Get-HealthFault -ErrorAction Stop } catch [System.Management.Automation.CommandNotFoundException] {
+        Import-Module Storage -ErrorAction Stop  # Windows Server 2016
+        Get-WsfcStorageChild @(Get-WsfcClusteredPool) MSFT_StorageSubSystem | ForEach-Object { $_['Instance'] } |
+            Debug-StorageSubSystem -ErrorAction Stop
+    }
+}
+
+function Get-WsfcPool {
+    # Pools, virtual disks and repairs. -Disks: physical disks and faults instead, which can take minutes on a node that has
+    # just started. Health holds only while the nodes have the states in the table "members".
+    [CmdletBinding()]
+    param([switch]$Disks)
+    $ErrorActionPreference = 'Stop'
+    Write-WsfcBegin
+    Write-WsfcClass members MSCluster_Node Id, State
+    $blocks = [ordered]@{}
+    if ($Disks) {
+        $blocks.physical = {
+            Get-WsfcPhysicalDisk | Write-WsfcTable -Table physical -Columns Id, ParentId, FriendlyName, SerialNumber, HealthStatus,
+                OperationalStatus, Size, MediaType, Usage, PhysicalLocation, Nodes
+        }
+        $blocks.faults = {
+            Set-StrictMode -Off  # only Storage Spaces Direct has the Health Service
+            if (-not (Get-Cluster -ErrorAction Stop).S2DEnabled) { return }
+            Get-WsfcStorageFault | Write-WsfcTable -Table faults -Columns Reason, RecommendedActions,
+                FaultingObjectDescription, FaultingObjectLocation
+        }
+        return Write-WsfcAnswer $blocks
+    }
+    $storage = @{ Pools = @(); Spaces = @() }
+    $layout = 'ResiliencySettingName', 'NumberOfDataCopies', 'PhysicalDiskRedundancy', 'FaultDomainAwareness'
+    $blocks.pools = {
+        $storage.Pools = @(Get-WsfcClusteredPool)
+        $storage.Pools | Write-WsfcTable -Table pools -Columns Id, FriendlyName, HealthStatus, OperationalStatus, Size,
+            AllocatedSize, IsReadOnly
+    }
+    $blocks.spaces = {
+        $storage.Spaces = @(Get-WsfcStorageChild $storage.Pools MSFT_VirtualDisk)
+        $own = 'Id', 'ParentId', 'FriendlyName', 'HealthStatus', 'OperationalStatus', 'DetachedReason', 'Size', 'FootprintOnPool'
+        $storage.Spaces | Write-WsfcTable -Table spaces -Columns ($own + $layout)
+    }
+    $blocks.tiers = {
+        Get-WsfcStorageChild @($storage.Spaces | Where-Object { -not $_['ResiliencySettingName'] }) MSFT_StorageTier |
+            Write-WsfcTable -Table tiers -Columns (@('ParentId') + $layout)
+    }
+    $blocks.repairs = {
+        Get-WsfcStorageClass MSFT_StorageJob | ForEach-Object { ConvertTo-WsfcStorageRow $_ } |
+            Write-WsfcTable -Table repairs -Columns Id, Name, JobState, BytesProcessed, BytesTotal
+    }
+    $blocks.pooled = {
+        $query = "SELECT Id,Type FROM MSCluster_Resource WHERE Type='Physical Disk' OR Type='Storage Pool'"
+        Get-CimInstance -Namespace root/MSCluster -Query $query -ErrorAction Stop | ForEach-Object {
+            $name = if ($_.Type -eq 'Storage Pool') { 'PoolId' } else { 'VirtualDiskId' }
+            @{ ResourceId = $_.Id; Id = $script:Registry::GetValue("$script:Database\Resources\$($_.Id)\Parameters", $name, $null) }
+        } | Write-WsfcTable -Table pooled -Columns ResourceId, Id
+    }
+    Write-WsfcAnswer $blocks
 }
 
 function Stop-WsfcCall {
@@ -855,6 +1031,10 @@ $plans = @{
         @{Part = 'Storage'; Log = ''; Command = 'Get-WsfcSnapshot'; Parameters = @{Part = @('Storage')}}
         @{Part = 'Machines'; Log = ''; Command = 'Get-WsfcSnapshot'; Parameters = @{Part = @('Machines')}}
         @{Part = 'Moves'; Log = ''; Command = 'Get-WsfcSnapshot'; Parameters = @{Part = @('Moves')}}
+    )
+    pools = @(
+        @{Part = 'Pools'; Log = ''; Command = 'Get-WsfcPool'; Parameters = @{}}
+        @{Part = 'PoolDisks'; Log = ''; Command = 'Get-WsfcPool'; Parameters = @{Disks = $true}}
     )
     node = @(
         @{Part = 'Host'; Log = ''; Command = 'Get-WsfcMachine'; Parameters = @{}}
@@ -1197,6 +1377,7 @@ try {
     $running = @($nodes | Where-Object { $_.State -ne 1 })  # 1: down
     Write-Host "Reading the disks, and $($running.Count) of $($nodes.Count) nodes. Nodes that are down are left out..."
     $visits = @(Start-Visit cluster $env:COMPUTERNAME) + @($running | ForEach-Object { Start-Visit node $_.Name })
+    if (Get-Row $calls[0] resources | Where-Object { $_.Type -eq 'Storage Pool' }) { $visits += Start-Visit pools $env:COMPUTERNAME }
     Wait-Visit $visits
 
     Write-Host 'Writing the file...'
