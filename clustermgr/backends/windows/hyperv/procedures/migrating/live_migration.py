@@ -78,7 +78,7 @@ class Migration:
 
     async def follow(self, logs: MigrationLogs) -> str:
         """Return how the migration has ended. If it fails between two reads, only the logs may show that."""
-        check = Check(self.end, [self._before.id], self.reads)
+        check: Check[str | None] = Check(self.end, [self._before.id], self.reads)
         while (end := await self._run.watch(check)) in (NO_SIGN, OVERDUE):
             if has_own_errors(await logs.events()):
                 return STAYED
