@@ -41,7 +41,7 @@ def survival(state: State, pool: str, down: Collection[str], has_witness: bool) 
 class Resilience:
     """One pool with the drives that it lacks already. Retired drives hold nothing that it needs.
 
-    None stands for a pool about which nothing is known.
+    None means a pool about which nothing is known.
     """
 
     def __init__(self, state: State, pool: str | None) -> None:

@@ -25,7 +25,7 @@ async def wait_for_backups(
 ) -> None:
     """Return when `find` names no role directly after `read`. Raises Failed after the time limit, or Cancelled.
 
-    Only the beginning is stored, so that Hyper-V is asked again after a restart.
+    Only the beginning is stored, so that Hyper-V is queried again after a restart.
     """
     await read()
     while roles := find(run.state):

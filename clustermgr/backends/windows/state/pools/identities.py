@@ -1,4 +1,4 @@
-"""The ids of storage objects, and which cluster resources stand for them."""
+"""The ids of storage objects, and their cluster resources."""
 
 from collections.abc import Collection, Iterable, Iterator
 from uuid import NAMESPACE_OID, UUID, uuid5
