@@ -247,9 +247,10 @@ foreach ($diskFile in 'SQL [1].vhdx', 'a`b [x-z].vhdx', 'a`b.vhdx', 'a].vhdx', '
 }
 Test-Rows 'machine-generation-1' { Get-WsfcMachine -Id $Machines[1].Id }
 Test 'a version of Windows without TPM' 'True 0 MicrosoftWindows  , 0' {
-    Rename-Item Function:Get-VMSecurity Get-VMSecurity2
+    $usual = ${function:Get-VMSecurity}
+    Remove-Item Function:Get-VMSecurity
     $answer = @(Get-WsfcMachine -Id $Machines[0].Id | ForEach-Object { ConvertFrom-Json $_ })
-    Rename-Item Function:Get-VMSecurity2 Get-VMSecurity
+    ${function:global:Get-VMSecurity} = $usual
     "$(($answer | Where-Object { $_.table -eq 'options' }).rows[0]), $(@(($answer | Where-Object { $_.table -eq 'problems' }).rows).Count)"
 }
 function Get-Protector([int]$Seconds) {
