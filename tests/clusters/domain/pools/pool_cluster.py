@@ -34,7 +34,7 @@ def pool_cluster(layout="three-way-mirror", drives=(4, 4, 4, 4), has_witness=Tru
     return State.of(items)
 
 
-def changed(state, *ids, **fields):
+def changed(state, /, *ids, **fields):
     return State.of(replace(item, **fields) if item.id in ids else item for item in state.values())
 
 
