@@ -59,7 +59,8 @@ class WithKeptTags:
             await self.backend.submit(key, command)
 
     async def cancel(self, key: str) -> None:
-        await self.backend.cancel(key)
+        if not self._is_own(key):
+            await self.backend.cancel(key)
 
     async def ask(self, question: Question) -> Answer:
         return await self.backend.ask(question)
