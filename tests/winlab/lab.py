@@ -201,7 +201,8 @@ class Lab:
         for error_id, text in binding.check(steps):
             raise binding_error(steps[0][0], error_id or "RefusedByTestServer", text)
         texts = []
-        for item in output_of(self.nodes[node], steps) if self.nodes[node].is_answering() else [Pause(0)]:
+        asked = self.nodes[node]
+        for item in asked.distorted(steps, output_of(asked, steps)) if asked.is_answering() else [Pause(0)]:
             if isinstance(item, Error | Pause):
                 raise item if isinstance(item, Error) else TimeoutError(f"{node} does not answer")
             texts += [item] if isinstance(item, str) else []

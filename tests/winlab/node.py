@@ -135,7 +135,9 @@ class LabNode(Server):
 
     def respond(self, session: Session, steps: list[Step]) -> Iterable[Any]:
         self.calls.append(steps)
-        output = respond(self, session, steps)
+        return self.distorted(steps, respond(self, session, steps))
+
+    def distorted(self, steps: list[Step], output: Iterable[Any]) -> Iterable[Any]:
         for distort in self.distortions:
             output = distort(self, steps, output)
         return output

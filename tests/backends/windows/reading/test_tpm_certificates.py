@@ -43,7 +43,7 @@ def verdict(state):
     (machine,) = state.all(VirtualMachine)
     other = next(node.id for node in state.nodes() if node.id != machine.owner)
     found = can_run(state, state.find(Role, machine.id), other)
-    return " ".join((found.answer, *(reason.message.code for reason in found.reasons)))
+    return " ".join((found.answer, *(reason.message.code for reason in (*found.reasons, *found.missing))))
 
 
 def of_second(fault, value):
