@@ -29,10 +29,7 @@ from clustermgr.backends.simulator.nodes import (
     power,
     starting,
 )
-from clustermgr.backends.simulator.pools import events as pool_events
 from clustermgr.backends.simulator.pools import health as pools
-from clustermgr.backends.simulator.pools import maintenance_mode
-from clustermgr.backends.simulator.pools.building import claim_drives
 from clustermgr.backends.simulator.quorum import witness
 from clustermgr.backends.simulator.roles import (
     dependent_facts,
@@ -43,8 +40,16 @@ from clustermgr.backends.simulator.roles import (
     transfers,
 )
 from clustermgr.backends.simulator.roles.resources import FixedTimeResource
-from clustermgr.backends.simulator.storage import disk_commands, disk_repair, disk_states, volumes
+from clustermgr.backends.simulator.storage import (
+    disk_commands,
+    disk_repair,
+    disk_states,
+    maintenance_mode,
+    pool_events,
+    volumes,
+)
 from clustermgr.backends.simulator.storage.physical_disk import PhysicalDisk
+from clustermgr.backends.simulator.storage.pool_building import claim_drives
 from clustermgr.backends.simulator.storage.volumes import DISK_TYPE
 
 

@@ -6,8 +6,8 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
 from clustermgr.backends.simulator.nodes import power
 from clustermgr.backends.simulator.pools.drives import simulated_pools
-from clustermgr.backends.simulator.pools.events import pull_drive
 from clustermgr.backends.simulator.roles import failures, transfers
+from clustermgr.backends.simulator.storage.pool_events import pull_drive
 from clusters.domain.commands import ClearFault, InjectFault
 from clusters.domain.faults import OF_POOLS, Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault, Node, Resource

@@ -7,7 +7,7 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
 from clustermgr.backends.simulator.engine.records import Service
 from clustermgr.backends.simulator.nodes import power, starting
-from clustermgr.backends.simulator.pools.building import node_added
+from clustermgr.backends.simulator.storage.pool_building import node_added
 from clusters.domain.commands import AddNode, InjectFault
 from clusters.domain.editing import new_nodes
 from clusters.domain.faults import Fault, FaultType

@@ -8,8 +8,8 @@ from zlib import crc32
 
 from clustermgr.backends.simulator.cluster import building
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
-from clustermgr.backends.simulator.pools import building as pools
 from clustermgr.backends.simulator.pools.repairs import HISTORY
+from clustermgr.backends.simulator.storage import pool_building as pools
 from clustermgr.backends.simulator.storage.spare_disks import add_spare_disks
 from clusters.domain.items import Disk, Network, Node, Resource, Role
 from clusters.domain.states import DiskUse, NetworkUse, RoleType, WitnessKind

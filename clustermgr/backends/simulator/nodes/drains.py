@@ -4,11 +4,10 @@ from dataclasses import replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import Drain
-from clustermgr.backends.simulator.pools import maintenance_mode
 from clustermgr.backends.simulator.quorum import services
 from clustermgr.backends.simulator.roles import moves, role_changes, start_order, status, transfers
 from clustermgr.backends.simulator.roles.free_memory import free_capacity
-from clustermgr.backends.simulator.storage import ownership
+from clustermgr.backends.simulator.storage import maintenance_mode, ownership
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Node, Role

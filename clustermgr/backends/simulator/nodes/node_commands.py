@@ -14,9 +14,8 @@ from clustermgr.backends.simulator.nodes import (
     power,
     starting,
 )
-from clustermgr.backends.simulator.pools import maintenance_mode
 from clustermgr.backends.simulator.quorum import services, votes
-from clustermgr.backends.simulator.storage import ownership, volumes
+from clustermgr.backends.simulator.storage import maintenance_mode, ownership, volumes
 from clusters.domain import commands, quorum
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext, Check

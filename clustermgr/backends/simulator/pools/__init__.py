@@ -1,1 +1,1 @@
-"""Pools of Storage Spaces Direct: drives, outdated copies, repairs and storage maintenance mode."""
+"""Pools of Storage Spaces Direct: drives, outdated copies and repairs."""

@@ -3,10 +3,10 @@
 from dataclasses import replace
 
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.pools import building
 from clustermgr.backends.simulator.scenario.forms import object_id
 from clustermgr.backends.simulator.scenario.language import ScenarioError, ScenarioLine
 from clustermgr.backends.simulator.scenario.transcript import message_text
+from clustermgr.backends.simulator.storage import pool_building
 from clusters.domain.commands import Command, SetStorageMaintenance
 from clusters.domain.editing.new_clusters import pool_refusal
 from clusters.domain.items import Disk
@@ -27,10 +27,10 @@ def pool(engine: Engine, line: ScenarioLine) -> None:
     counts = [replace(line, values={"drives": text}).count("drives", 0, 2, MAX_DRIVES) for text in texts]
     if len(counts) not in (1, len(nodes)):
         raise ScenarioError(line.number, f"drives= needs one number, or one for each of the {len(nodes)} nodes")
-    added = building.add_pool(engine, line.word(0))
+    added = pool_building.add_pool(engine, line.word(0))
     for place, node in enumerate(nodes):
         sizes_mb = [line.size("size", "4000g")] * counts[place % len(counts)]
-        added = building.add_drives(engine, added, node, sizes_mb, line.count("cache", 0, maximum=MAX_DRIVES))
+        added = pool_building.add_drives(engine, added, node, sizes_mb, line.count("cache", 0, maximum=MAX_DRIVES))
 
 
 def put_into_pool(engine: Engine, line: ScenarioLine, disk: str, size_mb: int) -> None:
@@ -38,7 +38,7 @@ def put_into_pool(engine: Engine, line: ScenarioLine, disk: str, size_mb: int) -
     pools = engine.facts.all(StoragePool)
     if pools:
         layout = _layout(engine, line, len({drive.node for drive in engine.facts.all(PhysicalDisk)}))
-        filled = building.add_virtual_disk(engine, pools[0], disk, size_mb, layout, disk)
+        filled = pool_building.add_virtual_disk(engine, pools[0], disk, size_mb, layout, disk)
         if (filled.allocated_mb or 0) > (filled.size_mb or 0):
             raise ScenarioError(line.number, f"the pool is too small for {disk}; give it more drives= or size=")
     elif "layout" in line.values:
