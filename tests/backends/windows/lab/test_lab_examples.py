@@ -63,7 +63,7 @@ def test_the_lab_says_what_it_cannot_carry_out(name):
 
 def test_the_examples_for_a_pool_have_their_effects():
     lab = Lab.sized("2019", machines=1, pool="three-way-mirror")
-    lab.run("drain N2\nsettle")
+    lab.run("pause N2 drain\nsettle")
     for name, is_on in WITH_POOL.items():
         send_example(lab, name)
         assert bool(drives_in_maintenance(lab.engine.facts, "N2")) is is_on

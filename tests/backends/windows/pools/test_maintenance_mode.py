@@ -12,7 +12,7 @@ from tests.winlab.lab import Lab
 
 pytestmark = pytest.mark.simulation
 
-DRAINED = "drain N2\nsettle"
+DRAINED = "pause N2 drain\nsettle"
 POOL_SWITCHES = {
     "pool-rights": "pool-unread",
     "pool-statuses": "windows-storage-mode-undone",

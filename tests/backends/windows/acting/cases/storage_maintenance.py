@@ -12,7 +12,7 @@ def case(name, on, before=""):
         lambda facts: bool(drives_in_maintenance(facts, "N2")) is on,
         lambda console: bool(drives_in_maintenance(console.state, console.id(Node, "N2"))) is on,
         lab=lambda: Lab.sized("2019", nodes=4, machines=2, pool="three-way-mirror"),
-        before=f"drain N2\nsettle\n{before}",
+        before=f"pause N2 drain\nsettle\n{before}",
     )
 
 
