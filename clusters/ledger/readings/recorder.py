@@ -58,6 +58,7 @@ class Recorder:
         self._slots: dict[Key, int] | None = None
         self._minute: datetime | None = None  # the minute of `_rows`
         self._rows: list[Row] = []
+        self._latest: dict[Span, tuple[datetime, Row]] = {}  # the last means, which may be waiting to be written
         self._summed_up: dict[Span, datetime] = {}  # the start of the last longer time
 
     def start_if_due(self, now: datetime) -> bool:
@@ -96,7 +97,7 @@ class Recorder:
             self._forget([key for key in slots if key not in state])
             if self._minute is not None and self._rows:
                 means = replace(mean(self._rows), peaks=peaks.of_readings(self._rows))
-                self._save(HOUR.number(self._minute), self._minute, means)
+                self._save_means(HOUR, self._minute, means)
             self._minute = minute
             self._rows = []
             for span, parts in PARTS.items():
@@ -115,16 +116,20 @@ class Recorder:
         self._summed_up[span] = began
         samples = Sample.objects.filter(cluster_id=self._cluster_id, minute__range=parts.numbers)
         samples = samples.filter(at__gte=began, at__lt=began + span.step)
+        stored = samples.values_list("at", "body", "rates", "peaks")
+        found = {at: Row(*map(bytes, columns)) for at, *columns in stored}
+        if (latest := self._latest.get(parts)) and span.start(latest[0]) == began:
+            found.setdefault(*latest)
         # A slot may have belonged to another object until then.
         new = dict(Gauge.objects.filter(cluster_id=self._cluster_id, since__gt=began).values_list("slot", "since"))
         rows = [
-            without(Row(*map(bytes, columns)), [slot for slot, since in new.items() if at + parts.step <= since])
-            for at, *columns in samples.order_by("at").values_list("at", "body", "rates", "peaks")
+            without(found[at], [slot for slot, since in new.items() if at + parts.step <= since])
+            for at in sorted(found)
         ]
         if rows and span is WEEK:
             self._save(span.number(began), began, mean(rows), peaks.summary(rows))
         elif rows:
-            self._save(span.number(began), began, replace(mean(rows), peaks=peaks.of_means(rows)))
+            self._save_means(span, began, replace(mean(rows), peaks=peaks.of_means(rows)))
 
     def _forget(self, keys: Sequence[Key]) -> None:
         """Free the slots of objects that no longer exist."""
@@ -156,6 +161,10 @@ class Recorder:
             if not Ledger.objects.filter(cluster_id=self._cluster_id, term=self._term).exists():
                 raise LeaseLost
             yield
+
+    def _save_means(self, span: Span, at: datetime, row: Row) -> None:
+        self._latest[span] = at, row
+        self._save(span.number(at), at, row)
 
     def _save(self, number: int, at: datetime, row: Row, summary: bytes = b"") -> None:
         self._writes.add(_SAVE, number, at, row.use, row.rates, row.peaks, summary, self._cluster_id, self._term)

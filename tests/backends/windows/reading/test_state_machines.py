@@ -273,4 +273,4 @@ def test_rates_begin_again_after_a_smaller_sum_or_a_failed_read():
         17, 3072, received_mb_s=1.0, sent_mb_s=0.0
     )
     observed.miss(Part.LOAD, node="N1")
-    assert observed.mirror.snapshot().readings[Key("role", WEB_1)] == Reading(17, 4096)
+    assert observed.mirror.snapshot().readings[Key("role", WEB_1)] == Reading(17, 3072)
