@@ -90,7 +90,7 @@ class PatchedPool:
             if condition():
                 return
             self.step()
-        raise AssertionError(self.run)
+        raise AssertionError([(work.stage, work.storage_mode.phase, work.message) for work in self.run.nodes])
 
     def wait(self, minutes):
         end = self.engine.now + minutes * 60_000

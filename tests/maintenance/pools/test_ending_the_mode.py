@@ -30,14 +30,14 @@ def test_an_unattended_run_ends_the_mode_of_a_failed_node_and_continues(version,
 @pytest.mark.parametrize("fault", ["storage-maintenance-fails", "patch-fails"])
 def test_the_mode_is_off_while_a_person_decides_and_on_for_the_next_attempt(fault):
     pool = PatchedPool("2019", f"fail {fault} N1", ["N1"], unattended=False)
+    pool.until(lambda: in_mode(pool.engine))
     pool.until(lambda: pool.first.needs_person)
-    assert in_mode(pool.engine)
     pool.wait(2)
     assert not in_mode(pool.engine)
     pool.do("heal")
     pool.decide("retry", "N1")
     assert pool.finish() == ["N1"]
-    assert pool.commands[-4:] == procedure("2019")[1:]
+    assert pool.commands[-6:] == ["resume-node", *procedure("2019")]  # a paused node is not repaired
 
 
 @pytest.mark.parametrize(("version", "command"), STEPS)
@@ -115,6 +115,13 @@ def test_a_run_can_be_ended_although_the_cluster_does_not_respond():
     assert pool.incidents == ["patching-mode-unreachable"]
     pool.decide("end")
     assert (pool.run.has_ended, pool.first.storage_mode.phase) == (True, "left")
+
+
+def test_a_node_that_may_still_restart_is_not_resumed_for_its_repair():
+    pool = PatchedPool("2019")
+    pool.failing["patch-node"] = say("outcome-unknown")
+    pool.until(lambda: pool.incidents)
+    assert (pool.incidents, pool.commands) == (["patching-repair-too-long"], procedure("2019")[:-1])
 
 
 def test_only_a_person_resumes_a_node_that_may_still_restart():

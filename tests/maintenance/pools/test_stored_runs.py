@@ -20,6 +20,8 @@ from tests.maintenance.pools.patched_pool import NODES, VERSIONS, Invariants, in
 from tests.support.api_client import ApiClient
 from tests.support.responses import text
 
+pytestmark = pytest.mark.django_db(transaction=True)
+
 STEP = timedelta(seconds=45)
 
 
@@ -61,7 +63,7 @@ class Console:
                 self.restart()  # it was sent
             self.now += STEP
             self._observe()
-        raise AssertionError(self.run)
+        raise AssertionError([(work.stage, work.storage_mode.phase, work.message) for work in self.run.nodes])
 
     def _observe(self):
         self._backend._thread_work = None  # it belongs to the event loop of the previous step
@@ -91,6 +93,7 @@ def test_page_and_api_show_the_wait_for_the_repair(admin_user, admin_client, mon
     page = text(admin_client.get(f"/{console.path}/"))
     for words in ("Waiting for repair", "The run continues with N2 when all volumes", "The run waits at most until"):
         assert words in page
+    assert "B left" in page
     run = console.api.get(console.path).json()
     assert (run["status"], run["nodes"][0]["storage_maintenance"]) == ("running", "off")
     assert run["waits_for_storage_since"]

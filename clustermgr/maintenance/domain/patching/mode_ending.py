@@ -6,12 +6,14 @@ Drives that stay in the mode keep every volume degraded. So this also continues 
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from clustermgr.maintenance.domain.patching.repairs import WAITS
 from clustermgr.maintenance.domain.patching.requests import NEVER_SENT, RequestResult, Results, ending_token
 from clustermgr.maintenance.domain.patching.run import ENDED, RESTORED, NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.storage_mode import ModePhase, StorageMode
 from clusters.domain.items import Node
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.pools.maintenance_mode import drives_in_maintenance, needs_maintenance_step
+from clusters.domain.pools.settling import settling
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 
@@ -34,6 +36,16 @@ def follow_modes(run: Run, state: State, results: Results, now: datetime) -> Run
     return run
 
 
+def with_due_resumes(run: Run, state: State, now: datetime) -> Run:
+    """Resume the nodes whose pause holds up the repair that the run needs. One that is yet to restart begins again."""
+    for work in run.nodes:
+        if not run.is_held and _holds_up_repair(run, work, state):
+            waiting = work if work.stage in ENDED else work.at(PatchingStage.WAITING, now)
+            mode = replace(work.storage_mode.at(ModePhase.DUE), is_by_drain=True)
+            run = run.with_node(replace(waiting, storage_mode=mode, message=work.message))
+    return run
+
+
 def with_unreachable_modes(run: Run) -> Run:
     """Return the run of a cluster that does not respond. A user can then end it although a mode is open."""
     for work in run.nodes:
@@ -45,6 +57,17 @@ def with_unreachable_modes(run: Run) -> Run:
 
 def not_ended(work: NodeWork, why: Message) -> StorageMode:
     return replace(work.storage_mode, problem=say("patching-mode-not-ended", node=work.node, why=to_parameter([why])))
+
+
+def _holds_up_repair(run: Run, work: NodeWork, state: State) -> bool:
+    mode, node = work.storage_mode, state.find(Node, work.node)
+    if mode.is_open or mode.is_by_drain or work.needs_person or node is None or node.state not in IN_SERVICE:
+        return False
+    if work.stage is PatchingStage.STORAGE_MAINTENANCE and work.message.code == WAITS:
+        storage = settling(state)
+        return bool(storage.jobs) and not storage.is_repairing
+    has_failed = work.stage is PatchingStage.FAILED and work.message.code != "patching-ended-early"
+    return has_failed and mode.phase is ModePhase.OFF and not _may_restart(run, work)
 
 
 def _has_begun_after_backup(run: Run, work: NodeWork, state: State) -> bool:

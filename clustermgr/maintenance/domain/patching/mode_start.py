@@ -18,6 +18,7 @@ from clusters.domain.state import State
 def begun(run: Run, work: NodeWork, state: State, now: datetime, *, is_drained: bool) -> NodeWork:
     """Return the node at its first stage."""
     if needs_maintenance_step(state):
+        work = replace(work, storage_mode=replace(work.storage_mode, is_by_drain=False))
         return work.at(PatchingStage.STORAGE_MAINTENANCE if is_drained else PatchingStage.DRAINING, now)
     if has_direct_storage(state):
         work = replace(work, storage_mode=replace(work.storage_mode.at(ModePhase.ON), is_by_drain=True))

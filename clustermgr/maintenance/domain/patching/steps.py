@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from clustermgr.maintenance.domain.patching import mode_start, repairs, window
 from clustermgr.maintenance.domain.patching.lateness import held_for_delay, is_late, noted_as_active
-from clustermgr.maintenance.domain.patching.mode_ending import follow_modes, with_unreachable_modes
+from clustermgr.maintenance.domain.patching.mode_ending import follow_modes, with_due_resumes, with_unreachable_modes
 from clustermgr.maintenance.domain.patching.other_updating import held_back
 from clustermgr.maintenance.domain.patching.requests import (
     NEVER_SENT,
@@ -110,7 +110,7 @@ def _waits_for_backup(run: Run) -> bool:
 
 def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
     run = repairs.with_time_limit(_advance_nodes(run, state, results, now), now)
-    return follow_modes(run, state, results, now)
+    return with_due_resumes(follow_modes(run, state, results, now), state, now)
 
 
 def _advance_nodes(run: Run, state: State, results: Results, now: datetime) -> Run:

@@ -18,8 +18,8 @@ class ModePhase(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class StorageMode:
-    """`is_by_drain`: the drain starts the mode, and only resuming the node ends it. `attempt` numbers the requests to
-    end it. `problem` says why the run cannot end it now."""
+    """`is_by_drain`: only resuming the node returns its drives, because the drain has started the mode or holds up
+    their repair. `attempt` numbers the requests to end the mode. `problem` says why the run cannot end it now."""
 
     phase: ModePhase = ModePhase.UNUSED
     is_by_drain: bool = False

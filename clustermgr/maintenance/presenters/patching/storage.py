@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clustermgr.maintenance.domain.patching import repairs
@@ -13,6 +14,7 @@ from clusters.domain.pools.copies import why_drives_unknown
 from clusters.domain.pools.settling import settling
 from clusters.domain.state import State
 from clusters.models import Cluster
+from clusters.presenters.pools.repairs import RepairLine, present_repair
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
@@ -25,25 +27,36 @@ class StorageBanner:
 
     mark: StateMark
     text: str
+    pool_href: str
+    jobs: tuple[RepairLine, ...] = ()
     asks_at: datetime | None = None
+
+    @property
+    def ends_at(self) -> datetime | None:
+        """None until the estimate of every job is steady."""
+        ends = [job.ends_at for job in self.jobs]
+        return max(filter(None, ends), default=None) if all(ends) else None
 
 
 def storage_banner(cluster: Cluster, run: Run, state: State, names: Names) -> StorageBanner | None:
     """Return None unless the run waits for the storage."""
+    href = reverse("pools", args=[cluster.slug])
     if run.mode_problem:
         mark = StateMark("warn", "warn", _("Storage maintenance mode has not ended"))
-        return StorageBanner(mark, sentence(run.mode_problem, names))
+        return StorageBanner(mark, sentence(run.mode_problem, names), href)
     if run.storage_wait_since is None:
         return None
     storage = settling(state)
     why = sentence(storage.why or why_drives_unknown(state), names)
+    jobs = tuple(present_repair(cluster, job) for job in sorted(storage.jobs, key=lambda job: job.name))
     if run.is_held:
-        return StorageBanner(StateMark("warn", "warn", _("The storage is not ready")), why) if why else None
+        return StorageBanner(StateMark("warn", "warn", _("The storage is not ready")), why, href, jobs) if why else None
     if repairs.waiting_node(run) is None:
         return None
     word = _("Waiting for the state of the pool") if storage.is_unknown else _("Waiting for repair")
     asks_at = run.storage_wait_since + timedelta(hours=repairs.MAX_REPAIR_HOURS)
-    return StorageBanner(StateMark("queued", "work", word), f"{why} {_what_follows(run, names)}".strip(), asks_at)
+    text = f"{why} {_what_follows(run, names)}".strip()
+    return StorageBanner(StateMark("queued", "work", word), text, href, jobs, asks_at)
 
 
 def _what_follows(run: Run, names: Names) -> str:
