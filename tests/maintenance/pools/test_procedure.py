@@ -36,7 +36,7 @@ def test_a_person_gets_the_node_with_its_drives_in_the_mode(version):
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_a_node_that_was_drained_before_the_run_is_patched(version):
-    pool = PatchedPool(version, "pause N2\nsettle", ["N2", "N1"])
+    pool = PatchedPool(version, "pause N2 drain\nsettle", ["N2", "N1"])
     assert pool.finish() == ["N2", "N1"]
     assert pool.commands == (procedure(version) * 2)[1:]
 
@@ -90,7 +90,7 @@ def test_health_from_before_the_restart_ends_no_wait():
 
 
 def test_a_run_of_an_earlier_version_starts_the_mode_before_its_next_restart():
-    pool = PatchedPool("2019", "pause N1\nsettle", ["N1"])
+    pool = PatchedPool("2019", "pause N1 drain\nsettle", ["N1"])
     stored = codec.encode(pool.run.with_node(pool.first.at(PatchingStage.PATCHING, pool.engine.moment())))
     stored.pop("storage_wait_since", None)
     for field in ("storage_mode", "refused_at", "settled_at"):
