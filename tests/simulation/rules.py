@@ -140,7 +140,9 @@ def open_operations_are_in_progress(engine: Engine) -> Iterator[str]:
         task for change in (*engine.role_changes.values(), *engine.awaiting_providers.values()) for task in change.tasks
     }
     in_progress |= {
-        timer.partition(":")[2] for timer in engine.timeline.timers if timer.startswith(("start-", "returns:"))
+        timer.partition(":")[2]
+        for timer in engine.timeline.timers
+        if timer.startswith(("start-", "returns:", "backup-wait:"))
     }
     in_progress |= {str(engine.memo[timer]) for timer in engine.timeline.timers if timer.startswith("going-offline:")}
     in_progress |= {str(args[2]) for _, _, timer, what, args in engine.timeline.heap if what == "drained"}
