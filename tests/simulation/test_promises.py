@@ -39,6 +39,7 @@ from tests.simulation.weak_clusters import (
     suffer,
     weak_cluster,
 )
+from tests.simulation.weak_pools import weak_pool
 from tests.support.responses import text
 from vms.domain.balancing import movable
 from vms.domain.commands import LiveMigrate
@@ -48,6 +49,11 @@ SEEDS = [
     0,
     *(pytest.param(seed, marks=pytest.mark.simulation) for seed in IN_CI),
     *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(1, 120) if seed not in IN_CI),
+]
+FIRST_POOL = 1000
+SEEDS += [
+    pytest.param(FIRST_POOL + seed, marks=pytest.mark.simulation if seed < 4 else pytest.mark.storm)
+    for seed in range(60)
 ]
 ACTIONS = {Manner.DRAIN: "pause-drain", Manner.STOP: "stop-node", Manner.RESTART: "shut-down-node"}
 WORDS = {"yes": True, "no": False, "unknown": None}
@@ -163,14 +169,14 @@ class Promises:
             if not is_stuck and all(disk.owner != node for disk in drained.facts.all(Disk)):
                 observe(stored, drained.state())
                 page = self.browser.get(f"/clusters/ams/nodes/{node}")
-                is_unknown = re.search(r"does not read whether|is unknown", text(page))
+                is_unknown = re.search(r"is unknown", text(page))
                 answer = True if "SAFE TO REBOOT" in text(page) else None if is_unknown else False
                 yield "reboot", answer, not suffer(drained, Outage((node,), Manner.RESTART))[1]
 
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_promise_is_false(seed, cluster, alice, reader, tally):  # noqa: F811
-    engine = weak_cluster(seed)
+    engine = weak_cluster(seed) if seed < FIRST_POOL else weak_pool(seed)
     if seed % 3 == 1:
         begin_backup(engine, seed)
     observe(cluster, engine.state())

@@ -14,7 +14,7 @@ from clusters.domain.commands import InjectFault, PauseNode, ShutDownNode, StopN
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.placement.other_machines import other_machines
-from clusters.domain.pools.items import StoragePool
+from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.states import Priority
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.outage import Manner
@@ -27,14 +27,18 @@ GB = 1024
 def weak_cluster(seed):
     """Return the engine of a running cluster at rest, with up to three weaknesses."""
     chance = Random(seed)
-    lines = _setup(chance)
+    return weakened(_setup(chance), chance.sample(WEAKNESSES, chance.randint(0, 3)), chance)
+
+
+def weakened(lines, weaknesses, chance):
+    """Return the cluster of these lines, with those of the weaknesses that stop no role."""
     engine = runner.set_up(runner.Progress(VIRTUAL_MACHINES, VOCABULARY), parse(lines + "\n----\nok\n").blocks[0].lines)
-    for weaken in chance.sample(WEAKNESSES, chance.randint(0, 3)):
-        weakened = checkpoint.fork(engine)
-        weaken(weakened, chance)
-        settle(weakened)
-        if weakened.facts.cluster.has_quorum and serving(weakened) == serving(engine):
-            engine = weakened
+    for weaken in weaknesses:
+        later = checkpoint.fork(engine)
+        weaken(later, chance)
+        settle(later)
+        if later.facts.cluster.has_quorum and serving(later) == serving(engine):
+            engine = later
     settle(engine)
     return engine
 
@@ -84,6 +88,8 @@ def suffer(engine, outage):
         later.submit(f"{outage.manner}-{node}", COMMANDS[outage.manner](node))
     settle(later)
     facts = engine.facts
+    if outage.manner is not Manner.FAIL and _breaks_procedure(facts, outage.nodes):
+        return later, True
     if outage.manner is Manner.DRAIN:
         return later, any(later.facts.role_ids_on(node) for node in outage.nodes)
     lost = serving(engine) - serving(later)
@@ -105,6 +111,14 @@ def begin_backup(engine, seed):
     """It lasts for longer than `settle` runs by itself."""
     machine = _machine(engine, Random(seed))
     engine.submit("backup", InjectFault(Fault(FaultType.BACKUP, machine.id, (("minutes", "20"),))))
+
+
+def _breaks_procedure(facts, nodes):
+    """Microsoft lets the drives of a node leave only while all other nodes are there, and all volumes are healthy."""
+    volumes = facts.all(PoolVirtualDisk)
+    is_degraded = facts.all(StorageJob) or any(volume.status != ("ok",) for volume in volumes)
+    is_in_use = any(drive.node in nodes and drive.status == ("ok",) for drive in facts.all(PhysicalDisk))
+    return volumes and ((is_degraded and is_in_use) or any(node.state not in IN_SERVICE for node in facts.nodes()))
 
 
 COMMANDS = {
