@@ -1,9 +1,16 @@
-"""Settings that a cluster has, but that the console does not read. Their fields keep their defaults."""
+"""What a cluster has, but the console has not read. The fields of unread settings keep their defaults."""
 
 from clusters.domain.items import Disk, Resource, Role
+from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.values.traits import Trait
+
+OUTDATED = say("state-is-outdated")
+
+
+def is_marked_as_old(state: State) -> bool:
+    return OUTDATED in state.cluster.remarks
 
 
 def has_unread_owners(state: State, role: str) -> bool:

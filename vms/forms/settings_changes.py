@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.commands import Command
 from clusters.domain.state import State
-from clusters.domain.verdicts.age import OUTDATED, is_marked_as_old
+from clusters.domain.unread import OUTDATED, is_marked_as_old
 from clusters.domain.versions.features import not_in_version
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of

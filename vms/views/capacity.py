@@ -7,7 +7,7 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from clusters.domain.verdicts.age import is_marked_as_old
+from clusters.domain.unread import is_marked_as_old
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
 from clusters.views.visit import Visit

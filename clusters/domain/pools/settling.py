@@ -9,7 +9,7 @@ from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.pools.states import StorageHealth, StorageJobState
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState
-from clusters.domain.verdicts.age import OUTDATED, is_marked_as_old
+from clusters.domain.unread import OUTDATED, is_marked_as_old
 
 
 @dataclass(frozen=True, slots=True)

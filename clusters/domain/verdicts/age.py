@@ -3,11 +3,10 @@
 from dataclasses import replace
 
 from clusters.domain.items import key_of
-from clusters.domain.messages import say
 from clusters.domain.state import State
+from clusters.domain.unread import OUTDATED
 from clusters.domain.verdicts.verdict import Limit, unknown
 
-OUTDATED = say("state-is-outdated")
 OLD_DATA = unknown(Limit.DATA, OUTDATED)
 
 
@@ -15,7 +14,3 @@ def marked_as_old(state: State) -> State:
     """Return the last known state of a cluster that does not respond."""
     cluster = replace(state.cluster, remarks=(*state.cluster.remarks, OUTDATED))
     return state.with_changes([(key_of(cluster), cluster)])
-
-
-def is_marked_as_old(state: State) -> bool:
-    return OUTDATED in state.cluster.remarks

@@ -16,7 +16,8 @@ from clusters.domain.pools.resilience import Resilience, has_tie_breaker
 from clusters.domain.pools.settling import is_stopped, settling
 from clusters.domain.pools.states import StorageHealth
 from clusters.domain.state import State
-from clusters.domain.verdicts.age import OLD_DATA, is_marked_as_old
+from clusters.domain.unread import is_marked_as_old
+from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 

@@ -9,8 +9,9 @@ from clusters.domain.messages import say
 from clusters.domain.quorum import Ballot, QuorumResult
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind, WitnessState
+from clusters.domain.unread import is_marked_as_old
 from clusters.domain.values.tables import Rows
-from clusters.domain.verdicts.age import OLD_DATA, is_marked_as_old
+from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, unknown
 from clusters.domain.versions.windows_versions import windows_version

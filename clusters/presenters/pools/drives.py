@@ -12,8 +12,8 @@ from clusters.domain.items import Node
 from clusters.domain.pools.items import PhysicalDisk, StoragePool
 from clusters.domain.pools.states import StorageHealth
 from clusters.domain.state import State
+from clusters.domain.unread import is_marked_as_old
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.age import is_marked_as_old
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import FactTable, TableRow
 from clusters.presenters.pools import labels

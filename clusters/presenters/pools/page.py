@@ -11,7 +11,7 @@ from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.pools.settling import is_stopped, settling, unhealthy_volumes
 from clusters.domain.pools.states import StorageHealth, StorageStatus
 from clusters.domain.state import State
-from clusters.domain.verdicts.age import is_marked_as_old
+from clusters.domain.unread import is_marked_as_old
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.lists.definition import Cell

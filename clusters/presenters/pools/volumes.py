@@ -13,7 +13,7 @@ from clusters.domain.pools.items import PoolVirtualDisk, StoragePool
 from clusters.domain.pools.layouts import layout_name
 from clusters.domain.pools.states import Resiliency
 from clusters.domain.state import State
-from clusters.domain.verdicts.age import is_marked_as_old
+from clusters.domain.unread import is_marked_as_old
 from clusters.presenters.pools import labels
 from clusters.presenters.pools.repairs import RepairLine
 from clusters.presenters.words import states, values
