@@ -11,8 +11,8 @@ from enum import StrEnum
 from typing import Any
 
 from clusters.domain.commands import Command, PauseNode, Replay
+from clusters.domain.commands.latest_start import against_late_start
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.requests.latest_start import against_late_start
 from clusters.domain.values.delays import MAX_DELAY_MINUTES
 
 

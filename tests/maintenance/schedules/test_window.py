@@ -7,8 +7,8 @@ import pytest
 
 from clustermgr.maintenance.domain.patching.run import MaintenanceWindow
 from clusters.domain.commands import PatchNode, ShutDownNode
+from clusters.domain.commands.latest_start import TOO_LATE
 from clusters.domain.operations import Operation, Status, advance
-from clusters.domain.requests.latest_start import TOO_LATE
 from tests.maintenance.domain.test_patching import MINUTE, START
 from tests.maintenance.pools.patched_pool import NODES, VERSIONS, PatchedPool
 

@@ -16,13 +16,13 @@ from clustermgr.backends.windows.procedures.pool_health import read_pools
 from clustermgr.backends.windows.state.records import NO_RECORD
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.commands import Command
+from clusters.domain.commands.latest_start import against_late_start
 from clusters.domain.editing.disk_changes import WORKING
 from clusters.domain.items import Disk, Item, key_of
 from clusters.domain.messages import say
 from clusters.domain.placement.leaving_nodes import is_serving, stops_cluster
 from clusters.domain.requests import announced_stops
 from clusters.domain.requests.announced_stops import LEAVING, AnnouncedLoss, AnnouncedMachine
-from clusters.domain.requests.latest_start import against_late_start
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState
 

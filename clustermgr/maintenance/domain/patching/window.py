@@ -8,9 +8,9 @@ from clustermgr.maintenance.domain.patching.requests import RequestResult, Resul
 from clustermgr.maintenance.domain.patching.run import PREPARING, NodeWork, PatchingStage, Run, time_to_finish
 from clustermgr.maintenance.domain.patching.updates import separated
 from clusters.domain.commands import PauseNode
+from clusters.domain.commands.latest_start import TOO_LATE
 from clusters.domain.items import Node
 from clusters.domain.messages import say
-from clusters.domain.requests.latest_start import TOO_LATE
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 

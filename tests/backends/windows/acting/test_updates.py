@@ -10,10 +10,10 @@ from clustermgr.backends.windows.procedures import stop_gate
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, separated
 from clusters.domain.commands import PatchNode, PauseNode
+from clusters.domain.commands.latest_start import against_late_start
 from clusters.domain.items import Node
 from clusters.domain.log import Cause
 from clusters.domain.operations import Phase
-from clusters.domain.requests.latest_start import against_late_start
 from clusters.domain.states import NodeState
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.control import Control
