@@ -11,8 +11,10 @@ from clusters.models import Gauge, Sample
 
 
 def store_week(cluster_id: int, uses: Mapping[str, tuple[int, int]], now: datetime) -> None:
-    """`uses` has the processor in percent and the memory in MB, by role."""
+    """Replace the readings of the cluster. `uses` has the processor in percent and the memory in MB, by role."""
     times = [WEEK.start(now) - age * WEEK.step for age in range(WEEK.count, 0, -1)]
+    Gauge.objects.filter(cluster_id=cluster_id).delete()
+    Sample.objects.filter(cluster_id=cluster_id).delete()
     Gauge.objects.bulk_create(
         Gauge(cluster_id=cluster_id, kind="role", key=role, slot=slot, since=times[0]) for slot, role in enumerate(uses)
     )
