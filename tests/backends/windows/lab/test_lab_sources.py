@@ -230,6 +230,7 @@ def test_numbers_are_those_of_windows(numbers, enum, other_names):
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_every_scenario_gives_valid_tables_after_each_line(path):
     lab = Lab.scenario(path.read_text(encoding="utf-8"))
+    lab.engine.tables = lab.script.tables  # scenarios also expect the console's refusals
     for line in (line for block in lab.script.blocks for line in block.lines):
         lab.run([line])
         if line.verb != "expect":

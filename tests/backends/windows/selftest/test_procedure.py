@@ -7,6 +7,7 @@ from clustermgr.backends.windows.selftest.run import report
 from clustermgr.connections.presenters.self_test import TITLES
 from tests.backends.windows.connecting import StoredPassword
 from tests.backends.windows.selftest.running import codes, measure
+from vms.domain.items import VirtualMachine
 
 READ = "self-test-read"
 
@@ -14,6 +15,9 @@ READ = "self-test-read"
 @pytest.mark.slow
 async def test_healthy_cluster_passes_and_is_only_read(winlab):
     lab = winlab(nodes=2, machines=4, pool="two-way-mirror")
+    for machine in lab.engine.facts.all(VirtualMachine):
+        lab.engine.change(machine, has_tpm=True)
+    lab.publish()
     measurements = await measure(lab)
     found = codes(measurements)
     assert not report(measurements).has_failed
