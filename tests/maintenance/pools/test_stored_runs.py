@@ -12,7 +12,7 @@ from clustermgr.maintenance.services import patching
 from clustermgr.server.backend_table import create_simulator
 from clusters.domain import codec
 from clusters.domain.commands import ResumeNode, SetStorageMaintenance
-from clusters.ledger import lease
+from clusters.ledger import lease, processes
 from clusters.models import Ledger, Operation
 from clusters.operations import services
 from clusters.operations.controller import Controller
@@ -49,12 +49,12 @@ class Console:
         """Continue with nothing but the database."""
         self.now += timedelta(minutes=1)
         self._backend = create_simulator(self.cluster, lambda: self.now.timestamp())
-        term, cursor = lease.acquire(self.cluster.pk, "test", self.now), Ledger.objects.get().cursor
+        term, cursor = lease.acquire(self.cluster.pk, processes.own_name(), self.now), Ledger.objects.get().cursor
         self._controller = Controller(self.cluster.pk, self._backend, term, cursor, timezone.now)
         self._observe()
 
     def until(self, condition, kills=False):
-        for _ in range(400):
+        for _ in range(150):
             if condition(before := self.run):
                 return
             patching.step(self.row)
