@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.simulator.pools.repairs import STEP_MS
 from tests.history.observed_cluster import ObservedCluster, texts
 from tests.winlab.script import Script
 
@@ -16,9 +17,9 @@ def test_a_repair_is_shown_as_it_was(monkeypatch):
     run.advance(600)
     run.request("heal")
     for _ in range(6):
-        run.advance(15)
+        run.advance(STEP_MS // 1000)
     at, then = run.at, texts(run.page("pools/"), ("pools",))
     run.advance(1800)
-    assert "The repair ends at about" in then
+    assert "The repair ends at about" in " ".join(then)
     assert "All volumes are healthy." in run.page("pools/")
     assert texts(run.page("pools/", at), ("pools",)) == then

@@ -64,8 +64,9 @@ def present_pools(cluster: Cluster, disks: str = "") -> PoolsPage:
     repairs = {job: present_repair(cluster, job) for job in jobs if not is_unread(state, job.pool)}
     settled = settling(state)
     ends = [repairs[job].ends_at if job in repairs else None for job in settled.jobs]
+    no_pool = _("The cluster reports no storage pool.") if state.nodes() else _("The health of the storage is unknown.")
     return PoolsPage(
-        table=FactTable(_("Storage Pools"), heads, rows, _("The cluster reports no storage pool.")),
+        table=FactTable(_("Storage Pools"), heads, rows, no_pool),
         answer=_answer(state) if has_direct_storage(state) else None,
         why=sentence(settled.why, names),
         repaired_at=max(filter(None, ends)) if ends and all(ends) else None,

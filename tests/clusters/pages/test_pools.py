@@ -11,6 +11,7 @@ from clusters.domain.pools.estimates import estimated_end
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.pools.layouts import with_layout
 from clusters.domain.pools.states import StorageHealth, StorageJobState
+from clusters.operations.services import add_cluster
 from tests.history.observed_cluster import texts
 from tests.support import sample_cluster
 from tests.support.api_client import ApiClient
@@ -77,3 +78,8 @@ def test_only_steady_progress_gives_an_end(done, minutes):
     start, minute = sample_cluster.NOON, timedelta(minutes=1)
     seen = [(start + number * minute, replace(JOB, bytes_done=part * GB)) for number, part in enumerate(done)]
     assert estimated_end(seen) == (minutes and start + minutes * minute)
+
+
+def test_the_pools_of_a_cluster_that_never_responded_are_unknown(admin_client):
+    add_cluster("new", "New", "simulator")
+    assert "The health of the storage is unknown." in admin_client.get("/clusters/new/pools/").text

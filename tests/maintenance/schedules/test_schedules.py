@@ -12,7 +12,7 @@ from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.services import patching, scheduled_runs, schedules
 from clustermgr.maintenance.worker.runs import schedule_worker
 from clustermgr.server.backups import open_work, previous
-from clusters.ledger import clocks
+from clusters.ledger import clocks, lease
 from clusters.models import ApiToken, Approval, ApprovalRule, AuditEntry, Cluster, Grant, Operation, Source
 from clusters.operations.services import Refused
 
@@ -60,7 +60,8 @@ def test_a_window_has_one_run_although_two_processes_have_read_the_schedule(api,
     assert (step_at(days=7, hours=1), PatchingRun.objects.count()) == ([], 2)
 
 
-def test_only_the_process_that_controls_the_cluster_starts_the_run(api, monkeypatch):
+def test_only_the_process_that_controls_the_cluster_starts_the_run(api, cluster, monkeypatch):
+    assert lease.acquire(cluster.pk, "a-test", timezone.now())
     api.post(ADDRESS, BODY)
     monkeypatch.setattr(clocks, "present_time", lambda *_: OPENS)
     for process, count in (("another", 0), ("a-test", 1)):
@@ -148,7 +149,7 @@ def test_a_schedule_needs_the_second_person_once(api, superuser, client, step_at
         step_at(hours=hours)
         client.post(PAGE, {"node": "ams-hv01", "how": "restart", "delay": "schedule", **WINDOW})
     approval = Approval.objects.get()
-    assert "Every Saturday, from 22:00 to 04:00" in str(api.get(f"approvals/{approval.key}").json())
+    assert "Every Saturday, from 22:00 to 04:00" in str(api.get(f"clusters/ams/approvals/{approval.key}").json())
     with pytest.raises(Refused, match="schedule-needs-second-person"):
         deciding.skip(approval, root, "urgent", timezone.now())
     assert not PatchingSchedule.objects.exists()
