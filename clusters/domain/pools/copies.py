@@ -28,6 +28,8 @@ def hidden_damage(volume: PoolVirtualDisk, affected: Collection[str]) -> HiddenD
     """`affected` are the nodes that are known to lack copies now."""
     if volume.is_healthy or (affected and volume.outdated_on is not None):
         return HiddenDamage.NONE
+    if volume.is_nested and volume.outdated_on is not None:  # single drives are outdated, but no whole node
+        return HiddenDamage.POSSIBLE
     if not affected or volume.health is not StorageHealth.WARNING or StorageStatus.IN_SERVICE in volume.status:
         return HiddenDamage.LIKELY
     return HiddenDamage.NONE if volume.status == (StorageStatus.INCOMPLETE,) else HiddenDamage.POSSIBLE

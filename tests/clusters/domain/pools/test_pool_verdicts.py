@@ -32,11 +32,13 @@ from tests.support import small_cluster
 
 THREE = pool_cluster()
 TWO = pool_cluster("two-way-mirror")
+NESTED = pool_cluster("nested-mirror", drives=(4, 4))
 CASES = {
     "healthy": (TWO, "yes yes yes"),
     "a repair of two copies": (repairing(TWO), "no no no"),
     "a repair of three copies": (repairing(THREE), "unknown no no"),
     "a repair on a known node": (changed(repairing(THREE), "data", outdated_on=("N3",)), "yes no no"),
+    "a repair within a node": (changed(repairing(NESTED), "data", outdated_on=()), "unknown no no"),
     "rebalancing": (with_job(THREE, StorageJobState.RUNNING), "yes no no"),
     "an earlier job has failed": (with_job(THREE, StorageJobState.FAILED), "yes yes yes"),
     "its own drive is lost": (pulled(TWO, "N2-1"), "yes no no"),
