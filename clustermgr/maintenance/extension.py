@@ -5,7 +5,7 @@ from django.db.models.signals import post_save
 from clustermgr.maintenance import admin, live, words
 from clustermgr.maintenance.domain import log_downloads
 from clustermgr.maintenance.domain.patching.run import Run
-from clustermgr.maintenance.domain.patching.schedule import KIND, Schedule
+from clustermgr.maintenance.domain.patching.schedule import KIND, PatchingRoutine, Schedule
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 from clustermgr.maintenance.presenters.patching.handover import patching_section
@@ -34,7 +34,7 @@ EXTENSION = Extension(
         SCHEDULE_MODELS.plus(PatchingSchedule),
         CHANGING_ROWS.plus_new({KIND: PatchingSchedule}),
         OLD_ROWS.plus_new({"patching schedules": retention.old_schedules}),
-        *codec.classes_plus(Run, Schedule, Validation),
+        *codec.classes_plus(PatchingRoutine, Run, Schedule, Validation),
     ),
     rules=(
         UPDATING_REFUSALS.plus(patching.against_updating),
