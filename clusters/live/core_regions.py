@@ -34,9 +34,9 @@ from clusters.presenters.pages.handover import present_handover
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.pages.notices import notices
 from clusters.presenters.pages.overview import present_overview
+from clusters.presenters.pages.pools import present_pools
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import TreeItem, cluster_line, flatten, open_item
-from clusters.presenters.pools.page import present_pools
 
 
 def _details(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapping[str, Any] | None:

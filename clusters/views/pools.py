@@ -6,8 +6,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from clusters.domain.pools.items import PhysicalDisk
+from clusters.presenters.pages.pools import present_pools
 from clusters.presenters.pools.drives import drive_table
-from clusters.presenters.pools.page import present_pools
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.sheets import sheet_response
 from clusters.views.visit import Visit
