@@ -15,7 +15,7 @@ STORED_KINDS = (
     kind_plus(StoragePool, models.StoragePool, volatile=("allocated_mb",)),
     kind_plus(PoolVirtualDisk, models.PoolVirtualDisk),
     kind_plus(PhysicalDisk, models.PhysicalDisk),
-    kind_plus(StorageJob, models.StorageJob, volatile=("bytes_done",)),
+    kind_plus(StorageJob, models.StorageJob),  # the history of its progress gives the estimated end
     kind_plus(items.VolumeAccess, models.VolumeAccess),
     kind_plus(items.Witness, models.Witness),
     kind_plus(items.Role, models.Role, volatile=("progress",)),
