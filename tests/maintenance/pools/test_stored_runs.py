@@ -7,9 +7,11 @@ import pytest
 from asgiref.sync import async_to_sync
 from django.utils import timezone
 
+from clustermgr.backends.simulator import backend
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching
 from clustermgr.server.backend_table import create_simulator
+from clusters.contract.backend import Source
 from clusters.domain import codec
 from clusters.domain.commands import ResumeNode, SetStorageMaintenance
 from clusters.ledger import lease, processes
@@ -29,6 +31,7 @@ class Console:
     def __init__(self, version, nodes, user, monkeypatch):
         self.now, self.invariants, self.api = timezone.now(), Invariants(), ApiClient(user)
         monkeypatch.setattr(timezone, "now", lambda: self.now)
+        monkeypatch.setattr(backend, "Source", lambda name, at: Source(name, self.now))  # it reads the real clock
         size = {"profile": version, "nodes": 4, "machines": 4, "node_names": ",".join(NODES)}
         options = {"sample": "sized", "pool": "three-way-mirror", "began": "2026-01-05T08:00+00:00", **size}
         self.cluster = services.add_cluster("s2d", "S2D", "simulator", options)
