@@ -149,7 +149,7 @@ def test_the_settings_stay_after_an_error(alice: Client, nodes: list[str]) -> No
     entered = {"how": "restart", "at_once": "2", "unattended": "on", "return_minutes": "30", "delay": "8"}
     page = alice.post(PLAN, {**entered, "reason": "December"}).content.decode()
     chosen = re.findall(r'(?:name="(?:how|at_once)" value|name|value)="(\w+)" (?:checked|selected)', page)
-    assert chosen[-5:] == ["restart", "2", "unattended", "30", "8"]
+    assert chosen[chosen.index("restart") :][:5] == ["restart", "2", "unattended", "30", "8"]
     assert 'value="December"' in page
 
 
