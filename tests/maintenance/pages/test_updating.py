@@ -32,7 +32,7 @@ def cluster(db):
 
 def observe(cluster, updating, remarks=(HAS_ROLE,)):
     state = sample_windows.state(26100, read_only=False)
-    info = replace(state.cluster, updating=updating, remarks=remarks)
+    info = replace(state.cluster, updating=updating, remarks=remarks, properties=())  # no pool to wait for
     sample_windows.store(cluster, state.with_changes([(key_of(info), info)]), with_incident=False)
 
 
