@@ -6,7 +6,7 @@ from django.db import migrations, models
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("clusters", "0076_data_034d7cea"),
+        ("clusters", "0076_data_4eeca6d2"),
         ("vms", "0015_startup_memory"),
     ]
 
