@@ -55,7 +55,7 @@ def _left_later(engine: Engine, role: str) -> None:
             continue
         here = [hosted.id for hosted in engine.facts.roles_on(node.id)]
         if not here:
-            engine.stayed.pop(role)
+            engine.stayed.pop(role, None)
             engine.change(node, drain=DrainState.DRAINED, drain_done=node.drain_total, information=NOTHING)
         elif role not in here and (left := [other for other in here if other in engine.stayed]):
             engine.stayed.pop(role, None)

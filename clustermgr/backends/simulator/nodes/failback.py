@@ -66,7 +66,7 @@ def check_returned(engine: Engine, node: str, operation: str, *roles: str) -> No
         engine.report(operation, Phase.RUNNING, say("roles-return", done=done, total=len(roles)), done / len(roles))
         engine.after(CHECK_MS, f"returns:{operation}", "roles-return", node, operation, *roles)
         return
-    missing = [role for role in roles if engine.facts.role(role).owner != node]
+    missing = [role for role in roles if (found := engine.facts.find(Role, role)) and found.owner != node]
     if remark := backups.excused_from_failback([engine.facts.role(role) for role in missing]):
         engine.report(operation, Phase.SUCCEEDED, remark)
         return
