@@ -1,9 +1,9 @@
 """Drains a node between backups: it waits for those that run, and drains again if a new one has kept a machine."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from functools import partial
 
-from clustermgr.backends.windows.acting.checks import Check, View, existing
+from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.backup_waits import read_node, wait_for_backups
@@ -12,35 +12,34 @@ from clusters.domain.messages import say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
 
-LOCKED = 5960  # Win32
 MAX_DRAINS = 5
 STEPS = ("refusal", "drain", "resume", "resume ended", "drain again", "has begun")
 """Those of a drain that has failed."""
 
 
 async def drain_between_backups(run: Run, node: str, drain: Callable[[], Awaitable[None]]) -> None:
-    backed_up = set[str]()  # a short backup can be over when the drain ends
-
-    def note(view: View) -> None:
-        backed_up.update(role.id for role in view.state.roles_on(node) if role.backup)
-
     for number in range(1, MAX_DRAINS + 1):
         if not run.has_sent("drain"):
             was_paused = existing(run.state, Node, node).paused
             await wait_for_backups(run, partial(read_node, run, node), partial(_awaited, node, was_paused))
-        backed_up.clear()
         try:
-            async with run.following(Check(note)):
-                await drain()
+            await drain()
         except Failed as failed:
             if number == MAX_DRAINS or not _has_kept_roles(failed):
                 raise
             await read_node(run, node)
-            if not any(role.backup or role.id in backed_up for role in run.state.roles_on(node)):
+            if not any(role.backup or run.remembers(f"backup of {role.id}") for role in run.state.roles_on(node)):
                 raise
-            run.forget(*STEPS, f"{Node.kind} {node}")
+            run.forget(*STEPS, f"{Node.kind} {node}", *(f"backup of {role.id}" for role in run.state.roles_on(node)))
         else:
             return
+
+
+def note_backups(run: Run, staying: Iterable[Role]) -> None:
+    """Remember them, because a short backup can be over when the drain ends."""
+    for role in staying:
+        if role.backup:
+            run.remember(f"backup of {role.id}", lambda: True)
 
 
 def _awaited(node: str, was_paused: bool, state: State) -> list[Role]:
@@ -51,4 +50,5 @@ def _awaited(node: str, was_paused: bool, state: State) -> list[Role]:
 
 
 def _has_kept_roles(failed: Failed) -> bool:
-    return failed.win32 == LOCKED if isinstance(failed, Declined) else failed.message.code == "windows-drain-stopped"
+    """It is not documented whether Windows refuses the drain of a locked machine, or with which error."""
+    return isinstance(failed, Declined) or failed.message.code == "windows-drain-stopped"

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Fail
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE, require, unmet
-from clustermgr.backends.windows.procedures.nodes.backup_drains import drain_between_backups
+from clustermgr.backends.windows.procedures.nodes.backup_drains import drain_between_backups, note_backups
 from clustermgr.backends.windows.procedures.nodes.failbacks import is_moving, require_member, resume
 from clustermgr.backends.windows.procedures.nodes.update_task import require_task
 from clustermgr.backends.windows.reads import Read
@@ -118,6 +118,7 @@ def _outcome(run: Run, command: PauseNode, before: Node, view: View) -> str:
     """Return "" while the drain continues. Until it has begun, the status can be that of an earlier drain."""
     node = require_member(view, command.node)
     staying = _staying(view.state, command.node)
+    note_backups(run, staying)
     if node.drain is DrainState.DRAINING or (node.paused and any(map(is_moving, staying))):
         run.remember("has begun", lambda: True)
         share = node.drain_done / node.drain_total if node.drain_total else None

@@ -21,7 +21,7 @@ from vms.domain.commands import (
     LiveMigrate,
     MoveStorage,
 )
-from vms.domain.hardware import CheckpointType
+from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import VirtualMachine
 
 pytestmark = pytest.mark.simulation
@@ -59,8 +59,8 @@ def first(console):
 
 async def waiting(console, name):
     key = await console.begin(COMMANDS[name](console))
-    await console.until(lambda: console.tasks[key][-1].message == say("waits-for-backup", names="web"))
-    assert console.tasks[key][-1].phase is Phase.WAITING
+    await console.until(lambda: console.tasks[key][-1].phase is not Phase.RUNNING, step_s=1.0)
+    assert console.tasks[key][-1].message == say("waits-for-backup", names="web")
     return key
 
 
@@ -104,7 +104,8 @@ async def test_work_waits_for_a_backup_also_after_a_restart(lab, name, is_report
         ("storage", reads_node, "Move-VMStorage", 1),
     ],
 )
-async def test_a_backup_begins_in_the_middle(lab, name, is_due, cmdlet, calls):
+async def test_a_backup_begins_in_the_middle(name, is_due, cmdlet, calls):
+    lab = Lab.scenario(CLUSTER.replace("----", "vm other on=N1 memory=1g csv=vol2\n----"))
     async with controlled(lab) as console:
         back_up_before(console, is_due)
         key = await waiting(console, name)
@@ -135,7 +136,7 @@ async def test_a_backup_that_the_console_has_not_seen_refuses(lab, name):
             lab.run(BACKUP)
         task = await console.carry_out(COMMANDS[name](console))
     assert task.message == say("volume-is-backed-up" if name == "volume" else "being-backed-up", names="web")
-    assert not lab.commands.calls
+    assert len(lab.commands.calls) == lab.commands.count("Start-ClusterResource")  # of its configuration, to read it
 
 
 async def test_a_leftover_can_be_deleted_when_it_is_old_but_never_applied(lab):
@@ -149,8 +150,10 @@ async def test_a_leftover_can_be_deleted_when_it_is_old_but_never_applied(lab):
 
 
 @pytest.mark.parametrize(("kind", "phase"), [("unknown", Phase.SUCCEEDED), ("replica", Phase.FAILED)])
-async def test_the_type_decides(kind, phase):
-    lab = Lab.scenario(CLUSTER.replace("----", f"vm-checkpoint one type={kind}\n----"))
+async def test_the_type_decides(lab, kind, phase):
+    checkpoint = Checkpoint("one", "one", created_at=lab.engine.moment(), type=CheckpointType(kind))
+    lab.engine.change(lab.engine.facts.find(VirtualMachine, "web"), checkpoints=(checkpoint,))
+    lab.publish()
     async with controlled(lab) as console:
         assert first(console).type == kind
         assert (await console.carry_out(COMMANDS["delete"](console))).phase is phase
