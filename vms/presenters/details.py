@@ -124,7 +124,7 @@ def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
     notes = [Note(sentence(warning, subject.names), "", "warn") for warning in vm.warnings]
     notes += [*(Note("", sentence(remark, subject.names)) for remark in vm.remarks), *pending_notes(vm)]
     if backup := subject.item.backup:
-        notes.append(Note(str(BACKUP_STATES[backup]), str(BACKUP_NOTES[backup])))
+        notes.append(Note(f"{BACKUP_STATES[backup]}.", str(BACKUP_NOTES[backup])))
     if changes := drift_text(subject.item, subject.names):
         text = _("A later move may fail until the configuration is refreshed.")
         # Without a dialog, because the note already says what the cluster will adopt.

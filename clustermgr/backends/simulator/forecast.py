@@ -16,7 +16,7 @@ from clusters.domain.commands import Command, PauseNode
 from clusters.domain.log import Transition
 from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
-from clusters.domain.placement.backups import after_backups
+from clusters.domain.placement.backups import after_backups, drain_wait
 from clusters.domain.state import State
 
 MAX_FORECAST_MS = 1_800_000
@@ -31,6 +31,7 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     for spontaneous in ("life", "balance"):
         engine.timeline.stop(spontaneous)
     engine.random.seed(SEED)
+    waits = any(_drains(command) and drain_wait(engine.facts, command.subject.id) for command in commands)
     _skip_backups(engine)
     # Disks can be copied for hours. That work continues, and no other change waits for its end.
     copying = frozenset(job.task for job in engine.jobs.values())
@@ -45,7 +46,7 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     seconds = (ended - engine.moment(began - engine.now)) // timedelta(seconds=1)
     takes = say("forecast-takes", seconds=seconds) if settled else say("forecast-takes-longer", seconds=seconds)
     after = engine.state()
-    messages = (*_failures(engine, commands), *([takes] if seconds else []))
+    messages = (*_failures(engine, commands), *([takes] if seconds and not waits else []))
     return Answer(messages, after, transitions, baseline)
 
 

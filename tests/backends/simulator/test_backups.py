@@ -4,6 +4,7 @@ import pytest
 
 from clustermgr.backends.simulator.copies.from_state import engine_from_state
 from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.forecast import forecast
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario import runner
@@ -94,6 +95,13 @@ def test_a_presumed_backup_keeps_the_balancer_away_but_not_a_person(engine):
     assert say("backup-can-fail", names="web") in effects_of([LiveMigrate("web")], engine.state())
     engine.submit("task", LiveMigrate("web"))
     assert task_after(engine, 1).phase is Phase.SUCCEEDED
+
+
+def test_the_forecast_of_a_drain_promises_no_duration(engine):
+    back_up(engine, 600)
+    answer = forecast(engine, [PauseNode("N1")])
+    assert not answer.messages
+    assert not answer.state.roles_on("N1")
 
 
 def test_the_backup_in_a_copy_ends(engine):
