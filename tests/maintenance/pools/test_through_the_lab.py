@@ -28,10 +28,12 @@ async def patch(version, nodes, method, trouble):
         patching = PatchedLab(console, nodes, unattended=True, **{method: True})
 
         def position():
-            """Changes with each stage, and with each report of an operation."""
+            """Changes with each stage, and with each report of an operation, but not when one is requested again."""
             invariants.check(lab.engine)
             reports = tuple(
-                (key, task.message.code) for key in console.store.open for task in console.tasks.get(key, [])[-1:]
+                (command.name, task.message.code)
+                for key, command in console.store.open.items()
+                for task in console.tasks.get(key, [])[-1:]
             )
             return tuple((work.stage, work.storage_mode.phase) for work in patching.run.nodes), reports
 
