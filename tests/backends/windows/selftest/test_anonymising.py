@@ -48,6 +48,7 @@ def test_a_secret_in_any_column_is_replaced_unless_the_column_allows_its_form(se
             "FreeSpace", "TotalSize", "FileSize", "SizeOfSystemFiles", "MemoryUsage", "MemoryCapacity", "MemoryStartup",
             "MemoryMinimum", "MemoryMaximum", "UpTime", "OperationalStatus", "ReadBytesPersec", "WriteBytesPersec",
             "BytesReceivedPersec", "BytesSentPersec", "Timestamp_Sys100NS",
+            "AllocatedSize", "FootprintOnPool", "BytesProcessed", "BytesTotal",
         },
     }.get(secret, set())  # fmt: skip
     names = {table for table, column in columns if column == "Name" and anonymous(table, Name=secret)["Name"] == secret}
