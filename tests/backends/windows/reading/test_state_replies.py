@@ -217,9 +217,10 @@ def test_a_started_machine_is_read_after_one_two_and_five_minutes():
 def test_details_are_read_on_the_owner_while_it_is_in_service():
     observed = Observed().take_snapshot(calm())
     of_machine = [Read(part, "N1", machine=WEB_1_UUID) for part in (Part.MACHINE, Part.MACHINE_FILES)]
-    assert list(observed.mirror.details(WEB_1)) == [*of_machine, Read(Part.JOBS, "N1")]
+    unread_owners = Read(Part.GROUPS, groups=("web 1",))
+    assert list(observed.mirror.details(WEB_1)) == [*of_machine, unread_owners, Read(Part.JOBS, "N1")]
     observed.take(Part.CLUSTER, calm().change("nodes", "N1", State=1))
-    assert not observed.mirror.details(WEB_1)
+    assert list(observed.mirror.details(WEB_1)) == [unread_owners]
     assert not observed.mirror.details("nothing")
 
 
