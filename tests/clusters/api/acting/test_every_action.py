@@ -8,6 +8,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.items import ActiveFault, GroupSet, key_of
 from clusters.domain.messages import NOTHING
+from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.ledger import snapshots
 from clusters.models import Operation
@@ -18,10 +19,12 @@ MORE = (
     GroupSet("first", "first"),
     ActiveFault("power:ams-hv06", "power", "power", "ams-hv06"),
     UnclusteredDisk("spare", "Spare"),
+    PhysicalDisk("drive", "Drive"),
 )
 OBJECTS = {
     "node": "AMS-HV02", "role": "DC-01", "resource": "dc-01-vm", "disk": "CSV-01", "cluster": "hv-ams",
     "network": "Migration", "interface": "ams-hv02@net-1", "rule": "apart", "set": "first", "fault": "power:ams-hv06",
+    "physical-disk": "Drive",
 }  # fmt: skip
 ANSWERS = {
     "target": "AMS-HV04", "node": "AMS-HV04", "side": "AMS-HV04", "preferred_owners": "AMS-HV04",
