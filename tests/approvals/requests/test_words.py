@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import fields, replace
+from datetime import UTC, datetime
 
 import pytest
 from django.contrib.auth.models import User
@@ -32,6 +33,7 @@ from vms.domain.settings import READERS
 
 ALL = (*commands.COMMANDS, *machines.COMMANDS)
 NODE = "ams-hv06"
+LATEST = datetime(2027, 1, 9, 5, 45, tzinfo=UTC)
 SAMPLES = {
     AnswerKind.NODE: NODE,
     AnswerKind.NODES: NODE,
@@ -75,7 +77,8 @@ OF_PAGES = [
     commands.SetResource("dc-02-vm", (("possible_owners", "all"),)),
     commands.AddNode("HV07", 77, 77, "R760", "North", "2025", ("net-1",), False),
     commands.CreateRole("New", RoleType.FILE_SERVER, "Text", "FILES", "10.1.0.9", "csv-01", NODE, 0),
-    commands.PatchNode(NODE, 77),
+    commands.PatchNode(NODE, 77, not_after=LATEST),
+    commands.ShutDownNode(NODE, restart=True, not_after=LATEST),
     commands.ClearFault("power", NODE),
     machines.CreateCheckpoint("dc-02", memory=False),
 ]  # fmt: skip
