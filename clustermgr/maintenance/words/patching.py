@@ -71,8 +71,7 @@ STORAGE = {
         "The run could not end storage maintenance mode on %(node)s, and will try again. %(why)s"
     ),
     "patching-mode-until-resumed": lazy(
-        "The disks of %(node)s stay in storage maintenance mode while the node is paused. Check that the node will not "
-        "restart, then resume it."
+        "The volumes stay degraded while %(node)s is paused. Check that the node will not restart, then resume it."
     ),
 }
 

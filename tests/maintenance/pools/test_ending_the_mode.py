@@ -117,11 +117,20 @@ def test_a_run_can_be_ended_although_the_cluster_does_not_respond():
     assert (pool.run.has_ended, pool.first.storage_mode.phase) == (True, "left")
 
 
-def test_a_node_that_may_still_restart_is_not_resumed_for_its_repair():
-    pool = PatchedPool("2019")
+@pytest.mark.parametrize("nodes", [NODES[:1], NODES])
+def test_a_node_that_may_still_restart_is_not_resumed_for_its_repair(nodes):
+    pool = PatchedPool("2019", nodes=nodes)
+    pool.run = replace(pool.run, accepted_failures=1)
     pool.failing["patch-node"] = say("outcome-unknown")
     pool.until(lambda: pool.incidents)
-    assert (pool.incidents, pool.commands) == (["patching-repair-too-long"], procedure("2019")[:-1])
+    assert pool.incidents == ["patching-mode-until-resumed"]
+    pool.wait(125)
+    assert pool.incidents
+    assert pool.commands == procedure("2019")[:-1]
+    pool.failing.clear()
+    pool.do("resume N1")
+    pool.decide("resume")
+    assert pool.finish() == list(nodes[1:])
 
 
 def test_only_a_person_resumes_a_node_that_may_still_restart():

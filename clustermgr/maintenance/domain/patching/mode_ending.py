@@ -37,9 +37,12 @@ def follow_modes(run: Run, state: State, results: Results, now: datetime) -> Run
 
 
 def with_due_resumes(run: Run, state: State, now: datetime) -> Run:
-    """Resume the nodes whose pause holds up the repair that the run needs. One that is yet to restart begins again."""
+    """Resume the nodes whose pause holds up the repair that the run needs. One that is yet to restart begins again.
+
+    A failed node that may still restart keeps the run open, until a person resumes it.
+    """
     for work in run.nodes:
-        if not run.is_held and _holds_up_repair(run, work, state):
+        if not run.is_held and _holds_up_repair(work, state):
             waiting = work if work.stage in ENDED else work.at(PatchingStage.WAITING, now)
             mode = replace(work.storage_mode.at(ModePhase.DUE), is_by_drain=True)
             run = run.with_node(replace(waiting, storage_mode=mode, message=work.message))
@@ -59,7 +62,7 @@ def not_ended(work: NodeWork, why: Message) -> StorageMode:
     return replace(work.storage_mode, problem=say("patching-mode-not-ended", node=work.node, why=to_parameter([why])))
 
 
-def _holds_up_repair(run: Run, work: NodeWork, state: State) -> bool:
+def _holds_up_repair(work: NodeWork, state: State) -> bool:
     mode, node = work.storage_mode, state.find(Node, work.node)
     if mode.is_open or mode.is_by_drain or work.needs_person or node is None or node.state not in IN_SERVICE:
         return False
@@ -67,7 +70,7 @@ def _holds_up_repair(run: Run, work: NodeWork, state: State) -> bool:
         storage = settling(state)
         return bool(storage.jobs) and not storage.is_repairing
     has_failed = work.stage is PatchingStage.FAILED and work.message.code != "patching-ended-early"
-    return has_failed and mode.phase is ModePhase.OFF and not _may_restart(run, work)
+    return has_failed and mode.phase is ModePhase.OFF
 
 
 def _has_begun_after_backup(run: Run, work: NodeWork, state: State) -> bool:
