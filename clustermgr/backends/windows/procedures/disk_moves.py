@@ -64,8 +64,10 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
 
 
 async def _refuse_backups(run: Run, volume: str) -> datetime:
-    await read_volumes(run, {volume})
+    unread = await read_volumes(run, {volume})
     refuse(backups.against_moving_volume(run.state, volume))
+    if unread:
+        raise Failed(say("volume-backups-unread", nodes=",".join(unread)))
     return datetime.now(UTC)
 
 

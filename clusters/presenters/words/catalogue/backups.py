@@ -15,6 +15,10 @@ BACKUPS = {
         "A backup of %(names)s is using this volume. A move could take the volume offline. Try again when the backup "
         "has ended."
     ),
+    "volume-backups-unread": lazy(
+        "Hyper-V on %(nodes)s did not report whether a backup is using this volume. A move during a backup could take "
+        "the volume offline. Check Hyper-V there, then try again."
+    ),
     "backup-can-fail": lazy("The running backup of %(names)s can fail."),
     "stays-during-backup": lazy("Not failed back because of a backup: %(names)s."),
     "backup-needs-machine": lazy("Choose a virtual machine for the backup."),

@@ -139,6 +139,18 @@ async def test_a_backup_that_the_console_has_not_seen_refuses(lab, name):
     assert len(lab.commands.calls) == lab.commands.count("Start-ClusterResource")  # of its configuration, to read it
 
 
+@pytest.mark.parametrize("failing", ["Get-WsfcSnapshot", "machines"])
+async def test_a_volume_moves_only_after_the_nodes_of_its_machines_have_answered(lab, failing):
+    lab.run("live-migrate web to=N2\nsettle")
+    async with controlled(lab) as console:
+        lab.nodes["N2"].failing = (failing,)
+        task = await console.carry_out(COMMANDS["volume"](console))
+        assert task.message == say("volume-backups-unread", nodes=console.id(Node, "N2"))
+        assert not lab.commands.calls
+        lab.nodes["N2"].failing = ()
+        assert (await console.carry_out(COMMANDS["volume"](console))).phase is Phase.SUCCEEDED
+
+
 async def test_a_leftover_can_be_deleted_when_it_is_old_but_never_applied(lab):
     lab.run("fail backup-leftover web hours=11")
     async with controlled(lab) as console:
