@@ -11,7 +11,16 @@ from clustermgr.backends.simulator.scenario import runner
 from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.actions.command_risks import effects_of
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.commands import InjectFault, MoveDisk, MoveRole, PauseNode, ResumeNode, StopNode, StopRole
+from clusters.domain.commands import (
+    InjectFault,
+    MoveDisk,
+    MoveRole,
+    PauseNode,
+    ResumeNode,
+    SetResource,
+    StopNode,
+    StopRole,
+)
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
@@ -30,6 +39,7 @@ vm web on=N1 memory=4g csv=vol1
 ----
 ok
 """
+ONLY_N1 = (("possible_owners", "N1"),)
 WAITING = [PauseNode("N1"), PauseNode("N3"), MoveStorage("web", "vol2"), EvacuateVolume("vol1")]
 
 
@@ -117,3 +127,13 @@ def test_only_the_offline_action_turns_off_a_locked_guest(engine):
     engine.submit("task", SetOfflineAction("web", OfflineAction.SHUT_DOWN))
     commands = MoveRole("web"), StopRole("web"), ShutDownMachine("web"), LiveMigrate("web"), MoveRole("a")
     assert [command for command in commands if LOCKED_GUEST in effects_of([command], engine.state())] == [*commands[:2]]
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+def test_only_a_risk_that_arises_during_the_wait_stops_a_drain(engine, is_new):
+    back_up(engine, 1)
+    steps = [("task", PauseNode("N1")), ("pin", SetResource(engine.facts.resources_of("a")[0].id, ONLY_N1))]
+    for key, command in steps if is_new else reversed(steps):
+        engine.submit(key, command)
+    assert (task_after(engine, 2).message.code == "drain-has-new-risks") is is_new
+    assert engine.facts.node("N1").paused is not is_new

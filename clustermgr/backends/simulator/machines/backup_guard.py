@@ -11,6 +11,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
 from clusters.domain.placement import backups
 from clusters.domain.requests.announced_stops import movable_roles
+from clusters.domain.verdicts.delayed_drains import against_delayed_drain, risks_of_drain
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import MoveStorage
 
@@ -24,16 +25,21 @@ def holds(engine: Engine, key: str, command: Command) -> bool:
         engine.finish(key, reason)
         return True
     if roles := _awaited(engine, command):
-        check(engine, key, json.dumps(codec.encode(command)), engine.now + MAX_WAIT_MS, _is_paused(engine, command))
+        risks = risks_of_drain(engine.facts, command) if isinstance(command, PauseNode) else ()
+        text = json.dumps([codec.encode(command), risks])
+        check(engine, key, text, engine.now + MAX_WAIT_MS, _is_paused(engine, command))
     return bool(roles)
 
 
 def check(engine: Engine, key: str, text: str, until: int, was_paused: bool) -> None:
     """Timer: carry out a waiting command if its backups have ended."""
-    command = codec.decode(json.loads(text))
+    encoded, risks = json.loads(text)
+    command = codec.decode(encoded)
     roles = _awaited(engine, command)
     if was_paused and not _is_paused(engine, command):  # resuming a node ends its drain
         engine.report(key, Phase.CANCELLED, say("cancelled-by-user"))
+    elif not roles and isinstance(command, PauseNode) and (why := against_delayed_drain(engine.facts, command, risks)):
+        engine.finish(key, why)
     elif not roles:
         engine.report(key, Phase.RUNNING)
         engine.carry_out(key, command)

@@ -10,6 +10,7 @@ BACKUPS = {
     "backup-lasts-too-long": lazy(
         "The backup of %(names)s has not ended within %(hours)s hours. Check the backup program, then try again."
     ),
+    "drain-has-new-risks": lazy("The drain was stopped, because the cluster changed during the backup. %(why)s"),
     "being-backed-up": lazy("A backup of %(names)s is in progress. Try again when it has ended."),
     "volume-is-backed-up": lazy(
         "A backup of %(names)s is using this volume. A move could take the volume offline. Try again when the backup "

@@ -7,21 +7,25 @@ from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.backup_waits import read_node, wait_for_backups
+from clusters.domain.commands import PauseNode
 from clusters.domain.items import Node, Role
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
+from clusters.domain.verdicts.delayed_drains import against_delayed_drain, risks_of_drain
 
 MAX_DRAINS = 5
+RISKS = "risks before the wait"
 STEPS = ("refusal", "drain", "resume", "resume ended", "drain again", "has begun")
 """Those of a drain that has failed."""
 
 
-async def drain_between_backups(run: Run, node: str, drain: Callable[[], Awaitable[None]]) -> None:
+async def drain_between_backups(run: Run, command: PauseNode, drain: Callable[[], Awaitable[None]]) -> None:
+    node = command.node
     for number in range(1, MAX_DRAINS + 1):
         if not run.has_sent("drain"):
             was_paused = existing(run.state, Node, node).paused
-            await wait_for_backups(run, partial(read_node, run, node), partial(_awaited, node, was_paused))
+            await wait_for_backups(run, partial(read_node, run, node), partial(_awaited, run, command, was_paused))
         try:
             await drain()
         except Failed as failed:
@@ -42,10 +46,22 @@ def note_backups(run: Run, staying: Iterable[Role]) -> None:
             run.remember(f"backup of {role.id}", lambda: True)
 
 
-def _awaited(node: str, was_paused: bool, state: State) -> list[Role]:
+def new_risks(run: Run, command: PauseNode, state: State) -> Message:
+    """Return why a drain that has waited must not begin, or NOTHING."""
+    return against_delayed_drain(state, command, _accepted(run, command, state)) if run.remembers(RISKS) else NOTHING
+
+
+def _accepted(run: Run, command: PauseNode, state: State) -> tuple[str, ...]:
+    return run.remember(RISKS, partial(risks_of_drain, state, command))
+
+
+def _awaited(run: Run, command: PauseNode, was_paused: bool, state: State) -> list[Role]:
+    node = command.node
     roles = backups.holding_node(state, node)
     if roles and was_paused and not existing(state, Node, node).paused:
         raise Cancelled(say("windows-drain-resumed"))
+    if roles:
+        _accepted(run, command, state)
     return roles
 
 

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Fail
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE, require, unmet
-from clustermgr.backends.windows.procedures.nodes.backup_drains import drain_between_backups, note_backups
+from clustermgr.backends.windows.procedures.nodes.backup_drains import drain_between_backups, new_risks, note_backups
 from clustermgr.backends.windows.procedures.nodes.failbacks import is_moving, require_member, resume
 from clustermgr.backends.windows.procedures.nodes.update_task import require_task
 from clustermgr.backends.windows.reads import Read
@@ -36,14 +36,14 @@ async def pause_node(run: Run, command: PauseNode) -> None:
     if command.before_updates:
         await run.step("update task", partial(require_task, run, command.node))
     if command.drain:
-        await drain_between_backups(run, command.node, partial(pause, run, command))
+        await drain_between_backups(run, command, partial(pause, run, command))
     else:
         await pause(run, command)
 
 
 async def pause(run: Run, command: PauseNode) -> None:
     """Raises Failed if roles stay although they should leave, or Cancelled. The node is paused then, too."""
-    await require(run, partial(_refusal, command))
+    await require(run, lambda state: _refusal(command, state) or new_risks(run, command, state))
     before = run.original(Node, command.node)
     if not command.drain:
         if not before.paused:

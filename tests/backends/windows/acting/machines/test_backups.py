@@ -178,3 +178,16 @@ async def test_a_backup_does_not_fail_the_failback(lab):
         await console.read_everything()
         task = await console.carry_out(ResumeNode(console.id(Node, "N1")))
     assert (task.phase, task.message) == (Phase.SUCCEEDED, say("stays-during-backup", names="web"))
+
+
+async def test_a_drain_is_judged_again_after_the_wait():
+    lab = Lab.scenario(CLUSTER.replace("csv vol1", "node N3 memory=8g\ncsv vol1").replace("memory=1g", "memory=16g"))
+    async with controlled(lab) as console:
+        await console.read_everything()
+        lab.run(BACKUP)
+        key = await waiting(console, "drain")
+        await console.restart()
+        await console.read_everything()
+        lab.run("pause N2\nheal")
+        assert (await console.end(key)).message.code == "drain-has-new-risks"
+    assert not lab.commands.calls
