@@ -11,7 +11,7 @@ from asgiref.sync import async_to_sync
 from django.db import transaction
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.mode_ending import not_ended
+from clustermgr.maintenance.domain.patching.mode_ending import not_ended, with_mode_warning
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
 from clustermgr.maintenance.domain.patching.requests import Request, RequestResult, requests
 from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, Run
@@ -249,7 +249,7 @@ def _request(row: PatchingRun, run: Run, results: Mapping[str, RequestResult]) -
             RUNS.request(row, request.command, request.token)
             RUNS.change(row, partial(_with_message, request=request, message=NOTHING))
         except Denied:
-            RUNS.change(row, partial(_paused_for, why=requesters.why_not(row)))
+            RUNS.change(row, partial(_paused_for, why=with_mode_warning(run, requesters.why_not(row))))
             return
         except Refused as refused:
             # Another operation uses the node. The next step tries again.

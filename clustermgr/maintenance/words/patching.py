@@ -70,6 +70,10 @@ STORAGE = {
     "patching-mode-not-ended": lazy(
         "The run could not end storage maintenance mode on %(node)s, and will try again. %(why)s"
     ),
+    "patching-mode-stays": lazy(
+        "%(why)s Do this soon: the disks of %(node)s may still be in storage maintenance mode, which keeps the volumes "
+        "degraded."
+    ),
     "patching-mode-until-resumed": lazy(
         "The volumes stay degraded while %(node)s is paused. Check that the node will not restart, then resume it."
     ),

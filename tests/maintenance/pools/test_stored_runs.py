@@ -124,3 +124,24 @@ def test_the_report_names_a_node_that_a_person_has_left_in_the_mode(admin_user, 
     console.until(lambda run: run.nodes[0].stage == "patching")
     patching.decide(console.row, "end", "", admin_user, console.engine.moment())
     assert "Resume N1 soon." in text(admin_client.get(f"/{console.path}/"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", ["2019", "2025"])
+def test_a_run_without_rights_reports_the_mode_and_ends_it_for_another_operator(
+    version, admin_user, admin_client, django_user_model, monkeypatch
+):
+    starter = django_user_model.objects.create_superuser("starter")
+    console = Console(version, NODES[:1], starter, monkeypatch)
+    console.until(lambda run: run.nodes[0].has_left)
+    django_user_model.objects.filter(pk=starter.pk).update(is_active=False)
+    console.row = PatchingRun.objects.get()
+    console.until(lambda run: run.paused)
+    assert in_mode(console.engine)
+    assert list(patching.waiting_runs(console.cluster.pk))
+    page = text(admin_client.get(f"/{console.path}/"))
+    assert "Do this soon: the disks of N1 may still be in storage maintenance mode" in page
+    patching.decide(console.row, "resume", "", admin_user, console.engine.moment())
+    console.row = PatchingRun.objects.get()
+    console.until(lambda run: run.nodes[0].storage_mode.phase == "off")
+    assert not in_mode(console.engine)

@@ -62,6 +62,12 @@ def not_ended(work: NodeWork, why: Message) -> StorageMode:
     return replace(work.storage_mode, problem=say("patching-mode-not-ended", node=work.node, why=to_parameter([why])))
 
 
+def with_mode_warning(run: Run, why: Message) -> Message:
+    """Return why the run may request nothing, and the node whose mode it therefore cannot end."""
+    node = next((work.node for work in run.nodes if work.storage_mode.is_open), "")
+    return say("patching-mode-stays", node=node, why=to_parameter([why])) if node else why
+
+
 def _holds_up_repair(work: NodeWork, state: State) -> bool:
     mode, node = work.storage_mode, state.find(Node, work.node)
     if mode.is_open or mode.is_by_drain or work.needs_person or node is None or node.state not in IN_SERVICE:
