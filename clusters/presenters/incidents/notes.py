@@ -3,11 +3,13 @@
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
+from clusters.domain.items import Node
 from clusters.domain.keys import Key
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster, Incident
-from clusters.presenters.current_state import state_of
+from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.incidents.texts import incident_title, restarted_text, unsettled_text
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.past_records import open_incidents
@@ -16,7 +18,7 @@ from clusters.presenters.past_records import open_incidents
 def incident_notes(cluster: Cluster, subject: Key, without: RuleCode | None = None) -> tuple[Note, ...]:
     """Return a note with a link for each open incident of this object, except those of the rule `without`."""
     rows = open_incidents(cluster, Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id))
-    return tuple(_note(cluster, row) for row in rows if row.rule != without)
+    return tuple(_note(cluster, row) for row in rows if row.rule != without and not _is_unnoticed(cluster, row))
 
 
 def incident_address(cluster: Cluster, subject: Key, rule: RuleCode) -> str:
@@ -24,6 +26,14 @@ def incident_address(cluster: Cluster, subject: Key, rule: RuleCode) -> str:
     rows = Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id, rule=rule)
     row = next(iter(open_incidents(cluster, rows)), None)
     return reverse("incident", args=[cluster.slug, row.pk]) if row else ""
+
+
+def _is_unnoticed(cluster: Cluster, row: Incident) -> bool:
+    """Return whether the page shows a moment after a node's last heartbeat, at which it still counted as up."""
+    if moment_of(cluster) is None or family(row.rule) != family(RuleCode.NODE_DOWN):
+        return False
+    incident, node = incident_of(row), state_of(cluster).find(Node, row.key)
+    return incident.is_observed and not incident.cause_ended_at and node is not None and node.state in IN_SERVICE
 
 
 def _note(cluster: Cluster, row: Incident) -> Note:
