@@ -89,10 +89,10 @@ def test_placement_disables_changes_with_the_reason(alice, cluster, read_only):
     assert {refused in button for button in buttons} == {read_only}
 
 
-def test_settings_of_a_machine_cannot_be_applied_and_say_why(alice):
+def test_settings_of_a_machine_except_tags_cannot_be_applied_and_say_why(alice):
     page = text(alice.get(f"/clusters/ams/settings/{IDS[READ_MACHINE]}"))
     assert 'name="seen-notes"' in page
-    assert not [name for name in Fields(page).values if name.startswith("seen-")]
+    assert [name for name in Fields(page).values if name.startswith("seen-")] == ["seen-tags"]
     assert "The console has read-only access to this cluster." in page
 
 
