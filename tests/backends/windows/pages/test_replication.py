@@ -31,6 +31,6 @@ def test_the_pages_show_type_name_and_state(twins_after):
     machine = next(role for role in twins.follower.state.all(Role) if role.name == "VM-0001")
     for part in ("Primary", "Replication has stopped after an error.", "Replication health: critical"):
         assert part in text(f"roles/{machine.id}")
-    assert console.incidents() == [("replication", "VM-0001", True, 0)]
+    assert console.incidents() == [("pool-failed", "Pool1", True, 0), ("replication", "VM-0001", True, 0)]
     incident = Incident.objects.get(cluster=console.cluster, rule="replication")
     assert "The replication of VM-0001 does not work" in text(f"incidents/{incident.pk}/")
