@@ -60,7 +60,7 @@ def too_new(console):
         commands.SetWitness(WitnessKind.CLOUD, account="store"), commands.AddAffinityRule("a", ()),
         commands.SetAffinityRule("a", ()), commands.RemoveAffinityRule("a"), commands.AddStartSet("a", ()),
         commands.ChangeStartSet("a", ()), commands.RemoveStartSet("a"), CreateCheckpoint(role, memory=False),
-        SetMachine(role, (("secure_boot", "uefi-authority"),)),
+        SetMachine(role, (("secure_boot", "uefi-authority"),)), commands.SetStorageMaintenance(node, on=True),
     )  # fmt: skip
 
 
@@ -70,7 +70,7 @@ async def test_what_an_old_version_cannot_do_is_refused_before_anything_is_chang
         codes = {command.name: await refusal(console, command) for command in too_new(console)}
     assert codes.keys() == {line["command"] for line in PIPELINES["commands"] if line["since"] > "2012R2"}
     others = {code for code in codes.values() if not code.endswith("-not-in-version")}
-    assert others == {"windows-no-quarantine", "checkpoint-needs-memory"}
+    assert others == {"windows-no-quarantine", "checkpoint-needs-memory", "no-storage-pool"}
 
 
 @pytest.mark.simulation
