@@ -8,6 +8,7 @@ import fcntl
 import logging
 import os
 import sqlite3
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
@@ -15,6 +16,9 @@ from django.core.management.base import CommandError
 from django.db import DatabaseError, connection
 
 log = logging.getLogger(__name__)
+
+PASSING_SECONDS = 1.0
+"""PostgreSQL briefly lists connections that have just ended, and new ones of this process without their name."""
 
 
 def mark_in_use() -> None:
@@ -33,6 +37,8 @@ def mark_in_use() -> None:
 def exclusive_use() -> Iterator[None]:
     """Ensure that no console uses the database. With SQLite, none can start inside the block. Raises CommandError."""
     if connection.vendor != "sqlite":
+        if _other_programs():
+            time.sleep(PASSING_SECONDS)
         if programs := _other_programs():
             raise CommandError(f"Other programs use the database: {programs}. Stop them, then restore.")
         yield
