@@ -25,13 +25,13 @@ BUSY_HANGS = 0.5  # share of guests that use all their processor when they do no
 READS_PER_MB = 32
 WRITES_PER_MB = 64
 IDLE = (0.0,) * 5
-TEST = "test"
-TEST_LOADS = ((0.01, 0.5), (1.0, 0.35), (1.0, 1.0), (1.0, 1.0))
-"""Factors for processor and memory of machines with that tag: some are forgotten, or too large."""
 
 
 def uses(state: State, at: datetime) -> Iterator[RoleUsage]:
-    """Return the use of every running guest whose node responds."""
+    """Return the use of every running guest whose node responds.
+
+    The balancer decides by these values. Other ones would move machines when a stored cluster repeats its commands.
+    """
     responding = responding_nodes(state)
     cluster = state.cluster.name
     now = Moment(at)
@@ -53,8 +53,7 @@ class Moment:
 
 
 def _use(vm: VirtualMachine, own: int, now: Moment, hung_since: datetime | None) -> RoleUsage:
-    cpu_factor, memory_factor = TEST_LOADS[own % len(TEST_LOADS)] if TEST in vm.tags else (1.0, 1.0)
-    share = memory_factor * _memory(vm, own, Moment(hung_since) if hung_since else now)
+    share = _memory(vm, own, Moment(hung_since) if hung_since else now)
     rates = IDLE
     cpus = vm.cpus or 1
     if vm.power in PAUSED:
@@ -62,7 +61,7 @@ def _use(vm: VirtualMachine, own: int, now: Moment, hung_since: datetime | None)
     elif hung_since is not None:
         cpu = 1.0 if noise(own, 1) < BUSY_HANGS else 0.0
     else:
-        cpu = cpu_factor * _cpu(own, now)
+        cpu = _cpu(own, now)
         rates = _rates(own, cpu * cpus, now.seconds)
     return RoleUsage(vm.role, vm.owner, cpu * cpus, Reading(percent(cpu), int(share * vm.known_memory_mb), *rates))
 
