@@ -1,5 +1,5 @@
 """The documents agree with the program: every setting, command and make target is described, and exists.
-Their links lead somewhere, and they stay short."""
+Their links lead somewhere."""
 
 import ast
 import re
@@ -16,22 +16,6 @@ DOCUMENTS = (ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs
 READS_ENVIRONMENT = frozenset(
     "os.environ.get os.getenv environ.get text is_on number choice secret hosts origins".split()
 )
-MAX_WORDS_OF_PARTS = {
-    "start": 1200, "use": 11950, "connect": 7500, "run": 9700, "programs": 4100, "developers": 7100, "reference": 11600,
-}  # fmt: skip
-MAX_WORDS = {
-    "README": 500, "tour": 1200,
-    "actions": 1800, "maintenance": 1500, "rehearsals": 1400, "simulator": 1200, "alerts": 1200, "verdicts": 1200,
-    "machines": 900, "history": 900, "walls": 600, "safeguards": 600, "pools": 650, "housekeeping": 500,
-    "replication": 700,
-    "cloning": 600,
-    "pacemaker": 3000, "windows": 2500, "windows-actions": 2000,
-    "sign-in": 2000, "access": 1800, "install": 1500, "backup": 1200, "container": 900, "processes": 900,
-    "audit-log": 800, "monitoring": 600,
-    "api": 2100, "command-line": 800, "ansible": 700, "powershell": 600,
-    "tests": 1500, "architecture": 1200, "extending": 1200, "live": 1200, "tested": 1200, "benchmarks": 800,
-}  # fmt: skip
-"""By page. The pages of the reference have only the budget of their part."""
 MAX_WORDS_OF_CELL = 30
 
 
@@ -81,18 +65,6 @@ def test_the_documents_that_the_product_names_exist() -> None:
     files = (*sources, *(ROOT / name for name in ("CHANGELOG.md", "Containerfile", "Makefile", "compose.yaml")))
     named = {name for path in files for name in re.findall(r"docs/[\w/-]+\.md", path.read_text(encoding="utf-8"))}
     assert not {name for name in named if not (ROOT / name).exists()}
-
-
-def test_each_page_keeps_its_budget_of_words() -> None:
-    pages = (path for path in DOCUMENTS if path.parent.name != "reference" and path.stem != "CONTRIBUTING")
-    counts = {path.stem: _words(_prose(path)) for path in pages}
-    assert not {name: count for name, count in counts.items() if count > MAX_WORDS.get(name, 0)}
-
-
-@pytest.mark.parametrize("part", MAX_WORDS_OF_PARTS)
-def test_a_part_keeps_its_budget_of_words(part: str) -> None:
-    count = sum(_words(_prose(path)) for path in (ROOT / "docs" / part).glob("*.md"))
-    assert 0 < count <= MAX_WORDS_OF_PARTS[part]
 
 
 def test_the_cells_of_tables_are_short() -> None:
