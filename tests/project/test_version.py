@@ -20,4 +20,4 @@ def test_a_package_has_the_newest_number(file):
 
 def test_each_released_commit_has_a_section():
     commits = [remark.rpartition(" ")[2] for _number, remark in SECTIONS]
-    assert commits[-3:] == ["a0be2a18", "e4b3dc7e", "f341888"]
+    assert commits[-4:] == ["80b4ba48", "a0be2a18", "e4b3dc7e", "f341888"]
