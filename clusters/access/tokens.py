@@ -20,6 +20,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.scopes import included
 from clusters.domain.times import pauses
 from clusters.ledger import notify
+from clusters.ledger.database.faults import stored_if_possible
 from clusters.models import ApiToken
 
 FORMAT = re.compile(r"ccon_([0-9a-f]{12})_([0-9a-f]{64})")
@@ -102,15 +103,18 @@ def end(token: ApiToken, now: datetime) -> None:
 
 
 def _remember_use(token: ApiToken, address: str, now: datetime) -> None:
-    """Store the use once a minute. The first one from an address is always stored: it may be that of a thief."""
-    row = ApiToken.objects.filter(pk=token.pk)
+    """Store the use once a minute. The first one from an address is stored at once: it may be that of a thief."""
     plain = _plain(address)
+    use: dict[str, object] = {}
     if token.last_used_at is None or pauses.is_over(USE_STORED_EVERY, token.last_used_at, now):
-        row.update(last_used_at=now, last_address=str(plain or address)[:50])
+        use.update(last_used_at=now, last_address=str(plain or address)[:50])
     network = throttle.network_of(str(plain))
     if network and network not in token.addresses:
         addresses = [*token.addresses, network][-MAX_ADDRESSES:]
-        row.update(addresses=addresses, new_address_at=now if token.addresses else None)
+        use.update(addresses=addresses, new_address_at=now if token.addresses else None)
+    if use:
+        with stored_if_possible(f"The use of the token {token.key} from {plain or 'an unknown address'}"):
+            ApiToken.objects.filter(pk=token.pk).update(**use)
 
 
 def _digest(secret: str) -> str:
