@@ -18,7 +18,7 @@ from clusters.domain.values.replication import ReplicationState
 from clusters.presenters.current_state import state_of
 from vms.domain.replicas.rules import INCOMPLETE
 
-PLANNED = ("check", "shut-down", "send", "fail-over", "reverse", "start")
+PLANNED = ("check", "shut-down", "send", "planned-fail-over", "reverse", "planned-start")
 UNPLANNED = ("isolate", "fail-over", "start", "complete", "protect")
 ON_PRIMARY = ("shut-down", "send", "isolate")
 

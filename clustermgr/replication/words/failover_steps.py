@@ -2,19 +2,26 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
+_START = (
+    lazy("Start the machines"),
+    lazy("Each moves to its node in the list, and starts. The commands do not wait for programs in the guests."),
+)
 STEPS = {
     "check": (
-        lazy("Check the replicas"),
+        lazy("Check both sides"),
         lazy("This changes nothing. Also check that the primary cluster accepts replication in the other direction."),
     ),
     "shut-down": (
         lazy("Shut down the machines"),
-        lazy("They stop in reverse start order. Clients lose their connections."),
+        lazy(
+            "Nothing stops unless all machines pass the check again. They then shut down in reverse start order, and "
+            "clients lose their connections. No machine is turned off."
+        ),
     ),
     "send": (
         lazy("Send the last changes"),
         lazy(
-            "Continue only if this succeeds for every machine. To go back, choose Cancel Planned Failover in Failover"
+            "A machine for which this fails does not fail over. To go back, choose Cancel Planned Failover in Failover"
             " Cluster Manager."
         ),
     ),
@@ -25,6 +32,10 @@ STEPS = {
             "it from the clients."
         ),
     ),
+    "planned-fail-over": (
+        lazy("Fail over to the replicas"),
+        lazy("A replica fails over and starts only if its primary is off and has sent its last changes."),
+    ),
     "fail-over": (
         lazy("Fail over to the replicas"),
         lazy("This uses the latest recovery point. It does not check that the primaries are off."),
@@ -33,10 +44,8 @@ STEPS = {
         lazy("Reverse the replication"),
         lazy("If this fails, you can still start the machines. Reverse it later in Failover Cluster Manager."),
     ),
-    "start": (
-        lazy("Start the machines"),
-        lazy("Each moves to its node in the list, and starts. The commands do not wait for programs in the guests."),
-    ),
+    "planned-start": _START,
+    "start": _START,
     "complete": (
         lazy("Check the data, and then complete the failover"),
         lazy("This deletes the other recovery points, and cannot be undone."),
