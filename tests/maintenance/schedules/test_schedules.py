@@ -95,6 +95,44 @@ def test_a_clock_that_was_far_ahead_does_not_block_the_schedule(api, step_at):
     assert PatchingRun.objects.count() == 1
 
 
+@pytest.mark.parametrize("ahead", [1, 8, 45, 100])
+@pytest.mark.parametrize("corrected", [{"days": -1}, {"minutes": 10}])
+def test_a_window_that_a_wrong_clock_has_missed_returns_and_its_incident_ends(api, step_at, ahead, corrected):
+    api.post(ADDRESS, BODY)
+    assert step_at(days=ahead) == ["schedule-window-missed"]
+    assert step_at(**corrected) == []
+    assert (step_at(minutes=11), PatchingRun.objects.count()) == ([], 1)
+
+
+def test_a_window_that_has_really_passed_stays_missed_after_the_clock_is_corrected(api, step_at):
+    api.post(ADDRESS, BODY)
+    step_at(days=45)
+    step_at(days=1)
+    shown = api.get(ADDRESS).json()
+    assert "2026-10-17" in shown["shortfall"]["detail"]
+    assert shown["next_opens_at"] == "2026-10-24T20:00:00Z"
+
+
+def test_a_corrected_clock_repeats_no_run_and_keeps_its_result(api, step_at):
+    api.post(ADDRESS, BODY)
+    step_at()
+    end_run()
+    for days in (9, 45):
+        step_at(days=days)
+    assert (step_at(minutes=10), PatchingRun.objects.count()) == ([], 1)
+    step_at(days=7)
+    end_run()
+    step_at(days=45)
+    assert (step_at(days=7, minutes=10), PatchingRun.objects.count()) == (["schedule-run-incomplete"], 2)
+
+
+def test_a_schedule_that_was_saved_under_a_wrong_clock_gets_the_next_window(api, step_at):
+    step_at(days=1)
+    api.post(ADDRESS, BODY)
+    step_at(days=-4)
+    assert api.get(ADDRESS).json()["next_opens_at"] == "2026-10-17T20:00:00Z"
+
+
 def test_a_late_drain_is_cancelled(api, step_at):
     api.post(ADDRESS, BODY)
     for minutes in (295, 315, 331):

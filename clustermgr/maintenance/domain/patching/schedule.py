@@ -18,6 +18,8 @@ KIND = "patching-schedule"
 MIN_NODE_MINUTES = 20
 MAX_NODE_MINUTES = 720
 TIME_TO_START = timedelta(minutes=5)
+CLOCK_TOLERANCE = timedelta(days=2)
+"""A window that had its run can lie this far ahead, after another time zone was chosen. It is not repeated."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +47,9 @@ class Schedule:
     open_run: int | None = None
     order: tuple[str, ...] = ()  # of the nodes, after a run that left some out
     shortfall: Message = NOTHING  # of the last window
+    # With these two, the windows that were missed last are taken back if the clock turns out to have been ahead.
+    missed_since: str = ""
+    earlier_shortfall: Message = NOTHING
 
     @property
     def total(self) -> int:
@@ -74,15 +79,38 @@ def against_routine(routine: PatchingRoutine) -> Message:
 
 def at_time(schedule: Schedule, now: datetime, zone: tzinfo) -> Schedule:
     """Return the schedule without the windows that have no time left for a node. They are missed."""
-    repetition = schedule.routine.repetition
-    coming = repetition.next_day(now, zone)
-    if schedule.day > repetition.day_after(coming):  # stored while the clock was far ahead
-        return replace(schedule, next_day=coming.isoformat())
-    while now + schedule.routine.node_time > schedule.window(zone)[1]:
+    schedule = _without_wrong_clock(schedule, now, zone)
+    if not _has_time_left(schedule, schedule.day, now, zone):
+        schedule = replace(schedule, missed_since=schedule.next_day, earlier_shortfall=schedule.shortfall)
+    while not _has_time_left(schedule, schedule.day, now, zone):
         why = schedule.obstacle or schedule.delay or _why_missed(schedule, zone)
         missed = say("schedule-window-missed", day=schedule.next_day, why=to_parameter([why]))
         schedule = replace(schedule.for_next_window(), shortfall=missed)
     return schedule
+
+
+def _without_wrong_clock(schedule: Schedule, now: datetime, zone: tzinfo) -> Schedule:
+    """Return the schedule with the windows that it has passed over while the clock was ahead."""
+    while (day := _missed_day(schedule)) and _has_time_left(schedule, date.fromisoformat(day), now, zone):
+        schedule = replace(
+            schedule,
+            next_day=schedule.missed_since or day,
+            shortfall=schedule.earlier_shortfall,
+            missed_since="",
+            earlier_shortfall=NOTHING,
+        )
+    repetition = schedule.routine.repetition
+    if schedule.day > repetition.next_day(now + CLOCK_TOLERANCE, zone):  # it was saved, or a run started, meanwhile
+        return replace(schedule, next_day=repetition.next_day(now, zone).isoformat())
+    return schedule
+
+
+def _missed_day(schedule: Schedule) -> str:
+    return dict(schedule.shortfall.params)["day"] if schedule.shortfall.code == "schedule-window-missed" else ""
+
+
+def _has_time_left(schedule: Schedule, day: date, now: datetime, zone: tzinfo) -> bool:
+    return now + schedule.routine.node_time <= schedule.routine.repetition.window_on(day, zone)[1]
 
 
 def _why_missed(schedule: Schedule, zone: tzinfo) -> Message:
