@@ -80,8 +80,13 @@ async def test_the_medium_stays_for_a_checkpoint_whose_memory_needs_it(created):
 
 async def test_the_removal_does_not_wait_for_a_volume_that_is_offline(created):
     created.items.append(Disk("old", "old", use=DiskUse.SHARED_VOLUME, path=f"{created.programs}/old"))
-    assert (await created.do(RemoveAnswerFile("shop"))).phase is Phase.SUCCEEDED
+    message = (await created.do(RemoveAnswerFile("shop"))).message
+    assert (message.code, "volume-not-listed" in str(message)) == ("answer-file-stays", True)
+    assert read_domain(definition(created)).hardware.dvd == ""
+    offline = created.items.pop()
+    assert (await created.do(RemoveAnswerFile("shop"), "op-2")).phase is Phase.SUCCEEDED
     assert created.files() == ["one/shop/shop.qcow2", "one/shop/shop.xml"]
+    created.items.append(offline)
     assert (await created.do(RemoveAnswerFile("shop"), "not found")).message.code == "answer-file-not-found"
 
 

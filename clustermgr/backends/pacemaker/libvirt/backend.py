@@ -150,7 +150,8 @@ class Libvirt:
         state = self._shutdowns.with_move_steps(self._shutdowns.with_deadlines(state, self._cluster.view))
         correct = partial(self._corrected, contradictions(subjects, by_id, self._machines))
         state = with_machines(state, self._machines, sizes, correct)
-        state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id)
+        resources = self._cluster.view.cib.definitions.values() if self._cluster.view else ()
+        state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id, resources)
         cluster_errors = {source.name: source.error for source in observation.sources if source.error}
         state = with_errors(state, cluster_errors, {node: error.message for node, error in errors.items()})
         self._state = state

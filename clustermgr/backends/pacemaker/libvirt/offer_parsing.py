@@ -28,7 +28,11 @@ INCOMPLETE_MARK = ".console-incomplete"  # a file in the folder of a new machine
 TEMPLATE_FOLDERS = ("templates", "images")
 CLOUD_IMAGE = re.compile(r"cloud|generic", re.IGNORECASE)
 """Names of images that read cloud-init data, such as debian-12-genericcloud-amd64.qcow2."""
-FILES = ("-maxdepth", "2", "-type", "f", "-regextype", "posix-extended",
+SKIP_SYSTEM_FOLDERS = ("-regex", r".*/(lost\+found|\.snapshots?|\.zfs)", "-prune", "-o")
+"""Lets `find` leave out the folders of the file system itself: that of fsck, which only root may read, and those that
+show earlier states of the volume."""
+LISTED_LEVELS = 2  # a volume, and its direct folders
+FILES = ("-maxdepth", str(LISTED_LEVELS), "-regextype", "posix-extended", *SKIP_SYSTEM_FOLDERS, "-type", "f",
          "-iregex", r".*(\.(qcow2|img|raw|iso|xml)|/\.console-incomplete)",
          "-printf", r"%s\t%b\t%T@\t%p\0")  # fmt: skip
 """Arguments of `find`, after the folder."""

@@ -9,6 +9,9 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import CLOUD_IMAGE, Fou
 from clustermgr.backends.pacemaker.libvirt.offers import Offers, VolumeContent
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import disk_name
+from clustermgr.backends.pacemaker.libvirt.xml.named_files import NamedFile
+from clustermgr.backends.pacemaker.libvirt.xml.resource_files import files_of_resources
+from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -41,7 +44,12 @@ def volume_of(path: str, volumes: Mapping[str, str]) -> str:
 
 
 def with_offers(
-    state: State, offers: Offers, files: "StoredFiles", subjects: Collection[Subject], hosts: Mapping[str, Host]
+    state: State,
+    offers: Offers,
+    files: "StoredFiles",
+    subjects: Collection[Subject],
+    hosts: Mapping[str, Host],
+    resources: Iterable[Definition],
 ) -> State:
     """Return the state with the offers, and with the size and use of the shared volumes."""
     volumes = ((disk, offers.volumes[disk.id]) for disk in state.all(Disk) if disk.id in offers.volumes)
@@ -49,7 +57,7 @@ def with_offers(
     nodes = {node.name: node.id for node in state.all(Node)}
     running = [domain for host in hosts.values() for domain in host.running.values()]
     items: list[Item] = [_host_offer(offers, name, nodes) for name in offers.nodes if name in nodes]
-    items += files.find(offers, [subject.domain for subject in subjects], running)
+    items += files.find(offers, [subject.domain for subject in subjects], running, resources)
     items += _unclustered(offers, subjects, hosts, nodes)
     return state.with_changes([(Key(disk.kind, disk.id), disk) for disk in (*disks, *items)])
 
@@ -158,21 +166,33 @@ class StoredFiles:
         self._found_for: object = None
         self._items: tuple[StoredFile, ...] = ()
 
-    def find(self, offers: Offers, definitions: list[Domain | None], running: list[Domain]) -> tuple[StoredFile, ...]:
-        """Return the files that no machine uses. `definitions` are those of all roles, and None if unknown."""
-        present = offers.version, definitions, running
+    def find(
+        self,
+        offers: Offers,
+        definitions: list[Domain | None],
+        running: list[Domain],
+        resources: Iterable[Definition] = (),
+    ) -> tuple[StoredFile, ...]:
+        """Return the files that no machine and no other resource uses. `definitions` are those of all roles, and None
+        if unknown."""
+        named = {file for _, file in files_of_resources(resources, [one.path for one in offers.volumes.values()])}
+        present = offers.version, definitions, running, named
         if present != self._found_for:
-            self._found_for, self._items = present, tuple(_files(offers, definitions, running))
+            self._found_for, self._items = present, tuple(_files(offers, definitions, running, named))
         return self._items
 
 
-def _files(offers: Offers, definitions: list[Domain | None], running: list[Domain]) -> Iterator[StoredFile]:
+def _files(
+    offers: Offers, definitions: list[Domain | None], running: list[Domain], of_resources: Collection[NamedFile]
+) -> Iterator[StoredFile]:
     """Return the files that a new machine can use. While a definition is unknown, any disk might belong to it."""
     defined = (machine for node in offers.nodes.values() for machine in node.machines.values())
     described = (definition for volume in offers.volumes.values() for definition in volume.definitions.values())
     machines = [machine for machine in (*definitions, *running, *defined, *described) if machine]
     used = {path for machine in machines for _, path in machine.disks}
     used |= {image.backing for image in offers.images.values()}
+    used |= {file.path for file in of_resources}
+    folders = tuple(f"{file.path}/" for file in of_resources if file.is_folder)
     pools = offers.pools
     in_pools = [disk for machine in machines for disk in machine.hardware.with_pools(pools).disks if disk.pool]
     used |= {disk.path for disk in in_pools}
@@ -183,7 +203,7 @@ def _files(offers: Offers, definitions: list[Domain | None], running: list[Domai
         for file in volume.files:
             image = offers.images.get(file.path)
             is_used = place_name(file.path) in names or PurePosixPath(file.path).name in anywhere
-            if file.type is FileType.DISK and (is_used or not all(definitions)):
+            if file.type is FileType.DISK and (is_used or file.path.startswith(folders) or not all(definitions)):
                 continue
             if file.type is FileType.ISO or (file.type and image and not image.backing):
                 is_new = file.type is FileType.DISK and str(PurePosixPath(file.path).parent) in incomplete

@@ -192,7 +192,7 @@ class Offers:
         if not await _is_mounted(host, path):
             return False
         size_mb, used_mb = read_space(await _output(host, ("df", "--block-size=1M", "--output=size,used", "--", path)))
-        # Also fails for one folder, such as lost+found.
+        # Also fails if only one folder cannot be read.
         found = await host.run(("find", path, *FILES), DEADLINE_SECONDS)
         if not size_mb or (found.code != 0 and not found.out) or not await _is_mounted(host, path):
             return False

@@ -120,6 +120,23 @@ KEPT_FILES = {
         "These files were not deleted: %(files)s. The console could not read the definitions or disks of these "
         "virtual machines, which may need them: %(names)s. Check that, and then delete the files manually."
     ),
+    "files-kept-for-search": lazy(
+        "These files were not deleted: %(files)s. Other virtual machines may need them, and the console could not "
+        "search the shared volumes completely. %(why)s Check that nothing needs the files, and then delete them "
+        "manually."
+    ),
+    "unchanged-for-search": lazy(
+        "These files were not changed: %(files)s. Other virtual machines may need them, and the console could not "
+        "search the shared volumes completely. %(why)s Fix the cause, and then try again."
+    ),
+    "path-unreadable": lazy("The console's account cannot read %(path)s."),
+    "definition-damaged": lazy("The definition in %(file)s is damaged."),
+    "image-unread": lazy("The console could not read which base the disk %(file)s has."),
+    "volume-search-failed": lazy("The search of %(disk)s failed: %(reason)s."),
+    "volume-search-unanswered": lazy("The search of %(disk)s did not finish. %(why)s"),
+    "disks-too-deep": lazy(
+        "Disk files without a virtual machine that are more than one folder deep: %(count)s. One of them is %(file)s."
+    ),
     "unchanged-for-nodes": lazy(
         "These files were not changed: %(files)s. Other virtual machines may need them, and these nodes did not "
         "report theirs in time: %(hosts)s. Check the connection to these nodes and libvirt on them, and then try again."

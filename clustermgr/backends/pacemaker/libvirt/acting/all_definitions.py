@@ -3,12 +3,14 @@ those in other files on the shared volumes."""
 
 import asyncio
 import contextlib
+import re
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from functools import partial
 from xml.etree.ElementTree import Element
 
 from clustermgr.backends.pacemaker.libvirt import hosts
+from clustermgr.backends.pacemaker.libvirt.acting.volume_search import search_volume
 from clustermgr.backends.pacemaker.libvirt.definitions import machines_of
 from clustermgr.backends.pacemaker.libvirt.file_queries import for_each, read_texts
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
@@ -18,8 +20,10 @@ from clustermgr.backends.pacemaker.libvirt.pools import Pools, read_pools
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
+from clusters.domain.messages import Message, say
 
-DEFINITION_FILES = ("-maxdepth", "2", "-type", "f", "-iname", "*.xml", "-size", "-1024k", "-print0")
+COMMENT = re.compile(r"<!--.*?(?:-->|\Z)", re.DOTALL)
+FIRST_TAG = re.compile(r"<(\w[\w.:-]*)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +45,8 @@ class Described:
 class AllDefinitions:
     """The result of `read`. The `unanswered` nodes and the `unread` machines could not be read completely.
 
-    `holders` has the node on which each shared volume is read, unless none has it mounted.
+    `holders` has the node on which each shared volume is read, unless none has it mounted. `images` are the disk
+    images on the volumes, and `gaps` say what could not be read there.
     """
 
     def __init__(self, cluster: ManagedCluster) -> None:
@@ -52,6 +57,8 @@ class AllDefinitions:
         self.unanswered = members - cluster.transports.keys()
         self.unread: set[str] = set()
         self.machines: list[Described] = []
+        self.images: set[str] = set()
+        self.gaps: list[Message] = []
         self.pools: dict[str, Pools] = {}  # by node
         self.holders: dict[str, str] = {}
         for volume, folder in self._volumes.items():
@@ -61,7 +68,7 @@ class AllDefinitions:
     async def read(self) -> None:
         await asyncio.gather(*map(self._read_node, self._cluster.transports.values()))
         await self._read_roles()
-        await self._read_other_files()
+        await asyncio.gather(*map(self._read_volume, self._volumes))
 
     def nodes_for(self, path: str, node: str = "") -> Collection[str]:
         """Return where a file is examined. Outside the shared volumes, each node may have its own, or only `node`."""
@@ -113,14 +120,28 @@ class AllDefinitions:
             if None in tops or not (tops or is_gone):
                 self.unread.add(role)
 
-    async def _read_other_files(self) -> None:
-        known = {machine.file for machine in self.machines}
-        for volume, node in self.holders.items():
-            with self.asking(node) as host:
-                found = await hosts.run(host, ("find", f"{self._volumes[volume]}/", *DEFINITION_FILES))
-                for path, text in (await read_texts(host, {*found.out.split("\0")[:-1]} - known)).items():
-                    if (top := _parsed(text or "")) is not None:
-                        self.machines.append(Described(top.findtext("name", "").strip() or path, top, file=path))
+    async def _read_volume(self, volume: str) -> None:
+        """Find the disk images on a volume, and read the definitions that no role has."""
+        if volume not in self.holders:
+            self.gaps.append(say("volume-not-listed", disk=volume))
+            return
+        with self.asking(self.holders[volume]) as host:
+            found = await search_volume(host, volume, self._volumes[volume])
+            self.gaps += found.gaps
+            self.images.update(found.images)
+            paths = {*found.definitions} - {machine.file for machine in self.machines}
+            texts = await read_texts(host, paths)
+            self.gaps += [say("path-unreadable", path=path) for path in sorted(paths - texts.keys())]
+            for path, text in texts.items():
+                if (top := _parsed(text or "")) is not None:
+                    self.machines.append(Described(top.findtext("name", "").strip() or path, top, file=path))
+                elif _begins_like_definition(text or ""):
+                    self.gaps.append(say("definition-damaged", file=path))
+
+
+def _begins_like_definition(text: str) -> bool:
+    first = FIRST_TAG.search(COMMENT.sub("", text))
+    return first is not None and first[1] == "domain"
 
 
 def _parsed(text: str) -> Element | None:

@@ -13,12 +13,12 @@ from clustermgr.backends.pacemaker.libvirt.acting.answer_media import own_media
 from clustermgr.backends.pacemaker.libvirt.acting.checkpoints import description_file
 from clustermgr.backends.pacemaker.libvirt.acting.definition_files import parsed, read_disks
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import (
-    Kept,
     as_result,
     find_unneeded,
     is_machine,
     remove_folders,
 )
+from clustermgr.backends.pacemaker.libvirt.acting.file_users import Kept
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_files, text_of
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require

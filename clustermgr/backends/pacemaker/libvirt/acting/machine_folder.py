@@ -9,7 +9,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import Kept, as_result, delete_unneeded
+from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result, delete_unneeded
+from clustermgr.backends.pacemaker.libvirt.acting.file_users import Kept
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import text_of
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import INCOMPLETE_MARK
