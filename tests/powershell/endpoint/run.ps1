@@ -64,7 +64,7 @@ function Invoke-Pipeline($Runspace, $Pipeline) {
             if ($value -is [System.Collections.IDictionary] -and $value['base64']) { $value = [Convert]::FromBase64String($value['base64']) }
             [void]$client.AddParameter($key, $value)
         }
-        if ($arguments['Kind']) { [StubObject]::Wanted = $arguments['Id'] }
+        if ($arguments['Kind'] -or $name -eq 'Stop-WsfcGuest') { [StubObject]::Wanted = $arguments['Id'] }
     }
     try { $client.Invoke() } catch { "error $($_.Exception.InnerException.ErrorRecord.FullyQualifiedErrorId.Split(',')[0])" }
     foreach ($problem in $client.Streams.Error) { "error $($problem.FullyQualifiedErrorId.Split(',')[0])" }

@@ -81,6 +81,7 @@ function New-StubModule([string]$Folder) {
         function Enable-StorageMaintenanceMode { }; function Disable-StorageMaintenanceMode { }')
     $wmi = 'function Get-CimInstance { param($Namespace, $Query, $ClassName) if ($Query -like "*Physical Disk*") { [pscustomobject]@{ Id = 1 } }
             if ($Query -like "*ReplicationRelationship*") { -split $env:StubReplicationState | ForEach-Object { [pscustomobject]@{ ReplicationState = [uint16]$_ } } }
+            if ($Query -like "*ShutdownComponent*") { [pscustomobject]@{ EnabledState = 2; OperationalStatus = @(2) } }
             if ($Query -like "*ConcreteJob*") { [pscustomobject]@{ InstanceID = "55555555-5555-4555-8555-555555555555"; JobType = 307 } } }',
         'function Invoke-CimMethod { [pscustomobject]@{ ReturnValue = 0 } }',
         'function Get-CimAssociatedInstance { param($InputObject, $ResultClassName) if ($ResultClassName -like "*Partition") { [pscustomobject]@{ Path = "S:" } } }'

@@ -294,6 +294,32 @@ $global:Answer = 32775
 Test 'a job that cannot be cancelled' 'error WsfcJobRefused' { Stop-WsfcJob -Id $job }
 foreach ($bad in '000000D4-0000-4000-8000-000000000000', '000000D1*') { Test "no such job: $bad" 'error WsfcObjectNotFound' { Stop-WsfcJob -Id $bad } }
 
+# ---- Shutdowns ------------------------------------------------------------------------------------------------------
+
+function Invoke-Shutdown([int]$Code = 0, $Enabled = 2, $Status = 2, $State = 'Running', [hashtable]$Options = @{}, $Of = $Machines[0].Id) {
+    # Returns what Hyper-V was asked to do. There is no stub for Stop-VM, so a call of it would be an error.
+    $Columns['Msvm_ShutdownComponent'] = 'SystemName', 'EnabledState', 'OperationalStatus', 'InstanceID'
+    $Tables['Msvm_ShutdownComponent'] = @([pscustomobject]@{ SystemName = "$Of"; EnabledState = $Enabled; OperationalStatus = $Status })
+    $global:Answer, $global:AskedMethod, $former = $Code, '', $Machines[0].State
+    $Machines[0].State = $State
+    try { Stop-WsfcGuest -Id $Machines[0].Id @Options } finally {
+        $Machines[0].State = $former
+        $AskedMethod.Split(' ') -match '^(InitiateShutdown|True|False)$' -join ' '
+    }
+}
+foreach ($code in 0, 4096, 32782) { Test "a shutdown: $code" 'InitiateShutdown False' { Invoke-Shutdown $code } }
+Test 'a forced shutdown' 'InitiateShutdown True' { Invoke-Shutdown -Options @{ Force = $true } }
+Test 'a guest with older integration services' 'InitiateShutdown False' { Invoke-Shutdown -Status 3, 32775 }
+Test 'a locked guest' "InitiateShutdown False`nerror WsfcGuestLocked" { Invoke-Shutdown 32781 }
+Test 'a forced shutdown that fails' "InitiateShutdown True`nerror WsfcShutdownRefused" { Invoke-Shutdown 32768 -Options @{ Force = $true } }
+foreach ($case in @{ Enabled = 3 }, @{ Status = 12 }, @{ Status = 13 }, @{ Status = $null }, @{ Of = $Machines[1].Id }) {
+    Test "a guest that does not answer: $($case.Keys) $($case.Values)" "`nerror WsfcGuestSilent" {
+        Invoke-Shutdown @case -Options @{ Force = $true; ErrorAction = 'SilentlyContinue' }
+    }
+}
+foreach ($state in 'Off', 'Stopping') { Test "no second shutdown: $state" '' { Invoke-Shutdown -State $state -Status 12 } }
+Test 'the shutdown of a machine of another node' 'error WsfcNotOnThisNode' { Stop-WsfcGuest -Id "x' OR SystemName LIKE '%" }
+
 # ---- Reports --------------------------------------------------------------------------------------------------------
 
 $env:TMPDIR = [System.IO.Directory]::CreateTempSubdirectory().FullName

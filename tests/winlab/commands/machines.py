@@ -1,4 +1,4 @@
-"""Cmdlets for the migrations, power, checkpoints and roles of virtual machines."""
+"""Cmdlets for the migrations, checkpoints and roles of virtual machines."""
 
 from clustermgr.backends.simulator.machines.files import forget_file, one_adapter, take_space
 from clusters.domain.commands import Command, MoveRole
@@ -18,10 +18,6 @@ from vms.domain.hardware import Firmware, SecureBoot, VirtualDisk
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 MIGRATIONS = {"Live": commands.LiveMigrate, "Quick": commands.QuickMigrate}
-POWER = {
-    "Save-VM": commands.SaveMachine, "Suspend-VM": commands.PauseMachine, "Resume-VM": commands.ResumeMachine,
-    "Remove-VMSavedState": commands.DeleteSavedState,
-}  # fmt: skip
 
 
 @translates("Group", "Move-ClusterVirtualMachineRole")
@@ -36,21 +32,6 @@ def migrate(call: Call, node: str = "", migration_type: str = "Live", cancel: bo
     return commands.CancelMigration(role) if cancel else MIGRATIONS[migration_type](role, call.node_id(node))
 
 
-@translates("Machine", *POWER)
-def change_power(call: Call) -> Command:
-    return POWER[call.cmdlet](_role(call))
-
-
-@translates("Machine", "Stop-VM")
-def stop(call: Call, turn_off: bool = False, force: bool = False) -> Command:
-    return commands.TurnOffMachine(_role(call)) if turn_off else commands.ShutDownMachine(_role(call), force)
-
-
-@translates("Machine", "Restart-VM")
-def reset(call: Call, force: bool) -> Command:
-    return commands.ResetMachine(_role(call))
-
-
 @translates("Resource", "Update-ClusterVirtualMachineConfiguration")
 def refresh(call: Call) -> Command:
     if call.item.type != "virtual-machine-configuration":
@@ -63,7 +44,7 @@ def add_checkpoint(call: Call, snapshot_name: str = "", passthru: bool = False) 
     kind = call.state.checkpoint_types.get(call.item.id, "Standard")
     if kind == "Disabled":
         raise hyperv_error(call.cmdlet, "OperationFailed", call.lab.is_german)
-    call.submit(commands.CreateCheckpoint(_role(call), snapshot_name, memory=kind == "Standard"))
+    call.submit(commands.CreateCheckpoint(role_of(call), snapshot_name, memory=kind == "Standard"))
     machine = call.facts.find(VirtualMachine, call.item.id)
     call.state.checkpoint_types[f"{machine.id} {machine.checkpoint}"] = kind
     found = Found("Checkpoint", ids.checkpoint_id(machine, machine.checkpoint), machine, machine.checkpoint)
@@ -74,7 +55,7 @@ def add_checkpoint(call: Call, snapshot_name: str = "", passthru: bool = False) 
 def apply_checkpoint(call: Call) -> Command | None:
     """The checkpoint type returns with the other settings. Without memory, the machine is off afterwards."""
     machine, types = call.item, call.state.checkpoint_types
-    call.submit(commands.ApplyCheckpoint(_role(call), call.part))
+    call.submit(commands.ApplyCheckpoint(role_of(call), call.part))
     call.lab.view.applied[machine.id] = ids.guid("applied", call.task)
     types[machine.id] = types.get(f"{machine.id} {call.part}") or types.get(machine.id, "Standard")
     has_memory = next(checkpoint.has_memory for checkpoint in machine.checkpoints if checkpoint.id == call.part)
@@ -83,12 +64,12 @@ def apply_checkpoint(call: Call) -> Command | None:
 
 @translates("Checkpoint", "Remove-VMSnapshot")
 def delete_checkpoint(call: Call, include_all_child_snapshots: bool = False) -> Command:
-    return commands.DeleteCheckpoint(_role(call), call.part, include_all_child_snapshots)
+    return commands.DeleteCheckpoint(role_of(call), call.part, include_all_child_snapshots)
 
 
 @translates("Checkpoint", "Rename-VMSnapshot")
 def rename_checkpoint(call: Call, new_name: str) -> Command:
-    return commands.RenameCheckpoint(_role(call), call.part, new_name)
+    return commands.RenameCheckpoint(role_of(call), call.part, new_name)
 
 
 @translates("Machine", "Move-VMStorage")
@@ -113,7 +94,7 @@ def move_storage(
     volumes = {files.volume_for_hyperv(call, path).id for path in paths}
     if len(volumes) != 1:
         raise not_in_lab("Move-VMStorage to several volumes")
-    return commands.MoveStorage(_role(call), volumes.pop(), moved)
+    return commands.MoveStorage(role_of(call), volumes.pop(), moved)
 
 
 @translates("", "Stop-WsfcJob")
@@ -190,7 +171,7 @@ def machine_here(call: Call, vm_id: str) -> VirtualMachine:
     raise win32_error(call.cmdlet, 5007, call.lab.is_german)
 
 
-def _role(call: Call) -> str:
+def role_of(call: Call) -> str:
     if not is_clustered(call, call.item):
         raise not_in_lab(f"{call.cmdlet} for a machine that is not a role")
     return call.item.role

@@ -17,6 +17,7 @@ from tests.winlab.commands import (  # noqa: F401 (they register their translati
     machines,
     nodes,
     objects,
+    power,
     properties,
     queries,
     replicas,

@@ -25,6 +25,10 @@ HYPERV_TEXTS = {
     ),
     "ObjectNotFound": ("The object was not found.", "Das Objekt wurde nicht gefunden."),
     "OperationFailed": ("The operation failed.", "Fehler beim Vorgang."),
+    "Unspecified": (
+        "A command that prompts the user failed because the host program does not support user interaction.",
+        "Fehler bei einem Befehl, der den Benutzer zu einer Eingabe auffordert.",
+    ),
 }
 FAILED = ("An error occurred while performing the operation.", "Fehler beim Ausführen des Vorgangs.")
 ONLY_WINDOWS_CAN = frozenset({"disk-belongs-to-role", "disk-has-machines", "disk-has-shares", "name-in-use"})

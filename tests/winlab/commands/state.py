@@ -18,6 +18,7 @@ class CommandState:
     refused: Mapping[str, int] = field(default_factory=dict)  # cmdlets and properties, with their Win32 code
     ignored: Collection[str] = ()  # cmdlets and properties that report no error, and change nothing
     open_files: Collection[str] = ()  # disks, and copies of disks, to which another program is writing
+    locked_guests: Collection[str] = ()  # machines whose guests take only a forced shutdown
     omits_codes: bool = False  # refusals of the cluster have the text of their Win32 code, but not the code
     migrates_only_on_owner: bool = False  # other nodes answer "access denied"
 

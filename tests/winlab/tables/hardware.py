@@ -109,8 +109,12 @@ def dvds(view: View, vm: VirtualMachine) -> list[Row]:
     )
 
 
+def service_status(vm: VirtualMachine) -> int | None:
+    return HEARTBEATS.get(vm.heartbeat, 2) if vm.power is Power.RUNNING else None
+
+
 def services(view: View, vm: VirtualMachine) -> list[Row]:
-    status = HEARTBEATS.get(vm.heartbeat, 2) if vm.power is Power.RUNNING else None
+    status = service_status(vm)
     return [
         ROW["services"](
             f"Microsoft:{ids.machine_id(vm).upper()}\\{identity}", view.translated(name),

@@ -46,6 +46,7 @@ class Timing:
     form_s: float = 60.0  # after the start of a node, it has formed a cluster if it can
     join_s: float = 300.0  # after a call, a node has joined or left the cluster
     restart_s: float = 1800.0  # for a node to shut down, and again to start
+    guest_shutdown_s: float = 3600.0  # for a guest to shut down: it may install updates first
     check_s: float = 0.5  # between the first reads for the result of a call
     longest_check_s: float = 3.0  # and between later ones
     share_of_time: float = 0.05  # regular reads of one part keep a node busy for at most this share

@@ -1,4 +1,4 @@
-"""Sentences about what Hyper-V reports: migrations, jobs and replication."""
+"""Sentences about what Hyper-V reports: migrations, jobs, replication and shutdowns."""
 
 from django.utils.translation import gettext_lazy as lazy
 
@@ -41,5 +41,30 @@ PROTECTION = {
     "hyperv-replica-health-unknown": lazy("The replication health is unknown: no node reports it."),
     "hyperv-shielded": lazy("This virtual machine is shielded. Windows refuses most changes of its settings."),
 }
+SHUTDOWNS = {
+    "hyperv-waiting-for-guest": lazy("Waiting for the guest to shut down."),
+    "hyperv-guest-locked": lazy(
+        "The guest refuses to shut down, because its screen is locked. Unlock it, or choose Shut down (forced)."
+    ),
+    "hyperv-shutdown-refused": lazy(
+        "The guest did not accept the request to shut down. Try again, or turn the virtual machine off."
+    ),
+    "hyperv-guest-still-runs": lazy(
+        "The guest was asked to shut down, but it is still running. Check its screen before you turn it off."
+    ),
+    "hyperv-shutdown-not-awaited": lazy(
+        "The console no longer waits for the guest. The guest has received the request, and may still shut down."
+    ),
+    "hyperv-failed-during-shutdown": lazy(
+        "The virtual machine failed before its guest had shut down. Check its events."
+    ),
+    "hyperv-shutdown-not-forced": lazy(
+        "The guest has shut down without being forced. To force shutdowns, install the current endpoint on %(node)s."
+    ),
+    "hyperv-shutdown-cannot-be-forced": lazy(
+        "The endpoint on %(node)s is too old to force a shutdown, so the console tried a normal one. Install the "
+        "current endpoint. %(why)s"
+    ),
+}
 
-SENTENCES = Sentences({**MIGRATIONS, **JOBS, **PROTECTION})
+SENTENCES = Sentences({**MIGRATIONS, **JOBS, **PROTECTION, **SHUTDOWNS})

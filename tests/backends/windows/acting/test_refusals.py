@@ -36,7 +36,7 @@ IDS = (
     " WsfcIdUnreadable WsfcScreenRefused WsfcScreenUnavailable WsfcPointerMissing WsfcJobRefused WsfcServiceRestarted"
     " ClusterRpcConnection ClusterNodeNotReachable InvalidHandle CommandNotFoundException NamedParameterNotFound"
     " MissingMandatoryParameter AmbiguousParameterSet ParameterArgumentValidationError CannotConvertArgumentNoMessage"
-    " AccessDenied OperationFailed InvalidState"
+    " AccessDenied OperationFailed InvalidState WsfcGuestSilent WsfcGuestLocked WsfcShutdownRefused"
 ).split()
 CIM = "Microsoft.Management.Infrastructure.CimException"
 

@@ -138,11 +138,3 @@ async def test_a_saved_machine_needs_no_call_to_stop_and_cannot_be_paused():
         for kind, reason in (reasons | {commands.ResetMachine: "not-running"}).items():
             assert (await console.carry_out(command(console, kind))).message == say(reason)
         assert (sent(console), in_lab(console).power) == ([], Power.SAVED)
-
-
-async def test_a_guest_that_ignores_its_shutdown_can_be_turned_off():
-    async with controlled(lab_with()) as console:
-        console.lab.run(f"fail guest-deaf {VM}")
-        await accepted(console, commands.ShutDownMachine)
-        task = await console.carry_out(command(console, commands.TurnOffMachine), step_s=0.1)
-        assert (task.phase, in_lab(console).power) == (Phase.SUCCEEDED, Power.OFF)

@@ -13,6 +13,7 @@ from tests.backends.windows.lab.plain_client import run, session
 from tests.winlab.commands.refusals import REFUSALS
 from tests.winlab.lab import READER
 from tests.winlab.server.output import Error, Pause
+from vms.domain.items import Power, VirtualMachine
 
 SURE, NOTHING_BACK = {"Confirm": False}, ("Out-Null", {})
 FORCED = SURE | {"Force": True}
@@ -50,7 +51,11 @@ def test_the_table_of_refusals_has_present_codes_of_the_simulator():
         ("", "Node", "N2", ("Resume-ClusterNode", {}), ("Resume-ClusterNode", 5058)),
         ("pause N2", "Node", "N2", ("Suspend-ClusterNode", SURE), ("Suspend-ClusterNode", 5070)),
         ("", "Resource", "Shares", ("Remove-ClusterResource", FORCED), ("Remove-ClusterResource", 5001)),
-        ("", "Machine", "web1", ("Resume-VM", SURE), ("InvalidState", None)),
+        ("save web1\nsettle", "Machine", "web1", ("Resume-VM", SURE), ("InvalidState", None)),
+        ("pause-vm web1", "Machine", "web1", ("Restart-VM", FORCED), ("InvalidState", None)),
+        ("", "Machine", "web1", ("Restart-VM", SURE), ("Unspecified", None)),
+        ("set vm web1 guest_shutdown=no", "Machine", "web1", ("Stop-VM", SURE), ("Unspecified", None)),
+        ("shut-down web1", "Machine", "web1", ("Stop-VM", SURE | {"TurnOff": True}), ("InvalidState", None)),
         ("", "Machine", "web1", ("Set-VMProcessor", SURE | {"Count": 4}), ("InvalidState", None)),
         ("", "Machine", "web1", ("Set-VMMemory", SURE | {"StartupBytes": 2**40}), ("OperationFailed", None)),
         ("", "Machine", "web1", ("Add-VMNetworkAdapter", SURE | {"SwitchName": "no"}), ("InvalidParameter", None)),
@@ -66,6 +71,15 @@ def test_a_refused_call_has_the_error_of_windows_and_changes_nothing(lab, before
     state = lab.engine.state()
     assert refusal(lab, find(lab, kind, name), step) == expected
     assert dict(lab.engine.state()) == dict(state)
+
+
+@pytest.mark.parametrize("before", ["set vm web1 guest_shutdown=no", "fail guest-deaf web1", "pause-vm web1"])
+def test_stop_vm_with_force_turns_off_a_guest_that_does_not_shut_down(lab, before):
+    lab.run(before)
+    with pytest.raises(TimeoutError):  # the cmdlet waits for the lab's clock
+        lab.answer("N1", [find(lab, "Machine", "web1"), ("Stop-VM", FORCED)])
+    lab.advance(1)
+    assert lab.engine.facts.find(VirtualMachine, "web1").power is Power.OFF
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,8 @@ MODULES = (
     "migrating.live_migration",
     "moving_storage",
     "offline_action",
-    "power",
+    "power.changes",
+    "power.shutdown",
     "replicating",
     "migrating.quick_migration",
 )  # fmt: skip

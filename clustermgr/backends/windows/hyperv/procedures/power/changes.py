@@ -1,7 +1,6 @@
 """Changes the power of virtual machines. These cmdlets run on the owner node, and return when their work is done."""
 
 from collections.abc import Callable
-from typing import Any
 
 from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
@@ -28,48 +27,39 @@ from vms.domain import conditions as vm
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
 SAVE_SECONDS = 3600.0  # for terabytes of memory
-SHUT_DOWN_SECONDS = 3600.0  # a guest may install updates first
 JUST_STARTED_MS = 15_000  # a reset so soon after a start cannot be told from that start
 
 
 @handles(commands.SaveMachine)
 async def save(run: Run, command: commands.SaveMachine) -> None:
     allowed = first(when.role_not_moving, vm.allows_action(OfflineAction.SAVE))
-    if machine := await _unless_stopped(run, command.role, allowed):
-        await _change(run, machine, Power.SAVED, _call(machine, "Save-VM", limit_s=SAVE_SECONDS))
-
-
-@handles(commands.ShutDownMachine)
-async def shut_down(run: Run, command: commands.ShutDownMachine) -> None:
-    allowed = first(when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN))
-    if machine := await _unless_stopped(run, command.role, allowed):
-        forced: dict[str, Any] = {"Force": True} if command.forced else {}
-        await _change(run, machine, Power.OFF, _call(machine, "Stop-VM", limit_s=SHUT_DOWN_SECONDS, **forced))
+    if machine := await unless_stopped(run, command.role, allowed):
+        await _change(run, machine, Power.SAVED, power_call(machine, "Save-VM", limit_s=SAVE_SECONDS))
 
 
 @handles(commands.TurnOffMachine)
 async def turn_off(run: Run, command: commands.TurnOffMachine) -> None:
     """This is the last resort for a machine that does not respond, so no other change prevents it."""
-    if machine := await _unless_stopped(run, command.role, when.has_quorum):
-        await _change(run, machine, Power.OFF, _call(machine, "Stop-VM", once=True, TurnOff=True, Force=True))
+    if machine := await unless_stopped(run, command.role, when.has_quorum):
+        await _change(run, machine, Power.OFF, power_call(machine, "Stop-VM", once=True, TurnOff=True, Force=True))
 
 
 @handles(commands.PauseMachine)
 async def pause(run: Run, command: commands.PauseMachine) -> None:
     machine = await _if_allowed(run, command.role, vm.running)
-    await _change(run, machine, Power.PAUSED, _call(machine, "Suspend-VM"))
+    await _change(run, machine, Power.PAUSED, power_call(machine, "Suspend-VM"))
 
 
 @handles(commands.ResumeMachine)
 async def resume(run: Run, command: commands.ResumeMachine) -> None:
     machine = await _if_allowed(run, command.role, vm.paused)
-    await _change(run, machine, Power.RUNNING, _call(machine, "Resume-VM"))
+    await _change(run, machine, Power.RUNNING, power_call(machine, "Resume-VM"))
 
 
 @handles(commands.DeleteSavedState)
 async def delete_saved_state(run: Run, command: commands.DeleteSavedState) -> None:
     machine = await _if_allowed(run, command.role, vm.saved)
-    await _change(run, machine, Power.OFF, _call(machine, "Remove-VMSavedState"))
+    await _change(run, machine, Power.OFF, power_call(machine, "Remove-VMSavedState"))
 
 
 @handles(commands.ResetMachine)
@@ -83,19 +73,19 @@ async def reset(run: Run, command: commands.ResetMachine) -> None:
         found = view.item(VirtualMachine, machine.id)
         return now_ms is not None and (now_ms < (before_ms or 0) or found.started_at != machine.started_at)
 
-    begun = _on_owner(has_restarted, machine.id) if (before_ms or 0) >= JUST_STARTED_MS else None
-    await run.send("call", _call(machine, "Restart-VM", once=True, Force=True), begun)
+    begun = check_on_owner(has_restarted, machine.id) if (before_ms or 0) >= JUST_STARTED_MS else None
+    await run.send("call", power_call(machine, "Restart-VM", once=True, Force=True), begun)
     await _wait_for(run, machine, Power.RUNNING)
 
 
-def _call(
+def power_call(
     machine: VirtualMachine, cmdlet: str, *, once: bool = False, limit_s: float = SHORT_SECONDS, **switches: bool
 ) -> Call:
     steps = pipeline(WsfcKind.MACHINE, machine.uuid, cmdlet, **switches, Confirm=False)
     return Call(steps, owner_of=machine.id, once=once, limit_s=limit_s)
 
 
-async def _unless_stopped(run: Run, role: str, allowed: definition.Check) -> VirtualMachine | None:
+async def unless_stopped(run: Run, role: str, allowed: definition.Check) -> VirtualMachine | None:
     """Return the machine, or None if it is off or saved, and nothing is about to start it. Raises Failed."""
     machine, is_pending, _ = await _before(run, role)
     if machine.power in STOPPED and not is_pending:
@@ -137,7 +127,7 @@ async def _change(run: Run, machine: VirtualMachine, goal: Power, call: Call) ->
         is_on_its_way = power in CHANGING and power is not machine.power
         return power is goal or is_on_its_way
 
-    await run.send("call", call, _on_owner(has_begun, machine.id))
+    await run.send("call", call, check_on_owner(has_begun, machine.id))
     await _wait_for(run, machine, goal)
 
 
@@ -152,19 +142,19 @@ async def _wait_for(run: Run, machine: VirtualMachine, goal: Power) -> None:
         lost = lost_node(view.state, machine.owner)
         has_proof = bool(lost) or power is not machine.power
         if standstill.is_reached(view, is_working=power in CHANGING and not lost, has_proof=has_proof):
-            raise _ending(lost, as_reported(view, machine.id).power)
+            raise ending(lost, as_reported(view, machine.id).power)
         return False
 
-    await run.wait("end", _on_owner(has_ended, machine.id))
+    await run.wait("end", check_on_owner(has_ended, machine.id))
 
 
-def _ending(lost: Message, power: Power) -> Ended:
+def ending(lost: Message, power: Power) -> Ended:
     if lost or power is Power.UNKNOWN:
         return Unknown(say("windows-result-unread", why=to_parameter([lost or say("state-unknown")])))
     return Failed(say("hyperv-power-unchanged", power=power))
 
 
-def _on_owner(result: Callable[[View], bool], role: str) -> Check[bool | None]:
+def check_on_owner(result: Callable[[View], bool], role: str) -> Check[bool | None]:
     """Return a check that reads the role, and then the machines of its owner."""
 
     def reads(state: State) -> list[Read]:

@@ -1,0 +1,1 @@
+"""The power of virtual machines."""
