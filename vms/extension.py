@@ -2,6 +2,7 @@
 
 from clusters.domain import protections
 from clusters.domain.actions import changes, goals, origins, registry, role_interruptions, side_effects
+from clusters.domain.observing.remembered import REMEMBERED
 from clusters.domain.requests import claims
 from clusters.domain.text import synonyms
 from clusters.extending import Extension
@@ -17,9 +18,10 @@ from clusters.presenters.properties.edits import OWN_FIELDS
 from clusters.presenters.words.property_headings import TIMES
 from vms import admin, live, models, words
 from vms.domain import items
-from vms.domain.actions import ACTIONS, SUPERSEDED, machine_losses
+from vms.domain.actions import ACTIONS, SUPERSEDED, cloning, machine_losses
 from vms.domain.actions.goals import GOALS
 from vms.domain.actions.side_effects import SIDE_EFFECTS
+from vms.domain.cloning import unconnected
 from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.comparison import COMPARISON
 from vms.domain.events import EVENTS
@@ -46,6 +48,7 @@ EXTENSION = Extension(
         kind_plus(items.StoredFile, models.StoredFile, has_history=False),
         kind_plus(items.UnclusteredMachine, models.UnclusteredMachine, has_history=False),
         kind_plus(items.HostOffer, models.HostOffer, has_history=False),
+        kind_plus(items.UnconnectedClone, models.UnconnectedClone, has_history=False),
     ),
     actions=(
         registry.ACTIONS.plus_new(registry.by_name(*ACTIONS)),
@@ -67,6 +70,8 @@ EXTENSION = Extension(
         protections.LOSSES.plus(LOSSES),
         protections.STORED_ON.plus(machines_on),
         role_interruptions.TAKEN_OFFLINE.plus(machine_losses.turned_off),
+        role_interruptions.BROUGHT_ONLINE.plus(cloning.started_on_network),
+        REMEMBERED.plus({items.UnconnectedClone.kind: unconnected.remembered}),
         totals.EVENTS.plus({20415: (totals.LIVE_MIGRATIONS, "blackout_ms")}),
     ),
     texts=(*words.TEXTS, *command_lines.TEXTS, *admin.TEXTS),

@@ -105,6 +105,14 @@ class HostOffer(Observed):
     shared_folders = models.JSONField(default=list)
 
 
+class UnconnectedClone(Observed):
+    """Stored like observed objects, so that it is part of the state."""
+
+    original = models.CharField(max_length=255)
+    role = models.CharField(max_length=255, blank=True)
+    identity = models.CharField(max_length=64, blank=True)
+
+
 class KeptTags(models.Model):
     """The tags of a machine whose cluster cannot store them. They stay while it is missing, because it may return.
 

@@ -25,6 +25,7 @@ from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.observing.changes import ItemChange, apply, diff
 from clusters.domain.observing.identities import roles_in_question
+from clusters.domain.observing.remembered import concluded, with_remembered
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
@@ -115,9 +116,7 @@ def commit(
     """
     # Compare before the transaction begins, because its lock makes every request of this cluster wait.
     stored = snapshots.current(cluster_id)
-    # No backend reports protections.
-    observed = with_protections(observation.state, stored.state.all(Protection)) if observation else stored.state
-    changes = diff(stored.state, observed)
+    observed, changes = _compared(stored.state, observation, (*possible_causes, *updated))
     due_changes = [change for change in changes if pace.is_due(change, now)]
     roles = roles_in_question(stored.state, observed, due_changes)
     found = identities.examine(cluster_id, stored.seq, stored.state, observed, roles, (*possible_causes, *updated))
@@ -240,6 +239,19 @@ def operation_of(row: Operation) -> operations.Operation:
         cancellable=row.cancellable,
         batch=row.batch,
     )
+
+
+def _compared(
+    stored: State, observation: Observation | None, known: Sequence[operations.Operation]
+) -> tuple[State, Sequence[ItemChange]]:
+    """Return the new state, with the items that no backend reports, and its changes."""
+    observed = stored
+    if observation:
+        observed = with_protections(with_remembered(observation.state, stored), stored.all(Protection))
+    changes = diff(stored, observed)
+    if further := concluded(observed, changes, known):
+        return apply(observed, further), (*changes, *further)
+    return observed, changes
 
 
 def _content_of(

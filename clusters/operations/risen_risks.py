@@ -8,6 +8,7 @@ from django.db.models import Max, Q
 from clusters.domain.actions import side_effects
 from clusters.domain.actions.command_risks import effects_beyond
 from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.observing.remembered import with_remembered
 from clusters.domain.operations import Operation, Status
 from clusters.domain.state import State
 from clusters.ledger import snapshots
@@ -24,7 +25,8 @@ def without_risen(cluster_id: int, observed: State | None, stored: Sequence[Oper
     starting = [operation for operation in stored if operation.status is Status.QUEUED and operation.key in sent]
     if not starting:
         return decision
-    state = snapshots.current(cluster_id).state if observed is None else observed
+    known = snapshots.current(cluster_id).state
+    state = known if observed is None else with_remembered(observed, known)
     ended = {
         operation.key: replace(operation, status=Status.FAILED, message=say("risk-has-risen", why=to_parameter(why)))
         for operation in starting

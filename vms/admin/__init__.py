@@ -23,6 +23,7 @@ from vms.models import (
     ScreenTicket,
     StoredFile,
     UnclusteredMachine,
+    UnconnectedClone,
     VirtualMachine,
 )
 
@@ -98,6 +99,7 @@ show(GuestService, "guest_cluster state owner restarts failovers", "state guest_
 show(StoredFile, "type volume size_mb guest_os cloud_init", "type volume")
 show(UnclusteredMachine, "node config", "node")
 show(HostOffer, "switches firmware machine_types", "")
+show(UnconnectedClone, "original", "")
 TEXTS = (
     model_names(VirtualMachine, lazy("virtual machine"), lazy("virtual machines"), except_fields=["blackout_ms"]),
     model_names(GuestService, lazy("service in a guest"), lazy("services in guests")),
@@ -106,12 +108,14 @@ TEXTS = (
         UnclusteredMachine, lazy("virtual machine outside the cluster"), lazy("virtual machines outside the cluster")
     ),
     model_names(HostOffer, lazy("host equipment"), lazy("equipment of hosts")),
+    model_names(UnconnectedClone, lazy("clone that was never connected"), lazy("clones that were never connected")),
     model_names(AnswerFile, lazy("answer file"), lazy("answer files")),
     model_names(KeptTags, lazy("tags that the console keeps"), lazy("tags that the console keeps")),
     model_names(LastFailoverTest, lazy("last test failover"), lazy("last test failovers")),
     model_names(ScreenTicket, lazy("ticket for a screen"), lazy("tickets for screens")),
     BULK_LABELS.plus({"configure-machine": lazy("Notes and tags")}),
     FIELDS.plus({"running_since": lazy("running since"), "missing_since": lazy("missing since")}),
+    FIELDS.plus({"original": lazy("original")}),
     FIELDS.plus({"was_inserted": lazy("medium was inserted")}),
     FIELDS.plus({"is_used": lazy("used"), "valid_until": lazy("valid until")}),
     FIELDS.plus({"reported_id": lazy("id of the cluster"), "result": lazy("result")}),

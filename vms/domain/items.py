@@ -235,4 +235,16 @@ class HostOffer(Named):
     tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those with a private key; None: not read
 
 
-ITEMS = (VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer)
+@dataclass(frozen=True, slots=True)
+class UnconnectedClone(Named):
+    """A clone that has never been on a network. No backend reports it. The id is the key of its operation."""
+
+    kind: ClassVar[str] = "unconnected-clone"
+    id: str
+    name: str  # that it was given
+    original: str  # its name
+    role: str = ""  # once it has appeared
+    identity: str = ""  # once it has been read
+
+
+ITEMS = (VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer, UnconnectedClone)

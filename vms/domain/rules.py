@@ -11,7 +11,7 @@ from clusters.domain.versions import features
 from vms.domain import changed_needs, hosted_machines, needs, versions
 from vms.domain.actions import machine_losses
 from vms.domain.commands import COMMANDS, SetMachine
-from vms.domain.items import ITEMS, GuestService, StoredFile, VirtualMachine
+from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
 from vms.domain.replicas import guards
 from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volume_of
 
@@ -34,7 +34,7 @@ RULES = (
     other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
     margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"),
-    relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind),
+    relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
     relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
     weakening.CHANGED_ITEMS.plus_new({SetMachine: changed_needs.changed_items}),

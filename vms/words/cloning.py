@@ -70,6 +70,14 @@ EFFECTS = {
         "The clone uses the computer name and fixed IP addresses of %(role)s on the same network. Clients may reach "
         "the wrong virtual machine, or neither."
     ),
+    "clone-first-connected": lazy(
+        "%(machine)s is a clone of %(name)s, and has not been on a network yet. If its guest still has the computer "
+        "name and fixed IP addresses of the original, clients may reach the wrong virtual machine, or neither."
+    ),
+    "clone-adapters-unread": lazy(
+        "%(machine)s is a clone of %(name)s, and its network adapters have not been read. If they are connected, "
+        "clients may reach the wrong virtual machine, or neither. Open its settings to read them."
+    ),
 }
 SENTENCES = Sentences(
     {**REFUSALS, **PROGRESS, **WITH_REASON, **EFFECTS},

@@ -76,6 +76,7 @@ KEPT = (
     Kept(ACCOUNTS, "account", "EmailAddress"),
     Kept(ACCOUNTS, "clusters", "Grant GroupGrant LimitedPermission Program DirectoryGroup FactorRule FactorNotice"),
     Kept("Permissions depend on them, and no cluster has them", "vms", "KeptTags"),
+    Kept("They only add a warning, which ends when the clone runs on a network", "vms", "UnconnectedClone"),
     Kept("The next check asks their source again", "clusters", "CompanyAccount OpenIdRenewal"),
     Kept(
         "Settings are what a restore is for",

@@ -23,6 +23,8 @@ from clusters.domain.values.traits import Trait
 
 TAKEN_OFFLINE: Rows[Callable[[State, str], Iterable[CommandEffect]]] = Rows()
 """Functions that return what else happens to the role with this id when it is taken offline. `vms` adds one."""
+BROUGHT_ONLINE: Rows[Callable[[State, str], Iterable[CommandEffect]]] = Rows()
+"""The same for a role that is brought online."""
 
 MACHINE_RESOURCE = "virtual-machine"
 
@@ -30,6 +32,16 @@ MACHINE_RESOURCE = "virtual-machine"
 def may_run(role: Role) -> bool:
     """Return whether clients may be using the role. They may if its state is unknown."""
     return role.state not in (RoleState.OFFLINE, RoleState.FAILED) and role.type not in INTERNAL_ROLES
+
+
+def brought_online(command: commands.StartRole | commands.BringOnline, state: State) -> Iterator[CommandEffect]:
+    """A resource brings along those that it depends on, so each counts as its role."""
+    if isinstance(command, commands.StartRole):
+        role = command.role
+    else:
+        resource = state.find(Resource, command.resource)
+        role = resource.role if resource else ""
+    return (effect for find in BROUGHT_ONLINE for effect in find(state, role))
 
 
 def taken_offline(command: commands.StopRole | commands.MoveRole, state: State) -> Iterator[CommandEffect]:

@@ -29,7 +29,7 @@ FIELDS: Table[type, Row] = Table(
         commands.EvictNode: row("node needs_proof"),
         commands.FenceNode: row("node"),
         commands.ConfirmNodeOff: row("node"),
-        commands.StartRole: row("role"),
+        commands.StartRole: row(role=roles.brought_online),
         commands.StopRole: row(role=roles.taken_offline),
         commands.MoveRole: row("target", role=roles.taken_offline),
         commands.SetRole: row(
@@ -46,7 +46,7 @@ FIELDS: Table[type, Row] = Table(
         commands.RemoveShare: row("role share"),
         commands.AddResource: row("role resource_type runs address"),
         commands.RemoveResource: row("resource"),
-        commands.BringOnline: row("resource"),
+        commands.BringOnline: row(resource=roles.brought_online),
         commands.TakeOffline: row(resource=roles.machine_taken_offline),
         commands.SimulateFailure: row(resource=roles.failed_machine),
         commands.SetResource: row(" ".join(("resource", *POLICIES)), possible_owners=roles.owner_excluded),

@@ -15,9 +15,9 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from vms.domain.actions.effects import VM, is_machine
-from vms.domain.cloning import plan, refusals, series
-from vms.domain.commands import CloneMachine
-from vms.domain.items import VirtualMachine
+from vms.domain.cloning import plan, refusals, series, unconnected
+from vms.domain.commands import CloneMachine, ResumeMachine, SetMachine
+from vms.domain.items import Power, VirtualMachine
 
 
 def _command(key: Key, answers: Mapping[str, str]) -> Command:
@@ -48,6 +48,33 @@ def _effects(state: State, key: Key) -> tuple[Message, ...]:
 def address_used_twice(command: CloneMachine, state: State) -> Iterator[CommandEffect]:
     if command.connect:
         yield CommandEffect(Risk.INTERRUPTS, say("clone-is-connected", role=command.role))
+
+
+def first_connected(command: SetMachine, state: State) -> Iterator[CommandEffect]:
+    """This also counts while the clone is off, because the cluster can start it without another request."""
+    if unconnected.connects(command):
+        yield from _on_network(state, command.role, "clone-first-connected")
+
+
+def started_on_network(state: State, role: str) -> Iterator[CommandEffect]:
+    """Another tool may have connected the clone."""
+    machine = state.find(VirtualMachine, role)
+    if machine is None or machine.power is Power.RUNNING:
+        return
+    if unconnected.is_connected(machine):
+        yield from _on_network(state, role, "clone-first-connected")
+    elif not machine.is_hardware_known:
+        yield from _on_network(state, role, "clone-adapters-unread")
+
+
+def resumed_on_network(command: ResumeMachine, state: State) -> Iterator[CommandEffect]:
+    return started_on_network(state, command.role)
+
+
+def _on_network(state: State, role: str, code: str) -> Iterator[CommandEffect]:
+    machine = state.find(VirtualMachine, role)
+    if machine and (clone := unconnected.find(state, role)):
+        yield CommandEffect(Risk.INTERRUPTS, say(code, machine=machine.name, name=clone.original))
 
 
 ACTIONS = (

@@ -1,6 +1,9 @@
 """The rows of `side_effects.FIELDS` for the commands of virtual machines."""
 
-from clusters.domain.actions.field_effects import Row, row
+from collections.abc import Iterator
+
+from clusters.domain.actions.field_effects import CommandEffect, Row, row
+from clusters.domain.state import State
 from vms.domain import commands
 from vms.domain.actions import cloning
 from vms.domain.actions import machine_losses as losses
@@ -9,7 +12,6 @@ OF_WHOLE_MACHINE = (
     commands.SaveMachine,
     commands.TurnOffMachine,
     commands.PauseMachine,
-    commands.ResumeMachine,
     commands.ResetMachine,
     commands.DeleteSavedState,
     commands.CancelMigration,
@@ -25,8 +27,15 @@ OF_WHOLE_MACHINE = (
     commands.StartTestFailover,
 )
 
+
+def _switch_changed(command: commands.SetMachine, state: State) -> Iterator[CommandEffect]:
+    yield from losses.network_lost(command, state)
+    yield from cloning.first_connected(command, state)
+
+
 SIDE_EFFECTS: dict[type, Row] = {
     **dict.fromkeys(OF_WHOLE_MACHINE, row("role")),
+    commands.ResumeMachine: row(role=cloning.resumed_on_network),
     commands.ShutDownMachine: row("role forced"),
     commands.LiveMigrate: row("target", role=losses.dependents_moved),
     commands.QuickMigrate: row("role target"),
@@ -47,7 +56,7 @@ SIDE_EFFECTS: dict[type, Row] = {
     commands.ChangeOutside: row("role values"),  # a simulated fault
     commands.SetOfflineAction: row("role", action=losses.turned_off_later),
     commands.SetMachine: row(
-        "role new_disks sizes_mb new_adapters integration_services monitored name cpus memory_min_mb memory_max_mb "
+        "role new_disks sizes_mb integration_services monitored name cpus memory_min_mb memory_max_mb "
         "dirty_mb_s monitor_heartbeat monitor_applications monitored_services protected_network guest_shutdown "
         "firmware boot_order dvd notes tags priority start_action start_delay_s secure_boot processor_compatibility",
         detached_disks=losses.disks_detached,
@@ -55,6 +64,8 @@ SIDE_EFFECTS: dict[type, Row] = {
         has_tpm=losses.tpm_removed,
         offline_action=losses.turned_off_later,
         stop_action=losses.turned_off_with_host,
-        **dict.fromkeys(("removed_adapters", "switches", "vlans", "macs"), losses.network_lost),
+        new_adapters=cloning.first_connected,
+        switches=_switch_changed,
+        **dict.fromkeys(("removed_adapters", "vlans", "macs"), losses.network_lost),
     ),
 }

@@ -130,7 +130,7 @@ def test_every_kind_of_object_has_a_line():
         kind for layout in layouts for part in (layout, *(p.layout for p in layout.parts)) for kind in part.kinds
     }
     stored = {kind.kind for kind in codec._TAGS if isinstance(getattr(kind, "kind", None), str)}
-    assert stored - written == {"cluster", "limits", "protection"}
+    assert stored - written == {"cluster", "limits", "protection", "unconnected-clone"}
 
 
 def test_an_edited_copy_has_the_change_and_the_votes_that_follow_from_it():

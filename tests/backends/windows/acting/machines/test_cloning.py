@@ -5,17 +5,20 @@ from dataclasses import replace
 
 import pytest
 
+from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.commands import StartRole
 from clusters.domain.items import Disk, Role
-from clusters.domain.messages import from_parameter
-from clusters.domain.operations import Phase
+from clusters.domain.messages import from_parameter, say
+from clusters.domain.operations import Operation, Phase, Status
 from tests.backends.windows.acting.cases.clones import ADAPTERS, DATA, cloning, files_of_clone, lab_with_original
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import DB_DISK, DISK, FOLDER, TEMPLATE, VOLUME, offered, sent
 from tests.backends.windows.acting.test_interruptions import Interruption
+from tests.support.remembering import Remembering
 from tests.winlab import ids
 from tests.winlab.disagreeing.switches import disagree
 from vms.domain.cloning.refusals import refusal
-from vms.domain.commands import DiscardMachine
+from vms.domain.commands import DiscardMachine, SetMachine
 from vms.domain.hardware import NetworkAdapter, VlanMode
 from vms.domain.items import FileType, HostOffer, Power, UnclusteredMachine, VirtualMachine
 
@@ -198,3 +201,15 @@ async def test_files_with_the_mark_of_another_operation_stay():
         after(console, "New-VM", lambda: lab.commands.origins.update({MARK: b"other"}))
         assert (await console.carry_out(cloning(console))).message.code == "clone-left"
     assert files_of_clone(lab.engine.facts) == {DISK, MARK}
+
+
+async def test_a_disconnected_clone_is_recognized_and_only_its_connection_warns():
+    async with controlled(lab_with_original()) as console:
+        command, known = cloning(console), Remembering()
+        known.see(console.state.values(), Operation("clone", command, Status.RUNNING))
+        await console.carry_out(command)
+        known.see(console.state.values(), Operation("clone", command, Status.SUCCEEDED))
+        clone = console.find(VirtualMachine, "shop")
+    connect = SetMachine(clone.id, switches=((clone.adapters[0].id, "LAN"),))
+    assert content_effects([StartRole(clone.id)], known.state) == ()
+    assert content_effects([connect], known.state) == (say("clone-first-connected", machine="shop", name="db1"),)
