@@ -59,10 +59,14 @@ class Drain:
 
 @dataclass(frozen=True, slots=True)
 class ResourceOutcome:
-    """How long a resource takes to start or stop in cluster time, and NOTHING or why that fails at the end."""
+    """How long a resource takes to start or stop in cluster time, and NOTHING or why that fails at the end.
+
+    `at_limit` is the timer for a stop that takes longer than the resource may be pending; "" lets the stop continue.
+    """
 
     ms: int
     failure: Message = NOTHING
+    at_limit: str = "resource-timeout"
 
 
 @dataclass(frozen=True, slots=True)

@@ -33,6 +33,7 @@ ACTIONS = {
     "shut-down-forced": OfflineAction.SHUT_DOWN_FORCED,
     "turn-off": OfflineAction.TURN_OFF,
 }
+SHUTDOWNS = ("shut-down", "shut-down-forced")
 STOP_EVENTS = {
     OfflineAction.SAVE: 18510,
     OfflineAction.SHUT_DOWN: 18504,
@@ -90,7 +91,10 @@ class MachineResource:
         if manner == AS_CONFIGURED:
             _add_evidence(engine, vm.role, action)
         engine.change(vm, power=EFFECTS[action].through, heartbeat=Heartbeat.NONE)
-        return ResourceOutcome(_duration(engine, vm, action))
+        ms = _duration(engine, vm, action)
+        if manner in SHUTDOWNS:  # only the cluster's own offline action ends a guest that takes too long
+            return ResourceOutcome(ms, at_limit="shutdown-ignored" if ms == NEVER_MS else "")
+        return ResourceOutcome(ms)
 
     def stopped(self, engine: Engine, resource: Resource, manner: str) -> None:
         vm = machine_of(engine, resource.role)

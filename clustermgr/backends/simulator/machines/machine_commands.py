@@ -2,7 +2,9 @@
 
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.handlers import handles
+from clustermgr.backends.simulator.engine.records import RoleChange
 from clustermgr.backends.simulator.machines.lookup import healthy_heartbeat, machine_of, not_a_machine, resource_of
+from clustermgr.backends.simulator.machines.machine import SHUTDOWNS
 from clustermgr.backends.simulator.machines.machine_settings import configure
 from clustermgr.backends.simulator.roles import moves, role_changes, role_commands, status, transfers
 from clustermgr.backends.simulator.roles.free_memory import free_capacity
@@ -14,8 +16,9 @@ from clusters.domain.messages import NOTHING, say
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.needs import Way
 from clusters.domain.placement.recovery import MoveMethod
-from vms.domain import commands
-from vms.domain.items import Heartbeat, MigrationState, Power
+from clusters.domain.states import ResourceState
+from vms.domain import commands, offline
+from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power
 from vms.domain.settings import READERS
 
 
@@ -81,8 +84,27 @@ def save(engine: Engine, key: str, command: commands.SaveMachine) -> None:
 
 @handles(commands.ShutDownMachine)
 def shut_down(engine: Engine, key: str, command: commands.ShutDownMachine) -> None:
-    """Shut down the guest, with or without waiting for its processes."""
+    """Shut down the guest, with or without waiting for its processes. The machine is never turned off."""
     _end(engine, key, command.role, "shut-down-forced" if command.forced else "shut-down")
+
+
+def shutdown_ignored(engine: Engine, resource_id: str) -> None:
+    """Timer: a guest has not shut down at a user's request, so its machine keeps running."""
+    resource = engine.facts.resource(resource_id)
+    vm = machine_of(engine, resource.role)
+    change = engine.role_changes.get(resource.role)
+    if change is None or vm.power is not Power.STOPPING or vm.owner not in engine.world.powered:
+        return  # the cluster handles the loss of the node
+    with engine.caused_by(change.why):
+        engine.change(resource, state=ResourceState.ONLINE)
+        engine.change(vm, power=Power.RUNNING, heartbeat=healthy_heartbeat(engine, vm))
+    if change.manner not in SHUTDOWNS:  # the cluster has begun to stop or move the role meanwhile
+        role_changes.settle(engine, change.role)
+        return
+    tasks, change.tasks = change.tasks, []
+    role_changes.begin(engine, RoleChange(change.role, change.node, change.why), online=True)
+    for key in tasks:
+        engine.finish(key, say("no-shutdown-component"))
 
 
 @handles(commands.TurnOffMachine)
@@ -150,6 +172,8 @@ def _end(engine: Engine, key: str, role_id: str, manner: str) -> None:
     # The machine is off already, and nothing is about to start it.
     elif machine_of(engine, role_id).power in (Power.OFF, Power.SAVED) and role_id not in engine.role_changes:
         engine.finish(key)
+    elif manner in SHUTDOWNS and (reason := offline.refusal(machine_of(engine, role_id), OfflineAction.SHUT_DOWN)):
+        engine.finish(key, reason)
     else:
         transfers.abort(engine, role_id, say("interrupted-by-operation", by="user"))
         role_commands.take_role_offline(engine, engine.facts.role(role_id), by_user(key), key, manner)

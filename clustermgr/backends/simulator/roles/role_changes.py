@@ -195,8 +195,8 @@ def _take_offline(engine: Engine, change: RoleChange, resource: Resource, manner
     outcome = kind.stop(engine, resource, manner)
     engine.change(engine.facts.resource(resource.id), state=ResourceState.OFFLINE_PENDING)
     limit = resource.pending_timeout_s * 1000
-    if outcome.ms > limit:
-        engine.after(limit, f"resource:{resource.id}", "resource-timeout", resource.id)
+    if outcome.ms > limit and outcome.at_limit:
+        engine.after(limit, f"resource:{resource.id}", outcome.at_limit, resource.id)
     else:
         engine.after(engine.with_jitter(outcome.ms), f"resource:{resource.id}", "resource-offline", resource.id, manner)
 
