@@ -146,6 +146,9 @@ CONSEQUENCES = {
         "A Windows guest with a locked screen can refuse to shut down. The cluster then turns it off, and data can be"
         " lost. For such guests, choose Shut down (forced)."
     ),
+    "slow-guest-is-turned-off": lazy(
+        "If the guest does not shut down in time, the cluster turns it off, and data may be lost."
+    ),
     "waits-for-processes": lazy("The shutdown waits for the processes in the guest, which can take a long time."),
     "loses-unsaved-work": lazy("The shutdown does not wait for slow processes. Unsaved work in the guest may be lost."),
     "loses-data-like-power-cut": lazy("The virtual machine loses power immediately. Data may be lost."),

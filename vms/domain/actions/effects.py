@@ -33,6 +33,16 @@ def losses(action: OfflineAction) -> tuple[Message, ...]:
     return tuple(loss for loss in EFFECTS[action].loses if loss != LOCKED_GUEST)
 
 
+def shutdown_effects(action: OfflineAction) -> Effects:
+    """A cluster that fences a node after a failed stop turns off a guest that takes too long, whoever has asked."""
+
+    def all_effects(state: State, key: Key) -> tuple[Message, ...]:
+        has_deadline = Trait.FENCING in state.cluster.traits
+        return (*losses(action), say("slow-guest-is-turned-off")) if has_deadline else losses(action)
+
+    return all_effects
+
+
 def offline_effects(occasion: Occasion, *more: Message) -> Effects:
     """Return a function that adds whether the offline action is carried out on that occasion (F10-F17)."""
 
