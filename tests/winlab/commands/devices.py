@@ -23,6 +23,7 @@ from vms.domain.vlans import MAX_VLAN
 
 @translates("Machine", "Add-VMHardDiskDrive")
 def attach_disk(call: Call, path: str, controller_type: str = "SCSI") -> None:
+    _need_free_place(call)
     file, machine = files.free_disk(call, path), call.item
     if controller_type != "SCSI" or files.stem(path) in {disk.name for disk in machine.disks}:
         raise not_in_lab("a disk on an IDE controller, or two disks with the same file name")
@@ -66,6 +67,7 @@ def resize_disk(call: Call, path: str, size_bytes: int) -> None:
 
 @translates("Machine", "Add-VMDvdDrive")
 def add_dvd_drive(call: Call, path: str = "") -> None:
+    _need_free_place(call)
     if call.item.dvd:
         raise not_in_lab("a second DVD drive")
     insert_dvd(call, path)
@@ -156,6 +158,20 @@ def set_service(call: Call) -> None:
         call.lab.view.disabled_services.discard((call.item.id, call.part))
     else:
         call.lab.view.disabled_services.add((call.item.id, call.part))
+
+
+def refreshes_cluster(call: Call, parameters: dict[str, Any]) -> bool:
+    """Return whether the cmdlet calls Update-ClusterVirtualMachineConfiguration after its own work."""
+    adds_file = call.cmdlet in ("Add-VMHardDiskDrive", "Add-VMDvdDrive", "Set-VMDvdDrive") and parameters.get("Path")
+    return bool(adds_file or call.cmdlet in ("Remove-VMHardDiskDrive", "Move-VMStorage")) and is_clustered(
+        call, call.item
+    )
+
+
+def _need_free_place(call: Call) -> None:
+    """The cmdlets add no controller."""
+    if call.state.has_full_controllers:
+        raise hyperv_error(call.cmdlet, "ObjectNotFound", call.lab.is_german)
 
 
 def _change(call: Call, machine: VirtualMachine, **hardware: Any) -> None:

@@ -87,12 +87,15 @@ def _run(call: Call, parameters: dict[str, Any]) -> Any:
         raise not_in_lab(f"{name} with these parameters: {error}") from None
     try:
         result = function(call, **arguments)
-        return call.submit(result) if isinstance(result, Command) else result
+        result = call.submit(result) if isinstance(result, Command) else result
     except SimulatorRefused as refused:
         call.task = ""
         if error := refused.error(name, german):
             raise error from None
         return None
+    if call.state.fails_to_refresh and devices.refreshes_cluster(call, parameters):
+        raise hyperv_error(name, "InvalidParameter", german)
+    return result
 
 
 def _arguments(parameters: dict[str, Any]) -> dict[str, Any]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from clustermgr.backends.simulator.machines.replicas import failover_tests
 from clusters.domain.commands import Command, StartRole
 from clusters.domain.items import Role
-from clusters.domain.values.replication import IN_FAILOVER, RECEIVING
+from clusters.domain.values.replication import IN_FAILOVER, RECEIVING, ReplicationState
 from tests.winlab import errors, ids
 from tests.winlab.commands.call import Call, translates
 from tests.winlab.commands.objects import find
@@ -33,6 +33,8 @@ def create(call: Call, id: str) -> None:
     replica = _ordinary(call, id, of_replica=True)
     if machine_under_test(call.lab.view, replica):
         raise errors.of_module("WsfcTestChanged", "The replica has a test machine already.")
+    if replica.replication.state not in (ReplicationState.REPLICATING, ReplicationState.PAUSED):
+        raise hyperv_error("Start-VMFailover", "InvalidState", call.lab.is_german)
     if failover_tests.create(call.engine, replica.id):
         raise hyperv_error("Start-VMFailover", "OperationFailed", call.lab.is_german)
     test = call.lab.replicas.tests[replica.id] = call.facts.role(replica.id).replication.test

@@ -19,6 +19,8 @@ class CommandState:
     ignored: Collection[str] = ()  # cmdlets and properties that report no error, and change nothing
     open_files: Collection[str] = ()  # disks, and copies of disks, to which another program is writing
     locked_guests: Collection[str] = ()  # machines whose guests take only a forced shutdown
+    fails_to_refresh: bool = False  # the cmdlets for drives make their change, and cannot tell the cluster
+    has_full_controllers: bool = False  # no machine has a free place for a drive
     omits_codes: bool = False  # refusals of the cluster have the text of their Win32 code, but not the code
     migrates_only_on_owner: bool = False  # other nodes answer "access denied"
 

@@ -16,7 +16,8 @@ NO_PROGRAMS = say("windows-no-programs")
 PATH_REFUSED = say("windows-refused-path")
 _REASONS: Mapping[str, Message] = {
     "WsfcObjectNotFound ClusterObjectNotFound PSArgument CmdletizationQuery_NotFound": BY_CODE[5013],
-    "WsfcNotOnThisNode ObjectNotFound": say("windows-refused-not-on-node"),
+    "WsfcNotOnThisNode": say("windows-refused-not-on-node"),
+    "ObjectNotFound": say("hyperv-object-not-found"),
     "WsfcPathRefused": PATH_REFUSED,
     "WsfcFileExists": say("windows-refused-file-exists"),
     "WsfcFileInUse": say("windows-refused-file-in-use"),
@@ -45,6 +46,12 @@ OF_HYPER_V: Mapping[str, Message] = {
     "OperationFailed": say("windows-refused-hyper-v"),
 }
 """Errors that say little, unless their text contains a code."""
+STATES_BY_COMMAND: Mapping[str, Message] = {
+    "turn-off-vm": say("hyperv-turn-off-while-changing"),
+    "reset-vm": say("hyperv-reset-needs-running"),
+    "start-test-failover": say("hyperv-test-needs-replication"),
+}
+"""Why the cmdlet of a command reports InvalidState, where waiting alone may not help."""
 NOT_BOUND = (
     "NamedParameterNotFound", "MissingMandatoryParameter", "AmbiguousParameterSet", "ParameterArgument",
     "CannotConvertArgument", "InputObjectNotBound", "This endpoint does not set the parameter",
@@ -80,6 +87,8 @@ def _reason(error: CallRefused, command: Command, state: State) -> Message:
         return say("windows-refused-command", node=error.node, cmdlet=", ".join(error.targets))
     if error_id in NO_FILE_SYSTEM or ABOUT_FILE_SYSTEM.search(error.text):
         return say("windows-refused-no-file-system", node=error.node)
+    if error_id == "InvalidState" and command.name in STATES_BY_COMMAND:
+        return STATES_BY_COMMAND[command.name]
     if known := BY_ID.get(error_id) or BY_ID.get(error_id.rpartition("_")[0]):
         return known
     if ABOUT_PATHS.search(error.text):

@@ -72,6 +72,10 @@ CHECKPOINTS = {
         "The checkpoint type could not be set back to %(type)s. Check the type and the checkpoints in Hyper-V Manager. "
         "%(why)s"
     ),
+    "checkpoint-failed-and-saved": lazy(
+        "Hyper-V has saved the virtual machine, but has not applied the checkpoint. Start the virtual machine to "
+        "continue where it stopped. %(why)s"
+    ),
     "checkpoint-applied-but-saved": lazy("The checkpoint was applied, but the virtual machine did not start. %(why)s"),
 }
 

@@ -1,4 +1,4 @@
-"""Sentences about what Hyper-V reports: migrations, jobs, replication and shutdowns."""
+"""Sentences about what Hyper-V reports: migrations, jobs, replication, shutdowns and refusals."""
 
 from django.utils.translation import gettext_lazy as lazy
 
@@ -66,5 +66,22 @@ SHUTDOWNS = {
         "current endpoint. %(why)s"
     ),
 }
+REFUSALS = {
+    "hyperv-object-not-found": lazy(
+        "Hyper-V did not find the virtual machine, a file, or a free place on a controller. The original message says "
+        "which. If the virtual machine has just moved, try again."
+    ),
+    "hyperv-turn-off-while-changing": lazy(
+        "Hyper-V does not turn off a virtual machine while it is starting, saving or stopping. Try again when that "
+        "has ended."
+    ),
+    "hyperv-reset-needs-running": lazy(
+        "Hyper-V resets only a running virtual machine. If it is paused, resume it first, or turn it off."
+    ),
+    "hyperv-test-needs-replication": lazy(
+        "Hyper-V tests a replica only while its replication is working or paused. Resume or resynchronize the "
+        "replication first, and wait until that has ended."
+    ),
+}
 
-SENTENCES = Sentences({**MIGRATIONS, **JOBS, **PROTECTION, **SHUTDOWNS})
+SENTENCES = Sentences({**MIGRATIONS, **JOBS, **PROTECTION, **SHUTDOWNS, **REFUSALS})

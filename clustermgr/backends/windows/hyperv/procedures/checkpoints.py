@@ -19,7 +19,7 @@ from clustermgr.backends.windows.procedures.goals import leaving
 from clustermgr.backends.windows.procedures.role_states import start_group
 from clustermgr.backends.windows.state.records import safe_text
 from clusters.domain.commands import OfRole
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
@@ -51,13 +51,12 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
         await _create(run, before, command.keep_as, with_memory=True)
         before = await read_once(run, "kept", command.role, *TABLES)
     run.report(say("applying-checkpoint", checkpoint=_name(machine, command.checkpoint)))
-    is_applied = partial(_is_applied, before, command.checkpoint)
-    steps = pipeline(WsfcKind.CHECKPOINT, command.checkpoint, "Restore-VMSnapshot", Confirm=False)
-    call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS, gate=backup_gate(run, machine.id, command))
-    # Without an answer, a machine that is being saved may never get to the checkpoint.
-    is_open = await run.send("apply", call, machine_check(machine.id, partial(_applying, is_applied), *TABLES)) == OPEN
-    is_done = is_applied if is_open else partial(_continues, command.checkpoint)
-    await run.wait("applied", _has_ended(machine.id, is_done, APPLYING))
+    try:
+        await _apply(run, before, command)
+    except Failed as failed:
+        if machine.power in STARTED and (await read_once(run, "failed", machine.id)).machine.power is Power.SAVED:
+            raise Failed(say("checkpoint-failed-and-saved", why=to_parameter([failed.message]))) from failed
+        raise
     power = await run.wait("at rest", machine_check(machine.id, _resting_power))
     if machine.power in STARTED and power == Power.SAVED:
         await _start(run, machine.id)
@@ -130,6 +129,18 @@ async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> 
     wanted = needed_type(machine, present, with_memory=with_memory)
     run.report(say("creating-checkpoint", checkpoint=label))
     await (create() if wanted == present else with_type(run, "create", machine, wanted, present, create))
+
+
+async def _apply(run: Run, before: Found, command: ApplyCheckpoint) -> None:
+    """Restore-VMSnapshot saves the machine first. It stays saved if it was paused, or if the session ends."""
+    machine, checkpoint = before.machine, command.checkpoint
+    is_applied = partial(_is_applied, before, checkpoint)
+    steps = pipeline(WsfcKind.CHECKPOINT, checkpoint, "Restore-VMSnapshot", Confirm=False)
+    call = Call(steps, owner_of=machine.id, once=True, limit_s=LONG_SECONDS, gate=backup_gate(run, machine.id, command))
+    # Without an answer, a machine that is being saved may never get to the checkpoint.
+    is_open = await run.send("apply", call, machine_check(machine.id, partial(_applying, is_applied), *TABLES)) == OPEN
+    is_done = is_applied if is_open else partial(_continues, checkpoint)
+    await run.wait("applied", _has_ended(machine.id, is_done, APPLYING))
 
 
 async def _start(run: Run, role: str) -> None:

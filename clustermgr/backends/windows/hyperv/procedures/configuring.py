@@ -13,7 +13,13 @@ from clustermgr.backends.windows.hyperv.procedures import adapters, drives
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, read_once
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
 from clustermgr.backends.windows.hyperv.procedures.role_calls import monitor, role_calls
-from clustermgr.backends.windows.hyperv.procedures.setting_calls import Wanted, as_configured, boot_calls, setting_calls
+from clustermgr.backends.windows.hyperv.procedures.setting_calls import (
+    Wanted,
+    as_configured,
+    boot_calls,
+    send_change,
+    setting_calls,
+)
 from clustermgr.backends.windows.hyperv.procedures.tpm import enable_tpm
 from clustermgr.backends.windows.hyperv.vmm import MANAGED
 from clustermgr.backends.windows.reads import Part, Read
@@ -100,7 +106,7 @@ class _Change:
         wanted = self._wanted
         await self._rename_role()
         await self._send(setting_calls(before, command, wanted))
-        await self._send(drives.drive_calls(before, command, wanted))
+        await self._change_drives()
         await self._send(adapters.adapter_calls(before, command))
         await self._add_devices(disks)
         if wanted.keys() & {"boot_order", "protected_network"}:  # these include the new devices
@@ -144,6 +150,15 @@ class _Change:
         if name is not None and name != run.original(Role, role).name:
             await self._send([("role name", Call(properties(WsfcKind.GROUP, role, Name=name)))])
             await run.read(Read(Part.GROUPS, groups=(name,)))
+
+    async def _change_drives(self) -> None:
+        def is_done(name: str, now: Found) -> bool:
+            return name not in dict(drives.drive_calls(now, self._command, self._wanted))
+
+        for name, call in drives.drive_calls(self._before, self._command, self._wanted):
+            begun = _is_removed(self._machine.id, call)
+            await send_change(self._run, name, call, begun, partial(is_done, name), *self._tables)
+            self.has_begun = True
 
     async def _add_devices(self, disks: Iterable[tuple[str, int]]) -> None:
         run = self._run

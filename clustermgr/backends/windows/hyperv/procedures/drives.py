@@ -1,6 +1,6 @@
 """Adds, enlarges and detaches the disks of a machine, and changes its DVD. No file of another machine changes."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -9,7 +9,13 @@ from clustermgr.backends.windows.acting.checks import Check, View, existing, rea
 from clustermgr.backends.windows.acting.endings import Failed, Unread
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check
-from clustermgr.backends.windows.hyperv.procedures.setting_calls import Calls, Wanted, on_device, on_machine
+from clustermgr.backends.windows.hyperv.procedures.setting_calls import (
+    Calls,
+    Wanted,
+    on_device,
+    on_machine,
+    send_change,
+)
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import MB, Record, safe_text
 from clustermgr.backends.windows.state.shares import MAX_PATH
@@ -68,8 +74,8 @@ def drive_calls(now: Found, command: SetMachine, wanted: Wanted) -> Calls:
 
 
 async def add_dvd_drive(run: Run, machine: VirtualMachine, path: str) -> None:
-    exists = machine_check(machine.id, lambda now, view: bool(now.tables["dvds"]), "dvds")
-    await run.send("DVD drive", replace(on_machine(machine, "Add-VMDvdDrive", Path=path), once=True), exists)
+    call = on_machine(machine, "Add-VMDvdDrive", Path=path)
+    await _add(run, "DVD drive", call, lambda now: bool(now.tables["dvds"]), "dvds")
 
 
 async def plan_disks(run: Run, before: Found, command: SetMachine) -> tuple[tuple[str, int], ...]:
@@ -94,10 +100,9 @@ async def add_disk(run: Run, machine: VirtualMachine, path: str, size_mb: int) -
         steps = step("New-VHD", Path=path, SizeBytes=size_mb * MB, Dynamic=True, Confirm=False), NO_OUTPUT
         exists = Check(partial(_is_listed, path), (machine.id,), partial(_listing, machine.id, path))
         await run.send(f"create {path}", Call(steps, owner_of=machine.id), exists)
-    is_attached = machine_check(machine.id, lambda now, view: has_disk(now.machine, path), "drives")
     call = on_machine(machine, "Add-VMHardDiskDrive", ControllerType="SCSI", Path=path)
     try:
-        await run.send(f"attach {path}", replace(call, once=True), is_attached)
+        await _add(run, f"attach {path}", call, lambda now: has_disk(now.machine, path), "drives")
     except Failed as failed:
         if not size_mb:
             raise
@@ -108,6 +113,11 @@ def has_disk(machine: VirtualMachine, path: str) -> bool:
     """Return whether the machine uses the file, also through the files of its checkpoints."""
     file = paths.compared(safe_text(path, MAX_PATH))
     return any(file == paths.compared(paths.without_checkpoint(disk.path)) for disk in machine.disks)
+
+
+async def _add(run: Run, name: str, call: Call, exists: Callable[[Found], bool], table: str) -> None:
+    begun = machine_check(call.owner_of, lambda now, view: exists(now), table)
+    await send_change(run, name, replace(call, once=True), begun, exists, table)
 
 
 def _listing(role: str, path: str, state: State) -> list[Read]:

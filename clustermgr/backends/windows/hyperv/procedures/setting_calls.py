@@ -1,13 +1,16 @@
 """The calls that give a machine the wanted values. A value that it has already needs none."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline, step
+from clustermgr.backends.windows.acting.checks import Check
+from clustermgr.backends.windows.acting.endings import Declined
+from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.hardware import SHUTDOWN_SERVICE
-from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found
+from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, read_once
 from clustermgr.backends.windows.hyperv.vmm import with_marks, without_marks
 from clustermgr.backends.windows.reads import Step
 from clustermgr.backends.windows.state.records import MB
@@ -51,6 +54,20 @@ def on_machine(machine: VirtualMachine, cmdlet: str, /, **parameters: Any) -> Ca
 
 def on_device(machine: VirtualMachine, device: str, cmdlet: str, /, **parameters: Any) -> Call:
     return on_owner(machine, pipeline(WsfcKind.DEVICE, device, cmdlet, **parameters, Confirm=False))
+
+
+async def send_change(
+    run: Run, name: str, call: Call, begun: Check[Any] | None, is_done: Callable[[Found], bool], *tables: str
+) -> None:
+    """Send a call to the owner of a role. A refusal does not count if the machine has changed nevertheless.
+
+    The cmdlets for drives make their change, and then fail if they cannot refresh the configuration in the cluster.
+    """
+    try:
+        await run.send(name, call, begun)
+    except Declined:
+        if not is_done(await read_once(run, f"after {name}", call.owner_of, *tables)):
+            raise
 
 
 def to_switch(name: str) -> dict[str, str]:
