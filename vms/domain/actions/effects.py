@@ -34,7 +34,7 @@ def losses(action: OfflineAction) -> tuple[Message, ...]:
 
 
 def shutdown_effects(action: OfflineAction) -> Effects:
-    """A cluster that fences a node after a failed stop turns off a guest that takes too long, whoever has asked."""
+    """Return the effects of a shutdown. A cluster with fencing turns off a slow guest, so that the stop succeeds."""
 
     def all_effects(state: State, key: Key) -> tuple[Message, ...]:
         has_deadline = Trait.FENCING in state.cluster.traits
