@@ -33,6 +33,28 @@ Test 'an assignment changes the cluster; another object keeps its moment' '0 0 1
     "$($node.NodeWeight) $((Get-ConClusterNode OB3).NodeWeight) $($other.NodeWeight)"
     $node.NodeWeight = 1
 }
+Test 'a property that the cluster cannot set changes only the variable' 'True | VM-0001,label,OB1 | Running VM-0001' {
+    $machine, $other = (Get-ConClusterVirtualMachine VM-0001), (Get-ConClusterVirtualMachine VM-0001)
+    $machine.MemoryAssigned = $machine.MemoryAssigned / 1GB
+    $machine.MemoryAssigned -eq $other.Data.memory_mb / 1024
+    $machine.Id, $machine.Name, $machine.OwnerNode = $machine.Name, 'label', $machine.OwnerNode.Name
+    $machine.State, $machine.Cluster = $null, $machine.Cluster.Name
+    ($machine | ConvertTo-Csv | ConvertFrom-Csv | ForEach-Object { $_.Id, $_.Name, $_.OwnerNode }) -join ','
+    "$($machine.State)$($other.State) $(Get-ConClusterVirtualMachine VM-0001)"
+}
+Test 'such a value outlives a change of the cluster, and can be assigned in a thread' 'mine 0 | there' {
+    $node = Get-ConClusterNode OB3
+    $node.State = 'mine'
+    $node.NodeWeight = 0
+    "$($node.State) $($node.NodeWeight)"
+    $node.NodeWeight = 1
+    $node | ForEach-Object -Parallel { $_.State = 'there'; $_.State }
+}
+Test 'later properties, and an owner that several roles share, still throw' 'throws | throws | throws' {
+    $group = (Get-ConClusterGroup VM*)[0]
+    Test-Throwing { $group.PersistentState = 0 }, { (Get-ConVM VM-0001).State = 'Off' },
+        { $group.OwnerNode.Name = 'x' } 'cannot change'
+}
 
 [void](Connect-ClusterConsole -Cluster $Cluster -ReplaceFailoverClusters)
 $node = Get-ClusterNode OB1
@@ -102,8 +124,29 @@ Test 'other commands refuse before their pipeline acts' 'command-not-offered | c
     Get-ErrorId { Suspend-ClusterNode OB1 | Grant-ClusterAccess -Full }, { Hyper-V\Export-VM x }
     $node.State
 }
-Test 'the replacement outlives a new import' 'True | command-not-offered' {
+Test 'the functions of a script come first, where it sees them' 'mine 1 | mine | mine OB1 | OB1 | command-not-offered' {
+    & {
+        function Get-VMHost { "mine $args" }
+        function Stop-VM { 'mine' }
+        function Get-ClusterNode { "mine $(FailoverClusters\Get-ClusterNode @args)" }
+        Get-VMHost 1
+        & { stop-vm }
+        Get-ClusterNode OB1
+    }
+    Get-ClusterNode OB1
+    Get-ErrorId { Stop-VM }
+}
+Test 'the function of a module comes first only inside it, and never that of Microsoft' 'its own | OB1 | OB1' {
+    $code = 'function Get-ClusterNode { "its own" }; function Get-Inside { Get-ClusterNode OB1 }'
+    $library = New-Module Library ([scriptblock]::Create($code)) | Import-Module -PassThru
+    Get-Inside
+    Get-ClusterNode OB1
+    Remove-Module $library
+    & (New-Module Storage ([scriptblock]::Create("$code; Export-ModuleMember"))) { Get-Inside }
+}
+Test 'the replacement outlives a new import' 'mine | True | command-not-offered' {
     Import-Module ClusterConsole -Force
+    & { function Get-VM { 'mine' }; Get-VM }
     (Get-ClusterNode OB1 -Cluster $Cluster).State -eq 0
     Get-ErrorId { Grant-ClusterAccess }
 }

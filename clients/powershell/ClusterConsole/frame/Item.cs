@@ -15,7 +15,7 @@ namespace ClusterConsole
     {
         public readonly Runspace Runspace = Runspace.DefaultRunspace;
         public string Console;  // the address of the present connection
-        public bool EndsScripts;  // a property that cannot be read ends the script, not only its statement
+        public bool ReplacesMicrosoft;  // then an unreadable property ends the script, not only its statement
         public ScriptBlock Read;
         public ScriptBlock Write;
         public ScriptBlock Warn;
@@ -51,12 +51,14 @@ namespace ClusterConsole
         public string Name;
         public bool Follows;  // its properties change with the cluster
         public bool AcceptsOldData;
+        public bool IsShared;  // several objects of a list have it as their owner
     }
 
     // Like the objects of FailoverClusters, it turns into its name, and equals it.
     public class Item : IDynamicMetaObjectProvider
     {
         private readonly Memory memory = new Memory();
+        private Hashtable assigned;  // what a script has put into properties that the cluster cannot set
         private Origin origin;
         private Item cluster;
         private string console;
@@ -108,7 +110,7 @@ namespace ClusterConsole
             catch (MethodException error)
             {
                 WarnOfEmptyColumn(property, error.Message);
-                error.WasThrownFromThrowStatement = origin.EndsScripts;
+                error.WasThrownFromThrowStatement = origin.ReplacesMicrosoft;
                 throw;
             }
         }
@@ -124,6 +126,18 @@ namespace ClusterConsole
         }
 
         protected void Write(string property, object value) { Call(origin.Write, property, value); }
+
+        // Changes only this object. Microsoft's objects throw instead, and a shared one would change others.
+        protected void Assign(string property, object value)
+        {
+            if (origin.ReplacesMicrosoft || memory.IsShared) Write(property, value);
+            else if (property == "Name") memory.Name = LanguagePrimitives.ConvertTo<string>(value);
+            else (assigned ?? (assigned = new Hashtable()))[property] = value;
+        }
+
+        protected bool IsAssigned(string property) { return assigned != null && assigned.ContainsKey(property); }
+
+        protected object Assigned(string property) { return assigned[property]; }
 
         private void Call(ScriptBlock block, string property, object value)
         {
@@ -154,7 +168,7 @@ namespace ClusterConsole
             string text = "The console does not have the property " + property + ". Get-Member lists those it has.";
             if (!Reader.MakesColumns())
             {
-                throw new MethodException(text) { WasThrownFromThrowStatement = origin.EndsScripts };
+                throw new MethodException(text) { WasThrownFromThrowStatement = origin.ReplacesMicrosoft };
             }
             WarnOfEmptyColumn(property, text);  // a calculated column swallows every exception
             throw new NotSupportedException(text);

@@ -35,6 +35,7 @@ function ConvertTo-Item([string]$Kind, $Cluster, $Row, $Converted = @{}) {
         $key = "$($property.Key) $word"
         if (-not $word -or -not $Converted.ContainsKey($key)) {
             $Converted[$key] = Get-PropertyValue $item $property.Value
+            if ($property.Value.Link -and $Converted[$key]) { $Converted[$key].Memory().IsShared = $true }
         }
         $values[$property.Key] = $Converted[$key]
     }

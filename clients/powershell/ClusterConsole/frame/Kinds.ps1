@@ -18,8 +18,8 @@ $EnumerationTable = @{}
 #     IsList             the value is always an array
 #     MayBeEmpty         $null is a value. Otherwise it means unknown, and reading throws
 #     Set                a block that gets the object and an assigned value. Without it, an assignment throws
-#     Released           scripts rely on a plain value: it is read at once, it may be empty, and it is an
-#                        enumeration only with -ReplaceFailoverClusters
+#     Released           scripts rely on a plain value: it is read at once, and it may be empty. Only with
+#                        -ReplaceFailoverClusters is it an enumeration, and does an assignment without Set throw
 function Register-Kind([string]$Kind, [hashtable]$Definition) {
     if (-not $Definition.Properties) { $Definition.Properties = @{} }
     $KindTable[$Kind] = $Definition
@@ -38,6 +38,12 @@ function Get-EnumerationSource([string]$Name) {
     "public enum $Name { $(($members | Sort-Object) -join ', ') }"
 }
 
+# The properties that a script may overwrite in its own variable, as with the module of version 1.2.0.
+function Get-AssignableName([hashtable]$Definition) {
+    $released = @($Definition.Properties.GetEnumerator() | Where-Object { $_.Value.Released } | ForEach-Object Key)
+    if ($released) { $released + 'Name', 'Id', 'Cluster' | Where-Object { -not $Definition.Properties[$_].Set } }
+}
+
 function Get-ClassSource([string]$Kind) {
     $definition = $KindTable[$Kind]
     $getters = [ordered]@{ Name = 'ToString()'; Id = 'base.Key'; Cluster = 'OwnCluster()' }
@@ -46,9 +52,15 @@ function Get-ClassSource([string]$Kind) {
         if ($property.Value.Field -or $property.Value.Get) { $getters[$property.Key] = 'Read("{0}")' -f $property.Key }
     }
     $present = 'public new object {0} {{ get {{ return {1}; }} set {{ Write("{0}", value); }} }}'
+    $assignable = 'public new object {0} {{ get {{ return IsAssigned("{0}") ? Assigned("{0}") : {1}; }} ' +
+        'set {{ Assign("{0}", value); }} }}'
+    $assignableNames = @(Get-AssignableName $definition)
     $missing = $definition.Missing | Where-Object { $_ -and -not $getters.Contains($_) }
     "public class $(ConvertTo-Pascal $Kind)Item : Item {"
-    foreach ($getter in $getters.GetEnumerator()) { $present -f $getter.Key, $getter.Value }
+    foreach ($getter in $getters.GetEnumerator()) {
+        $form = if ($assignableNames -contains $getter.Key) { $assignable } else { $present }
+        $form -f $getter.Key, $getter.Value
+    }
     'protected internal override string[] MissingNames() {{ return "{0}".Split(); }}' -f ($missing -join ' ')
     '}'
 }
@@ -57,6 +69,7 @@ function Get-ClassSource([string]$Kind) {
 function Add-ItemType {
     $source = @(
         [IO.File]::ReadAllText("$PSScriptRoot/Item.cs")
+        [IO.File]::ReadAllText("$PSScriptRoot/OwnFunctions.cs")
         '#pragma warning disable 109'  # "new" on a property that hides nothing
         'namespace ClusterConsole {'
         $EnumerationTable.Keys | Sort-Object | ForEach-Object { Get-EnumerationSource $_ }
@@ -74,7 +87,7 @@ function Add-ItemType {
         Update-TypeData @display -Force -WhatIf:$false
     }
     $script:ItemOrigin = [ClusterConsole.Origin]@{
-        EndsScripts = $ReplacesMicrosoft
+        ReplacesMicrosoft = $ReplacesMicrosoft
         Read = ${function:Read-Property}
         Write = ${function:Write-Property}
         Warn = { Write-Warning $args[0] }

@@ -1,5 +1,6 @@
 # -ReplaceFailoverClusters: Microsoft's names lead to the console or refuse, so that no script acts in two places.
 # They are aliases, because PowerShell prefers an alias to the command of any module, also of one imported later.
+# Only a script's own function comes before them (OwnFunctions.cs).
 
 $ReplacesMicrosoft = Test-Path function:Deny-MicrosoftCommand  # the aliases outlive "Import-Module -Force"
 $ReplacedModules = 'FailoverClusters', 'Hyper-V', 'ClusterAwareUpdating', 'Storage'
@@ -12,7 +13,8 @@ $TextMethods = -split 'Contains EndsWith IndexOf PadLeft PadRight Replace Split 
 # So they belong to this nameless module, which stays.
 $NameKeeper = {
     function Set-LastingAlias([string]$Name, [string]$Command) {
-        Set-Alias $Name $Command -Scope Global -Force -WhatIf:$false -Confirm:$false
+        $mark = [ClusterConsole.OwnFunctions]::AliasDescription
+        Set-Alias $Name $Command -Description $mark -Scope Global -Force -WhatIf:$false -Confirm:$false
     }
 
     function global:Deny-MicrosoftCommand {
@@ -112,9 +114,10 @@ function Enable-Replacement([string[]]$Allowed) {
         throw New-Failure 'already-replaced' "This session already refuses $name." 'Allow it in a new session.' $name
     }
     $script:ReplacesMicrosoft = $true
-    $ItemOrigin.EndsScripts = $true
+    $ItemOrigin.ReplacesMicrosoft = $true
     $keeper = New-Module -ScriptBlock $NameKeeper
     foreach ($module in $ReplacedModules) { Set-MicrosoftName $keeper $module $Allowed }
+    [ClusterConsole.OwnFunctions]::Prefer($ExecutionContext, $ReplacedModules)
     Add-StandIn (-not $Allowed)
     Add-MicrosoftTypeName
     Add-TextMethod
