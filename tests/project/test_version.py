@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from clusters.presenters.downloads import module
 from tests.support.source_code import ROOT
 
 SECTIONS = re.findall(r"^## (\d+\.\d+\.\d+) \((.+)\)$", (ROOT / "CHANGELOG.md").read_text("utf-8"), re.MULTILINE)
@@ -16,6 +17,10 @@ SECTIONS = re.findall(r"^## (\d+\.\d+\.\d+) \((.+)\)$", (ROOT / "CHANGELOG.md").
 def test_a_package_has_the_newest_number(file):
     number = re.search(r'^version ?[=:] "?(\d+\.\d+\.\d+)', (ROOT / file).read_text("utf-8"), re.MULTILINE | re.I)[1]
     assert number == SECTIONS[0][0]
+
+
+def test_the_powershell_module_has_the_newest_number():
+    assert module.number() == SECTIONS[0][0]
 
 
 def test_each_released_commit_has_a_section():

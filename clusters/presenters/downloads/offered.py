@@ -1,4 +1,4 @@
-"""The files that the console offers. Their addresses contain no version, so that scripts work after an upgrade."""
+"""The files that the console offers. Their addresses stay the same, so that scripts work after an upgrade."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -7,11 +7,12 @@ from functools import partial
 from django.http import Http404, HttpResponse
 from django.urls import reverse
 
-from clusters.presenters.downloads import collection, wheel
-from clusters.presenters.downloads.archives import as_zip, read_file, read_folder
+from clusters.presenters.downloads import collection, module, wheel
+from clusters.presenters.downloads.archives import read_file
 
 CCON = "ccon.whl"
 MODULE = "ClusterConsole.zip"
+MODULE_WITH_FORMER = "ClusterConsole-with-1.2.0.zip"
 COLLECTION = "clustermgr-console.tar.gz"
 RULES = "alerts.yml"
 DASHBOARD = "dashboard.json"
@@ -26,13 +27,10 @@ class Download:
     content: Callable[[], bytes]
 
 
-def _pack_module() -> bytes:
-    return as_zip(read_folder("clients/powershell/ClusterConsole", "ClusterConsole/"))
-
-
 DOWNLOADS: Mapping[str, Download] = {
     CCON: Download("application/octet-stream", wheel.pack),
-    MODULE: Download("application/zip", _pack_module),
+    MODULE: Download("application/zip", module.pack),
+    MODULE_WITH_FORMER: Download("application/zip", module.pack_with_former),
     COLLECTION: Download("application/gzip", collection.pack),
     RULES: Download("application/yaml", partial(read_file, f"docs/monitoring/{RULES}")),
     DASHBOARD: Download("application/json", partial(read_file, f"docs/monitoring/{DASHBOARD}")),

@@ -15,6 +15,7 @@ from packaging.utils import parse_wheel_filename
 
 from clusters.access import tokens
 from clusters.models import ApiToken, AuditEntry
+from clusters.presenters.downloads import module
 from clusters.presenters.downloads.archives import read_folder
 from clusters.presenters.downloads.offered import DOWNLOADS
 from tests.support.source_code import ROOT
@@ -37,9 +38,20 @@ def unpacked(answer):
 def test_a_user_without_any_cluster_gets_the_whole_module_in_its_folder(charlie):
     answer = charlie.get("/downloads/ClusterConsole.zip")
     assert answer["Content-Disposition"] == 'attachment; filename="ClusterConsole.zip"'
-    source = ROOT / "clients/powershell"
-    files = (path for path in source.glob("ClusterConsole/**/*") if path.is_file())
-    assert unpacked(answer) == {str(path.relative_to(source)): path.read_bytes() for path in files}
+    source, version = ROOT / "clients/powershell/ClusterConsole", module.number()
+    files = unpacked(answer)
+    assert f"RootModule = '{version}/ClusterConsole.psm1'".encode() in files.pop("ClusterConsole/ClusterConsole.psd1")
+    paths = (path for path in source.rglob("*") if path.is_file())
+    assert files == {f"ClusterConsole/{version}/{path.relative_to(source)}": path.read_bytes() for path in paths}
+
+
+def test_the_module_of_version_1_2_0_is_served_unchanged_beside_the_present_one(charlie):
+    present, both = (unpacked(charlie.get(f"/downloads/ClusterConsole{name}.zip")) for name in ("", "-with-1.2.0"))
+    assert present.items() <= both.items()
+    assert {name: sha256(both[name]).hexdigest() for name in both.keys() - present.keys()} == {
+        "ClusterConsole/0.1.0/ClusterConsole.psd1": "6e556e1b6d05f7e32b074e03585ed5ac786b35ca7ba77af9ced10c476354f64a",
+        "ClusterConsole/0.1.0/ClusterConsole.psm1": "501142dc680d3bdff04226ab570d223e9374ed7707ee046d85548bbc4a35c7b8",
+    }
 
 
 def test_the_wheel_has_a_valid_name_and_lists_its_files(charlie):
