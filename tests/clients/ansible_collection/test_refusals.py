@@ -8,6 +8,7 @@ from functools import partial
 
 import pytest
 
+from tests.backends.windows.lab_fixture import winlab  # noqa: F401 (fixture)
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 from tests.support.source_code import ROOT
 
@@ -17,6 +18,17 @@ BREAK_POWER = """
 import os, sys
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 ClusterApi(os.environ["CCON_URL"], os.environ["CCON_TOKEN"], sys.argv[1]).lose_node("HV03")
+"""
+ADD_WINDOWS = """
+from clusters.credentials import of_clusters as credentials
+from clusters.operations.services import add_cluster
+cluster = add_cluster("former", "former", "windows", {options!r})
+credentials.save(cluster, credentials.PASSWORD, credentials.Password({password!r}))
+"""
+REMOVE_WINDOWS = """
+from clusters.models import Cluster
+from clusters.operations.services import remove_cluster
+remove_cluster(Cluster.objects.get(slug="former"))
 """
 
 
@@ -32,6 +44,20 @@ def three(served, add_cluster):
         assert api.send(f"operations/{operation['id']}?wait=60")["status"] == "succeeded"
     yield api
     api.set_clock(0)
+
+
+@pytest.fixture
+def former_endpoint(served, winlab):  # noqa: F811
+    """A Windows cluster whose endpoint does not report the possible owners of machines."""
+    lab = winlab("2022", nodes=3, machines=3)
+    lab.set(empty={"owners"})
+    lab.follow_real_time(20)
+    add = ADD_WINDOWS.format(options=lab.options(acts=True), password=lab.password)
+    served.console.manage("shell", "--no-imports", "--command", add)
+    api = ClusterApi(served.url, served.token, "former")
+    api.wait_until_observed()
+    yield api
+    served.console.manage("shell", "--no-imports", "--command", REMOVE_WINDOWS)
 
 
 def patch(ansible, cluster, *arguments, **variables):
@@ -64,6 +90,18 @@ def test_the_playbook_does_not_restart_a_node_if_another_one_fails_during_its_up
     assert done.returncode != 0
     assert "Without HV01, the cluster would lose its quorum." in done.stdout
     assert by_playbook(three) == ["pause-drain"]
+
+
+@pytest.mark.thorough
+def test_with_a_former_endpoint_the_playbook_names_both_ways_to_continue(ansible, former_endpoint):
+    done = patch(ansible, former_endpoint)
+    assert done.returncode != 0
+    assert "write and install the endpoint again" in done.stdout
+    assert "-e patch_ignore_refusals=safety-unknown" in done.stdout
+    assert by_playbook(former_endpoint) == []
+    done = patch(ansible, former_endpoint, "-e", "patch_ignore_refusals=safety-unknown", "--limit", "localhost,N1")
+    assert done.returncode == 0, done.stdout
+    assert by_playbook(former_endpoint) == ["pause-drain", "restart-node", "resume-fail-back"]
 
 
 def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, served):

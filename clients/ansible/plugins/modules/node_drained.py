@@ -112,6 +112,10 @@ ARGUMENTS = {
 RETRY_S = 60
 MEMBER = ("up", "paused")
 ABSENT = ("node-down", "node-joining", "node-unknown", "node-isolated")  # refusals while a node restarts
+ACCEPT_UNKNOWN = (
+    "To continue although it is unknown whether that is safe, add safety-unknown to ignore_refusals. "
+    "For the playbook patch_nodes, add -e patch_ignore_refusals=safety-unknown."
+)
 
 
 def ensure(task: Task) -> Json:
@@ -182,7 +186,8 @@ def against_verdict(task: Task, answer: Json) -> list[Json]:
     if verdict["answer"] == "no" and not answer["refusals"]:
         return [{"code": "not-safe", "detail": " ".join(map(sentence, verdict["reasons"]))}]
     if verdict["answer"] == "unknown" and task.params["only_if_safe"]:
-        return [{"code": "safety-unknown", "detail": " ".join(map(sentence, verdict["missing"]))}]
+        detail = " ".join(map(sentence, verdict["missing"]))
+        return [{"code": "safety-unknown", "detail": detail, "remedy": ACCEPT_UNKNOWN}]
     return []
 
 
