@@ -120,6 +120,13 @@ def test_on_windows_the_line_says_that_an_unattached_disk_may_need_the_file():
     assert codes(one.caution for one in files.file_findings(state, CHECKED, NOW)) == "file-may-be-parent"
 
 
+def test_on_windows_a_file_may_be_the_parent_of_a_disk_in_a_folder_that_was_not_searched():
+    state = State.of([WINDOWS, VOLUME, *WITH_FILE.all(StoredFile)])
+    checks = (CHECKED, replace(CHECKED, doubts=(say("hyperv-deep-folders-unknown"),)))
+    cautions = [codes(one.caution for one in files.file_findings(state, checked, NOW)) for checked in checks]
+    assert cautions == ["", "file-may-be-parent"]
+
+
 def test_a_file_that_was_attached_after_the_check_is_not_listed():
     assert not list(files.file_findings(State.of([WINDOWS, VOLUME]), CHECKED, NOW))
 

@@ -6,6 +6,7 @@ from django.utils import timezone
 from clustermgr.housekeeping.domain.files import disks_digest, to_examine
 from clustermgr.housekeeping.services.file_checks import check_files, last_checks
 from clusters.contract.backend import Question
+from clusters.domain.messages import say
 from clusters.domain.values.unused_files import UNUSED_FILES
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import TEMPLATE, VOLUME, lab_with
@@ -45,6 +46,19 @@ async def test_the_parent_of_a_differencing_disk_is_in_use(lines):
 async def test_without_a_complete_answer_no_file_is_unused(lines, failing, why):
     answer = await answer_after(lines, failing)
     assert (answer.unused, [message.code for message in answer.messages]) == ((), [why])
+
+
+async def test_deep_disks_are_listed_or_their_folder_is_named():
+    lab = lab_with()
+    old, skipped = f"{VOLUME}\\VMs\\old\\Virtual Hard Disks\\old.vhdx", f"{VOLUME}\\1\\2\\3\\4\\5\\6"
+    for path in old, f"{skipped}\\deep.vhdx":
+        lab.engine.put(StoredFile(path, path, FileType.DISK, lab.engine.facts.find(StoredFile, TEMPLATE).volume, 700))
+    lab.run("settle")
+    async with controlled(lab) as console:
+        await console.until(lambda: old in to_examine(console.state))
+        answer = await console.backend.ask(Question(UNUSED_FILES, files=(old,)))
+    assert [file.path for file in answer.unused] == [old]
+    assert answer.messages == (say("hyperv-folders-not-searched", folders=skipped),)
 
 
 @pytest.mark.django_db(transaction=True)

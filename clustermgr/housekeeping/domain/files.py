@@ -91,9 +91,9 @@ def file_findings(state: State, checked: CheckedFiles | None, now: datetime) -> 
     if checked is None or _is_outdated(state, checked, now):
         return
     suggested = suggested_files(state)
-    # Windows tells the parents only of disks that a machine has.
+    # Windows tells the parents only of disks that a machine has. Others may be in folders that were not searched.
     unattached = sum(file.type in (FileType.DISK, FileType.TEMPLATE) for file in state.all(StoredFile))
-    may_be_parent = Trait.WINDOWS in state.cluster.traits and unattached > 1
+    may_be_parent = Trait.WINDOWS in state.cluster.traits and (unattached > 1 or bool(checked.doubts))
     for file in checked.unused:
         if file.path in suggested and not _is_recent(file, checked):
             yield _finding(file, suggested[file.path].name, checked, may_be_parent=may_be_parent)

@@ -394,12 +394,15 @@ function Get-Stored {
     $tables = @($input | ForEach-Object { ConvertFrom-Json $_ })
     @($tables | Where-Object { 'stored', 'problems' -contains $_.table } | ForEach-Object { $_.rows } | ForEach-Object { "$($_[0].Split('/')[-1]) $($_[1])" } | Sort-Object) -join ' '
 }
-[void][System.IO.Directory]::CreateDirectory("$volume/1/2/3")
+[void][System.IO.Directory]::CreateDirectory("$volume/1/2/3/4/5/6")
 [void][System.IO.Directory]::CreateSymbolicLink("$volume/again", "$folder/$volume/1")
-foreach ($name in 'a.iso', 'b.vhdx.part', 'c.avhdx', 'd.txt', '1/e.vhd', '1/2/f.ISO', '1/2/3/g.iso') { [System.IO.File]::WriteAllBytes("$volume/$name", $bytes) }
+foreach ($name in 'a.iso', 'b.vhdx.part', 'c.avhdx', 'd.txt', '1/e.vhd', '1/2/f.ISO', '1/2/3/4/5/g.iso', '1/2/3/4/5/6/h.iso') { [System.IO.File]::WriteAllBytes("$volume/$name", $bytes) }
 Test 'files of a folder' 'a.iso 3 b.vhdx.part 3' { Get-WsfcFile -Folder $volume | Get-Stored }
 Test 'files of a folder that does not exist' '' { Get-WsfcFile -Folder "$volume\none" | Get-Stored }
-Test 'files of all volumes' 'a.iso 3 b.vhdx.part 3 e.vhd 3 f.ISO 3' { Get-WsfcFile | Get-Stored }
+Test 'files of all volumes' 'a.iso 3 b.vhdx.part 3 e.vhd 3 f.ISO 3 g.iso 3' { Get-WsfcFile | Get-Stored }
+Test 'folders that are too deep' '6' {
+    Get-WsfcFile | ForEach-Object { ConvertFrom-Json $_ } | Where-Object { $_.table -eq 'skipped' } | ForEach-Object { $_.rows[0][0].Split('/')[-1] }
+}
 [System.IO.Directory]::Delete($volume, $true)
 [void][System.IO.Directory]::CreateDirectory($volume)
 Test 'the copy of a read-only template can be written' 'False' {

@@ -55,9 +55,14 @@ def files_in(call: Call, folder: str | list[str] = "", unused: str = "", by: str
     sizes = {file.id: files.used_mb(call, file) for file in call.facts.all(StoredFile)}
     sizes |= {path: disk.used_mb or 0 for path, (_, disk) in files.disks_in_use(call).items()}
     folders = [PureWindowsPath(name) for name in listed(folder) or (disk.path for disk in shared_volumes(call.facts))]
-    levels = 1 if folder else 3
+    levels = 1 if folder else 6
     paths = (
         path for path in sorted(sizes) if any(parent in folders for parent in PureWindowsPath(path).parents[:levels])
     )
     written = time_text(call.lab.view.engine.origin)  # the simulator keeps no times of files
-    return tables(call.node, {"stored": [ROW["stored"](path, sizes[path] * MB, written) for path in paths]})
+    stored = {"stored": [ROW["stored"](path, sizes[path] * MB, written) for path in paths]}
+    above = (PureWindowsPath(path).parents for path in sizes)
+    deep = {
+        str(one) for parents in above for one, top in zip(parents, parents[levels:], strict=False) if top in folders
+    }
+    return tables(call.node, stored if folder else stored | {"skipped": [*map(ROW["skipped"], sorted(deep)[:5])]})

@@ -85,6 +85,7 @@ COLUMNS = {
     "boot": "Device",
     "files": "Path Size FileSize VhdType ParentPath",
     "stored": "FullName Length LastWriteTimeUtc",
+    "skipped": "FullName",
     "host": "LogicalProcessorCount MemoryCapacity MaximumVirtualMachineMigrations",
     "computer": "Manufacturer Model PartOfDomain",
     "system": "Caption OperatingSystemSKU OSLanguage",

@@ -22,6 +22,12 @@ REFUSALS = {
         "The disks of the virtual machines on %(nodes)s could not be read, so the console cannot tell which files are "
         "in use. Check these nodes and their Hyper-V."
     ),
+    "hyperv-folders-not-searched": lazy(
+        "Some folders are unreadable or more than five levels deep, and were not searched: %(folders)s."
+    ),
+    "hyperv-deep-folders-unknown": lazy(
+        "The endpoint on the nodes searches only two folders deep. Install the current endpoint."
+    ),
     "hyperv-files-unread": lazy(
         "The files on the shared volumes could not be listed. Check the volumes, and try again."
     ),

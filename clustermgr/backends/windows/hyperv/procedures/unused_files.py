@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 
+from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.executor import Executor
 from clustermgr.backends.windows.acting.run import Run
@@ -11,6 +12,7 @@ from clustermgr.backends.windows.hyperv.procedures.volume_files import listed_ro
 from clustermgr.backends.windows.state.disks import MAX_DISK_MB
 from clustermgr.backends.windows.state.records import Record, safe_text
 from clusters.contract.backend import Answer
+from clusters.domain.messages import Message, say
 from clusters.domain.values.unused_files import UnusedFile
 from vms.domain.commands import RefreshConfiguration
 
@@ -18,11 +20,21 @@ from vms.domain.commands import RefreshConfiguration
 async def unused_files(executor: Executor, files: Collection[str]) -> Answer:
     run = executor.reading_run(RefreshConfiguration(""))
     try:
-        rows = {exact(row, "FullName"): row for row in listed_rows(await run.read(listing()))}
+        listed = await run.read(listing())
+        rows = {exact(row, "FullName"): row for row in listed_rows(listed)}
         free = [path for path in files if path in rows and await _is_granted_to_no_machine(run, path)]
-        return Answer(unused=tuple(_described(run, path, rows[path]) for path in await _passing_the_gate(run, free)))
+        unused = tuple(_described(run, path, rows[path]) for path in await _passing_the_gate(run, free))
+        return Answer(_gaps(listed), unused=unused)
     except Failed as failed:
         return Answer((failed.message,))
+
+
+def _gaps(listed: View) -> tuple[Message, ...]:
+    """Return where the node has not looked. More unused files may be there."""
+    if not all(answer.is_complete("skipped") for answer in listed.answers):
+        return (say("hyperv-deep-folders-unknown"),)
+    folders = [safe_text(exact(row, "FullName")) for row in listed.records("skipped")]
+    return (say("hyperv-folders-not-searched", folders=", ".join(folders)),) if folders else ()
 
 
 async def _is_granted_to_no_machine(run: Run, path: str) -> bool:
