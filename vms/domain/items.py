@@ -22,6 +22,9 @@ from vms.domain.hardware import (
     VirtualDisk,
 )
 
+VOLUME_TIES = "volume-ties"
+"""The repair of a machine that would not leave a node before its shared volumes are unmounted there."""
+
 
 class OfflineAction(IntEnum):
     """The resource property OfflineAction, with the numbers of Windows. Save is the default (F18)."""

@@ -10,6 +10,7 @@ from clusters.presenters.words.sentences import Sentences
 
 CORRECTIONS: dict[str, Promise] = {
     "mac-addresses": lazy("MAC addresses"),
+    "volume-ties": lazy("ties to shared volumes"),
     "device-places": lazy("places of disks and network adapters"),
     "firmware": lazy("UEFI firmware"),
     "media": lazy("file in the DVD drive"),
@@ -18,6 +19,10 @@ CORRECTIONS: dict[str, Promise] = {
 """What each correction is about, by its code."""
 
 BEFORE = {
+    "repair-volume-ties": lazy(
+        "The virtual machine runs only where its shared volumes are mounted, and leaves a node before they are "
+        "unmounted. At present, it is turned off when its node shuts down."
+    ),
     "repair-mac-addresses": lazy(
         "The network adapters keep their MAC addresses. At present, they get new ones at each start."
     ),
@@ -43,10 +48,19 @@ def corrections(codes: Iterable[str]) -> str:
     return ", ".join(str(CORRECTIONS.get(code, code)) for code in codes)
 
 
+def _listed(codes: str) -> str:
+    return corrections(codes.split(","))
+
+
 OPERATIONS = {"repair-vm": lazy("Repair")}
 ACTIONS = {"repair-machine": ActionText(label=lazy("Repair"), verb=lazy("Repair %(what)s"))}
 SENTENCES = Sentences({
     **BEFORE,
     "repaired": lazy("Corrected: %(what)s."),
+    "added-needs-repair": lazy("The virtual machine needs a repair before its first failover: %(what)s."),
+    "not-tied-to-volumes": lazy(
+        "The virtual machine is not tied to %(volumes)s. If its node shuts down, the cluster unmounts the volume "
+        "first, which turns the virtual machine off."
+    ),
     "nothing-to-repair": lazy("The virtual machine needs no repair."),
-}, {("repaired", "what"): lambda codes: corrections(codes.split(","))})  # fmt: skip
+}, {("repaired", "what"): _listed, ("added-needs-repair", "what"): _listed})  # fmt: skip

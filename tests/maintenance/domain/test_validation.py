@@ -280,7 +280,7 @@ OF_PACEMAKER = ("fencing", "cluster-options", "node-health", "machine-migrations
 ELSEWHERE = {
     "found-run-cancelled", "found-never-observed", "found-paths-unknown", "found-failover-failed",
     "found-failover-cancelled", "found-user-deleted", "found-even-votes-without-witness",
-    "found-fewer-failures-survived", "found-machines-not-read", "found-no-heartbeat-settings",
+    "found-fewer-failures-survived", "found-machines-not-read", "found-no-heartbeat-settings", "found-untied-machines",
 }  # fmt: skip
 """Messages that other tests check."""
 

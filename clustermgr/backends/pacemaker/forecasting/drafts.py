@@ -116,6 +116,15 @@ def draft_commands(cib: str, commands: Iterable[Command], view: View, at: dateti
     return draft
 
 
+def draft_programs(cib: str, programs: Iterable[Argv], view: View, at: datetime) -> Draft:
+    """Return the configuration after programs that change meta attributes or add constraints. Raises the same as
+    `draft_commands`."""
+    draft = draft_commands(cib, (), view, at)
+    for argv in programs:
+        _apply_program(argv, draft)
+    return draft
+
+
 def draft_moves(
     cib: str,
     planned: Iterable[MoveConstraint],

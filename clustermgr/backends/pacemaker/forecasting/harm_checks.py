@@ -25,13 +25,18 @@ from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.node_views import View, node_name
 from clustermgr.backends.pacemaker.state.mounts import folders_of
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint
+from clustermgr.backends.pacemaker.state.nodes import cluster_time
+from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.staying_roles import resources_to_stop, roles_on, staying_roles
+from clusters.contract.backend import Unreachable
+from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests import harm_gate
 from clusters.domain.requests.harm_gate import Proof
 
+JOB_CHECK_SECONDS = 120.0  # no request waits for a job, and large clusters need that long
 Question = Callable[[Transport], Awaitable[frozenset[str] | None]]
 
 
@@ -67,6 +72,25 @@ class HarmChecks:
         if isinstance(command, STOPS):
             effects = replace(effects, off={}, restarted={})
         return await self._against(replace(effects, restarted={}) if draining and may_restart else effects)
+
+    async def against_programs(self, programs: Sequence[Argv], view: View) -> Message:
+        """Check a step of a job that must stop nothing. Only a plan proves that. Raises Unreachable."""
+        transport = self._transports[view.node]
+        at = cluster_time(view.monitor, self._now())
+        try:
+            cib = (await transport.run(CIB, JOB_CHECK_SECONDS)).out
+            draft = await asyncio.to_thread(drafts.draft_programs, cib, programs, view, at)
+            plan = await run_scheduler(draft, transport, view, JOB_CHECK_SECONDS)
+            effects = await self._new_effects(plan, cib, view, at)
+        except TransportError as error:
+            raise Unreachable(error.message) from error
+        except NO_PLAN:
+            return say("stops-not-checked", node=view.node)
+        if effects.off:
+            return say("would-stop-machines", machines=", ".join(sorted(effects.off)))
+        if effects.restarted:
+            return say("would-restart-machines", machines=", ".join(sorted(effects.restarted)))
+        return await self._against(effects)
 
     async def against_moves(
         self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime

@@ -14,14 +14,12 @@ from functools import partial
 from clustermgr.backends.answer_file import no_password
 from clustermgr.backends.pacemaker.acting.background import SingleTask
 from clustermgr.backends.pacemaker.libvirt import migration_addresses, offered_items, screens
-from clustermgr.backends.pacemaker.libvirt.acting import actions, job_table, membership, power
+from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, job_table, membership, power
 from clustermgr.backends.pacemaker.libvirt.acting.actions import as_cluster_command
-from clustermgr.backends.pacemaker.libvirt.acting.adopting import shared_definition
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command
-from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
-from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import needed
+from clustermgr.backends.pacemaker.libvirt.acting.repairing import with_repairs
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
 from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import Shutdowns, destroy, is_going_off, turn_off
 from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
@@ -39,6 +37,8 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     machine,
     memory_file,
     migrating_away,
+    origins,
+    source_name,
     start_time,
     with_blackouts,
     with_errors,
@@ -57,6 +57,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, Storage
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
+from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties
 from clustermgr.backends.pacemaker.observing.fan_out import FanOut
 from clustermgr.backends.pacemaker.observing.notifications import Notifications
 from clustermgr.backends.pacemaker.observing.queries import query_monitor
@@ -76,7 +77,14 @@ from clusters.domain.operations import Task
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.values.unused_files import UNUSED_FILES
-from vms.domain.commands import COMMANDS, AddMachine, RefreshConfiguration, SetOfflineAction, TurnOffMachine
+from vms.domain.commands import (
+    COMMANDS,
+    AddMachine,
+    RefreshConfiguration,
+    RemoveMachine,
+    SetOfflineAction,
+    TurnOffMachine,
+)
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
 DEADLINE_SECONDS = 8.0
@@ -139,7 +147,8 @@ class Libvirt:
         if subjects and (view := self._cluster.view):
             transport = used_transport(view, self._cluster.migration_transport)
             self._offers.migrations.begin(self._readers(unreachable), transport)
-        self._machines = {subject.role.id: self._machine(subject, by_id, volumes) for subject in subjects}
+        ties = Ties(self._cluster.view.cib) if self._cluster.view else None
+        self._machines = {subject.role.id: self._machine(subject, by_id, volumes, ties) for subject in subjects}
         await self._aborts.begin(partial(self._interrupt, subjects, hosts, observation.tasks))
         sizes = {ids[name]: size for name, size in self._host_queries.sizes.items() if name in ids}
         roles = {subject.domain_name: subject.role.id for subject in subjects}
@@ -163,7 +172,7 @@ class Libvirt:
             state=with_limits(state, limits_of(state, registry.commands(), self.refusal)),
             tasks=self._jobs.with_tasks(tasks),
             sources=(*observation.sources, *self._sources(errors), *self._storage.sources()),
-            origin={**observation.origin, **self._origin(observation.state)},
+            origin={**observation.origin, **origins(self._machines.values(), observation.state)},
             readings=self._traffic.complete(readings, subjects, by_id, self._now()),
         )
 
@@ -196,7 +205,9 @@ class Libvirt:
         finished = await self._cluster.transports[node].run(DOMSTATS, DEADLINE_SECONDS)
         return replace(host, machines=read_domstats(finished.out)) if finished.code == 0 else host
 
-    def _machine(self, subject: Subject, hosts: Mapping[str, Host], volumes: Mapping[str, str]) -> VirtualMachine:
+    def _machine(
+        self, subject: Subject, hosts: Mapping[str, Host], volumes: Mapping[str, str], ties: Ties | None
+    ) -> VirtualMachine:
         before = self._machines.get(subject.role.id)
         vm = machine(subject, hosts, before)
         running = hosts[vm.owner].running.get(subject.domain_name) if vm.owner in hosts else None
@@ -204,7 +215,7 @@ class Libvirt:
         vm = self._own_changes.with_former_drift(vm, before)
         parameters = subject.definition.params if subject.definition else {}
         vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
-        return replace(vm, repairs=needed(Situation(subject.domain, parameters)) if subject.domain else ())
+        return with_repairs(vm, subject, running, ties, self._offers)
 
     def _readers(self, unreachable: Container[str]) -> list[str]:
         """Return the nodes that can read shared volumes. The one from which the cluster was observed comes first."""
@@ -259,15 +270,9 @@ class Libvirt:
         reasons = {node: error.message for node, error in errors.items()}
         pushed = self._notifications.is_connected
         return tuple(
-            Source(_source(node), self._answered_at.get(node), reasons.get(node, NOTHING), pushed=pushed(node))
+            Source(source_name(node), self._answered_at.get(node), reasons.get(node, NOTHING), pushed=pushed(node))
             for node in self._cluster.transports
         )
-
-    def _origin(self, state: State) -> dict[Key, str]:
-        """Return the host that each machine was observed on. Machines without an owner come from the cluster."""
-        names = {node.id: node.name for node in state.all(Node)}
-        owned = [vm for vm in self._machines.values() if vm.owner in names]
-        return {Key("vm", vm.id): _source(names[vm.owner]) for vm in owned}
 
     async def _subjects(self, state: State, unreachable: Container[str]) -> list[Subject]:
         """Return the roles of virtual machines, with their configuration and whether their memory is saved."""
@@ -337,8 +342,8 @@ class Libvirt:
             await power.submit(key, command, self._managed)
             return
         if isinstance(command, AddMachine):
-            command = AddMachine(await shared_definition(command.config, self._managed))
-            self._offers.expire()
+            self._jobs.begin(key, await adding.prepare(command, self._managed))
+            return
         view = self._cluster.view  # from before the command, when the machine was still running
         if isinstance(command, TurnOffMachine) and view and is_going_off(command.role, view):
             await turn_off(key, command.role, self._machine_names.get(command.role, command.role), self._cluster)
@@ -346,6 +351,8 @@ class Libvirt:
             await actions.submit(key, command, self._cluster)
         else:
             await self._cluster.submit(key, command)
+        if isinstance(command, RemoveMachine):
+            self._offers.expire()
         self._saved_memory.add(key, command, view, self._cannot_save)
         self._shutdowns.add(key, command, view)
 
@@ -391,7 +398,3 @@ class Libvirt:
 def _by_id(hosts: Mapping[str, Host], ids: Mapping[str, str], since: datetime = LONG_AGO) -> dict[str, Host]:
     """Return the hosts that were queried since then, by node id."""
     return {ids[name]: host for name, host in hosts.items() if name in ids and host.at >= since}
-
-
-def _source(node: str) -> str:
-    return f"libvirt {node}"

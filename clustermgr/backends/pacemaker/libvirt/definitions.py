@@ -6,8 +6,10 @@ from datetime import datetime
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from clustermgr.backends.pacemaker.parsing.attributes import CONSOLE_PREFIX
-from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition
+from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.nodes import is_reliable
 from clustermgr.backends.pacemaker.state.overrides import Argv, keep_orphans
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.domain.messages import NOTHING, Message, say
@@ -30,6 +32,9 @@ SHARED_PARAMETERS = (
 )  # fmt: skip
 """Parameters about the hosts of the cluster. A new machine gets the values that all other machines have."""
 
+ADDING = f"{CONSOLE_PREFIX}adding"
+"""The meta attribute of a machine that is unmanaged only because the console has not finished adding it."""
+
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]{0,127}")  # valid ids in Pacemaker's configuration
 
 
@@ -46,19 +51,56 @@ def against_joining(name: str, path: str, view: View) -> Message:
 
 
 def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_running: bool) -> Argv:
-    """Return the command that creates the resource with these parameters. A running machine continues, a stopped one
-    stays off."""
+    """Return the command that creates the resource with these parameters. A running machine is not managed yet, and a
+    stopped one stays off."""
     provider, agent = AGENTS[has_own_agent]
     resource = Element("primitive", {"id": name, "class": "ocf", "provider": provider, "type": agent})
     _pairs(resource, "instance_attributes", values)
-    target_role = "Started" if is_running else "Stopped"
-    _pairs(resource, "meta_attributes", {"allow-migrate": "true", "target-role": target_role})
+    held = {"target-role": "Started", "is-managed": "false", ADDING: "true"}
+    state = held if is_running else {"target-role": "Stopped"}
+    _pairs(resource, "meta_attributes", {"allow-migrate": "true", **state})
     operations = SubElement(resource, "operations")
     for task, interval, timeout, on_fail in OPERATIONS:
         facts = {"id": f"{name}-{task}", "name": task, "interval": interval, "timeout": timeout}
         SubElement(operations, "op", facts | ({"on-fail": on_fail} if on_fail else {}))
     text = tostring(resource, encoding="unicode")
     return ("cibadmin", "--create", "--sync-call", "-o", "resources", "--xml-text", text)
+
+
+def is_being_added(name: str, cib: Cib) -> bool:
+    """Return whether the console has added the machine unmanaged, and it is still unmanaged."""
+    meta = cib.definitions[name].meta if name in cib.definitions else {}
+    return ADDING in meta and parse_bool(meta.get("is-managed", "")) is False
+
+
+def manage_commands(name: str, is_running: bool, cib: Cib) -> tuple[Argv, ...]:
+    """Return the remaining commands that let Pacemaker manage a machine that is being added. One that is off stays
+    off."""
+    meta = ("crm_resource", f"--resource={name}", "--meta")
+    unmark = ((*meta, f"--delete-parameter={ADDING}"),) if cib.meta(name, ADDING) else ()
+    if not is_being_added(name, cib):
+        return unmark
+    stop = () if is_running else ((*meta, "--set-parameter=target-role", "--parameter-value=Stopped"),)
+    return (*stop, (*meta, "--delete-parameter=is-managed"), *unmark)
+
+
+def forget_commands(name: str, view: View) -> tuple[Argv, ...]:
+    """Return the commands that delete what Pacemaker has recorded of an earlier resource with that name."""
+    active = {node.name for node in view.monitor.nodes if is_reliable(node, view)}
+    is_recorded = any(operation.node in active for operation in view.cib.operations.get(name, ()))
+    return (*([_refresh(name)] if is_recorded else ()), *forget_on_absent_nodes(name, view))
+
+
+def forget_on_absent_nodes(name: str, view: View) -> tuple[Argv, ...]:
+    """Return the commands that delete the records of a resource on nodes where Pacemaker is not running.
+
+    A clean-up does not reach these nodes. Pacemaker would take what is left of a live migration from there for one that
+    has failed, and restart the machine.
+    """
+    recorded = {operation.node for operation in view.cib.operations.get(name, ())}
+    absent = (node for node in view.monitor.nodes if node.unclean is False and not is_reliable(node, view))
+    paths = [f"//node_state[@id='{node.id}']//lrm_resource[@id='{name}']" for node in absent if node.name in recorded]
+    return tuple(("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path) for path in paths)
 
 
 def parameters(path: str, view: View, transport: MigrationTransport | None = None) -> dict[str, str]:
@@ -90,7 +132,7 @@ def remove_commands(role: str, key: str, until: datetime, maintained: str = "") 
     return (
         keep_orphans(key, role, until, maintained),
         ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path),
-        ("crm_resource", "--refresh", "--force", f"--resource={role}"),
+        _refresh(role),
     )
 
 
@@ -98,6 +140,10 @@ def machines_of(view: View) -> list[Definition]:
     """Return the resources that are virtual machines."""
     resources = (definition for definition in view.cib.definitions.values() if definition.kind != "template")
     return [definition for definition in resources if is_virtual_machine(definition.agent)]
+
+
+def _refresh(role: str) -> Argv:
+    return ("crm_resource", "--refresh", "--force", f"--resource={role}")
 
 
 def _shared(view: View) -> Mapping[str, str]:

@@ -316,3 +316,13 @@ def memory_file(subject: Subject) -> str:
     """Return the file that may contain the memory of a stopped machine; "" if it is running or is never saved."""
     is_off = subject.role.state is RoleState.OFFLINE
     return state_file(subject.definition, subject.domain_name) if is_off else ""
+
+
+def origins(machines: Iterable[VirtualMachine], state: State) -> dict[Key, str]:
+    """Return the host that each machine was observed on. Machines without an owner come from the cluster."""
+    names = {node.id: node.name for node in state.all(Node)}
+    return {Key("vm", vm.id): source_name(names[vm.owner]) for vm in machines if vm.owner in names}
+
+
+def source_name(node: str) -> str:
+    return f"libvirt {node}"

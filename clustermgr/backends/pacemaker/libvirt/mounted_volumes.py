@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from clustermgr.backends.pacemaker.parsing.cib import Definition
+from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES
@@ -24,9 +24,15 @@ def nodes_with_file(path: str, nodes: Mapping[str, Transport], view: View) -> Ma
     return {name: transport for name, transport in nodes.items() if name in names}
 
 
+def is_shared_volume(definition: Definition, cib: Cib) -> bool:
+    """Return whether the resource mounts a folder on several nodes."""
+    parent = cib.definitions.get(definition.parent)
+    is_shared = parent is not None and (parent.kind == "clone" or bool(parent.parent))
+    has_folder = bool(definition.params.get("directory", "").rstrip("/"))
+    return is_shared and definition.agent.endswith(":Filesystem") and has_folder
+
+
 def _contains(definition: Definition, path: str, view: View) -> bool:
     """Return whether this is a volume that is mounted on several nodes, and contains the file."""
     folder = definition.params.get("directory", "").rstrip("/")
-    parent = view.cib.definitions.get(definition.parent)
-    is_shared = parent is not None and (parent.kind == "clone" or bool(parent.parent))
-    return is_shared and definition.agent.endswith(":Filesystem") and bool(folder) and path.startswith(f"{folder}/")
+    return is_shared_volume(definition, view.cib) and path.startswith(f"{folder}/")

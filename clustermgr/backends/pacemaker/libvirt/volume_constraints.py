@@ -1,49 +1,138 @@
-"""Constraints that run a machine only where its shared volumes are mounted, and start it after them. Pure.
+"""Ties: constraints that run a machine only where its shared volumes are mounted, and start it after them. Pure.
 
-The order is optional: a required one would restart the machine when the volume is mounted on another node.
+Without the order, a node that shuts down unmounts a volume before the machine has left, which ends the machine. The
+order is optional: a required one would restart the machine when the volume is mounted on another node.
 """
 
 from collections.abc import Iterable, Iterator
-from xml.etree.ElementTree import Element, SubElement, tostring
+from dataclasses import dataclass
+from functools import cache, cached_property
+from xml.etree.ElementTree import Element, tostring
 
+from clustermgr.backends.pacemaker.libvirt.mounted_volumes import is_shared_volume
+from clustermgr.backends.pacemaker.libvirt.offers import Offers
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.state.overrides import Argv
+from clusters.domain.values.scores import INFINITY
 
 WITH = "console-with-"
 AFTER = "console-after-"
 
 
-def are_written(role: str, cib: Cib) -> bool:
-    """Return whether the console has tied the machine to volumes."""
-    return any(True for _ in _present(role, cib))
+@dataclass(frozen=True, slots=True)
+class MachineFiles:
+    """The machine cannot run without the `needed` files. It only keeps the `opened` ones open, such as a DVD."""
+
+    needed: frozenset[str]
+    opened: frozenset[str] = frozenset()
 
 
-def programs(role: str, volumes: Iterable[str], cib: Cib) -> Iterator[Argv]:
-    """Return the programs that tie a machine to these volumes, and to no others."""
-    wanted: dict[str, Element] = {}
-    for clone in sorted({_clone_of(volume, cib) for volume in volumes} - {""}):
-        near = f"{WITH}{clone}--{role}"
-        after = f"{AFTER}{clone}--{role}"
-        wanted[near] = Element("rsc_colocation", {"id": near, "rsc": role, "with-rsc": clone, "score": "INFINITY"})
-        wanted[after] = Element("rsc_order", {"id": after, "first": clone, "then": role, "kind": "Optional"})
-    present = set(_present(role, cib))
-    if missing := wanted.keys() - present:
-        top = Element("configuration")
-        SubElement(top, "constraints").extend(wanted[identity] for identity in sorted(missing))
-        text = tostring(top, encoding="unicode")
-        yield ("cibadmin", "--modify", "--allow-create", "--sync-call", "-o", "configuration", "--xml-text", text)
-    for old in sorted(present - wanted.keys()):
-        yield ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", f"//constraints/*[@id='{old}']")
+@dataclass(frozen=True, slots=True)
+class Tie:
+    """A role stops before the volume that `clone` mounts. If it `is_needed`, the role runs only where the volume is."""
+
+    role: str
+    volume: str
+    clone: str
+    is_needed: bool
+
+    def constraints(self) -> Iterator[Element]:
+        name = f"{self.clone}--{self.role}"
+        yield Element("rsc_order", {"id": f"{AFTER}{name}", "first": self.clone, "then": self.role, "kind": "Optional"})
+        if self.is_needed:
+            pair = {"rsc": self.role, "with-rsc": self.clone}
+            yield Element("rsc_colocation", {"id": f"{WITH}{name}", **pair, "score": "INFINITY"})
 
 
-def _present(role: str, cib: Cib) -> Iterator[str]:
-    mentions = cib.constraints.references.get(role, ())
-    return (mention.id for mention in mentions if mention.id.startswith((WITH, AFTER)))
+def machine_files(config: str, domains: Iterable[Domain | None], offers: Offers) -> MachineFiles:
+    """Return the files of a machine. `domains` are its stored definition and that of its present run."""
+    needed = {config}
+    opened = set[str]()
+    for domain in filter(None, domains):
+        pools = offers.pools if any(disk.pool for disk in domain.hardware.disks) else {}
+        for disk in domain.hardware.with_pools(pools).disks:
+            path = disk.path
+            while path and path not in needed:
+                needed.add(path)
+                path = offers.images[path].backing if path in offers.images else ""
+        needed.update(domain.hardware.files)
+        opened.update(domain.named_paths)
+    return MachineFiles(frozenset(needed), frozenset(opened))
 
 
-def _clone_of(volume: str, cib: Cib) -> str:
-    """Return the clone that mounts the volume on all nodes."""
-    definition = cib.definitions.get(volume)
-    while definition and definition.parent:
-        definition = cib.definitions.get(definition.parent)
-    return definition.id if definition else ""
+def addition(ties: Iterable[Tie]) -> Argv:
+    """Return the program that writes the ties in one change."""
+    top = Element("constraints")
+    top.extend({element.get("id"): element for tie in ties for element in tie.constraints()}.values())
+    text = tostring(top, encoding="unicode")
+    return ("cibadmin", "--modify", "--allow-create", "--sync-call", "-o", "constraints", "--xml-text", text)
+
+
+class Ties:
+    """The ties in one configuration. Constraints that an administrator wrote count if they have the same effect."""
+
+    def __init__(self, cib: Cib) -> None:
+        self._cib = cib
+        # A volume has constraints with thousands of machines, so each resource is looked at only once.
+        self._leaders = cache(self._find_leaders)
+        self._predecessors = cache(self._find_predecessors)
+
+    def missing(self, role: str, resource: str, files: MachineFiles) -> list[Tie]:
+        """Return the ties that a role lacks. `resource` is its machine: the role itself, or a member of it."""
+        own = {role, resource}
+        followed = self._followed(own)
+        earlier = self._stopped_after(own, followed)
+        ties = ((tie, set(self._line(tie.volume))) for tie in self._wanted(role, files))
+        return [tie for tie, names in ties if not names & earlier or (tie.is_needed and not names & followed)]
+
+    def removals(self, role: str, files: MachineFiles) -> Iterator[Argv]:
+        """Return the programs that delete the console's ties to volumes that the machine no longer uses."""
+        wanted = {element.get("id") for tie in self._wanted(role, files) for element in tie.constraints()}
+        present = {mention.id for mention in self._cib.constraints.references.get(role, ())}
+        for old in sorted(identity for identity in present if identity.startswith((WITH, AFTER))):
+            if old not in wanted:
+                yield ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", f"//constraints/*[@id='{old}']")
+
+    def _wanted(self, role: str, files: MachineFiles) -> Iterator[Tie]:
+        for volume, folder in self._folders.items():
+            is_needed = any(path.startswith(folder) for path in files.needed)
+            if is_needed or any(f"{path}/".startswith(folder) for path in files.opened):
+                clone = self._line(volume)[-1]
+                if clone != role:  # a cloned group orders its own members
+                    yield Tie(role, volume, clone, is_needed)
+
+    @cached_property
+    def _folders(self) -> dict[str, str]:
+        volumes = (one for one in self._cib.definitions.values() if is_shared_volume(one, self._cib))
+        return {volume.id: f"{volume.params['directory'].rstrip('/')}/" for volume in volumes}
+
+    def _line(self, resource: str) -> list[str]:
+        """Return the resource, and the group and clone that contain it."""
+        line = [resource]
+        while (found := self._cib.definitions.get(line[-1])) and found.parent and found.parent not in line:
+            line.append(found.parent)
+        return line
+
+    def _followed(self, resources: set[str]) -> set[str]:
+        """Return the resources that must run on the same node, also by way of others."""
+        found = set[str]()
+        while resources := set[str]().union(*map(self._leaders, resources)) - found:
+            found |= resources
+        return found
+
+    def _stopped_after(self, resources: set[str], followed: set[str]) -> set[str]:
+        """Return the resources that stop later. An order continues through those that leave the node, too."""
+        found = set[str]()
+        while new := set[str]().union(*map(self._predecessors, resources)) - found:
+            found |= new
+            resources = new & followed
+        return found
+
+    def _find_leaders(self, resource: str) -> frozenset[str]:
+        pairs = (pair for pair in self._cib.constraints.colocations.get(resource, ()) if pair.follower == resource)
+        return frozenset(pair.leader for pair in pairs if pair.score >= INFINITY and not pair.attribute)
+
+    def _find_predecessors(self, resource: str) -> frozenset[str]:
+        orders = self._cib.constraints.orders.get(resource, ())
+        return frozenset[str]().union(*(order.stopping_after(resource) for order in orders))

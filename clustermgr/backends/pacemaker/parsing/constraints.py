@@ -32,11 +32,21 @@ class Colocation:
 
 @dataclass(frozen=True, slots=True)
 class Order:
-    """Resources that start one after the other. If `mandatory`, later ones stop when an earlier one stops."""
+    """Resources that start one after the other. If `mandatory`, later ones stop when an earlier one stops.
+
+    If it `is_reversed_at_stop`, later ones stop first. The members of an `unordered` set do not wait for each other.
+    """
 
     id: str
     resources: tuple[str, ...]
     mandatory: bool
+    is_reversed_at_stop: bool = True
+    unordered: tuple[frozenset[str], ...] = ()
+
+    def stopping_after(self, resource: str) -> frozenset[str]:
+        """Return the resources that wait with their stop until this one has stopped."""
+        earlier = self.resources[: self.resources.index(resource)] if self.is_reversed_at_stop else ()
+        return frozenset(earlier).difference(*(group for group in self.unordered if resource in group))
 
 
 @dataclass(frozen=True, slots=True)
@@ -230,10 +240,14 @@ def read_orders(constraints: Element | None, aliases: Aliases) -> Iterator[Order
     """Return the order constraints."""
     for order in () if constraints is None else children_with_id(constraints, "rsc_order"):
         identity, mandatory = order.get("id", ""), _is_mandatory(order)
+        reverses = _is_reversed_at_stop(order)
         for first in _resources(order, "first", aliases):
-            yield from (Order(identity, (first, then), mandatory) for then in _resources(order, "then", aliases))
+            for then in _resources(order, "then", aliases):
+                yield Order(identity, (first, then), mandatory, reverses)
         if in_sets := tuple(_resources_in_sets(order, aliases)):
-            yield Order(identity, in_sets, mandatory)
+            groups = (group for group in order.iterfind("resource_set") if not _is_sequence(group))
+            unordered = tuple(frozenset(name for name, _ in _set_members(group, aliases)) for group in groups)
+            yield Order(identity, in_sets, mandatory, reverses, unordered)
 
 
 def read_tickets(constraints: Element | None, aliases: Aliases) -> Iterator[Ticket]:
@@ -249,6 +263,14 @@ def _referenced_ids(constraint: Element, *names: str) -> tuple[str, ...]:
 def _resources_in_sets(constraint: Element, aliases: Aliases) -> Iterator[str]:
     for reference in constraint.iterfind("resource_set/resource_ref"):
         yield from _resources(reference, "id", aliases)
+
+
+def _is_reversed_at_stop(order: Element) -> bool:
+    """Return whether an order is about starts, and applies to stops in the opposite direction."""
+    sets = order.findall("resource_set")
+    actions = {order.get("first-action"), order.get("then-action"), *(group.get("action") for group in sets)}
+    is_symmetrical = all(parse_bool(part.get("symmetrical", "true")) is not False for part in (order, *sets))
+    return is_symmetrical and order.get("kind", "").lower() != "serialize" and actions <= {None, "start"}
 
 
 def _is_mandatory(order: Element) -> bool:

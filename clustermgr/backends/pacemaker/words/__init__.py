@@ -1,9 +1,19 @@
 """The sentences for the messages of Pacemaker clusters."""
 
-from clustermgr.backends.pacemaker.words import causes, cloning, cluster, drains, hosts, placement_reasons, switching
+from clustermgr.backends.pacemaker.words import (
+    adding,
+    causes,
+    cloning,
+    cluster,
+    drains,
+    hosts,
+    placement_reasons,
+    switching,
+)
 from clusters.presenters.words.sentences import catalogue_plus
 
 TEXTS = catalogue_plus(
+    adding.SENTENCES,
     causes.SENTENCES,
     cloning.SENTENCES,
     cluster.SENTENCES,

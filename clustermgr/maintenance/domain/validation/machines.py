@@ -24,7 +24,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.votes import witness_server
 from vms.domain.file_places import FilePlace, file_places
 from vms.domain.hosted_machines import machines_named
-from vms.domain.items import Heartbeat, HostOffer, OfflineAction, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.items import VOLUME_TIES, Heartbeat, HostOffer, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.needs import NOT_ALLOWED, MachineNeeds
 
 OLD_CHECKPOINT = timedelta(days=30)
@@ -170,8 +170,12 @@ def configuration_current(state: State, at: datetime) -> Findings:
 
 def need_no_repair(state: State, at: datetime) -> Findings:
     """Find machines that the console can correct."""
-    if found := [machine for machine in state.all(VirtualMachine) if machine.repairs]:
+    machines = state.all(VirtualMachine)
+    if found := [machine for machine in machines if VOLUME_TIES in machine.repairs]:
+        yield warning(say("found-untied-machines", roles=listed(found), count=len(found)), _roles(state, found))
+    if found := [machine for machine in machines if set(machine.repairs) - {VOLUME_TIES}]:
         yield warning(say("found-repairs", roles=listed(found), count=len(found)), _roles(state, found))
+    yield from _not_read(state, (machine for machine in machines if not machine.is_hardware_known))
 
 
 def files_shared(state: State, at: datetime) -> Findings:

@@ -49,6 +49,11 @@ ADVICE = {
         lazy("Refresh the configuration, so that the cluster takes over the changes."),
         "refresh-configuration",
     ),
+    "found-untied-machines": Advice(
+        lazy("A node that shuts down unmounts the volumes first, which turns these virtual machines off."),
+        lazy("Repair them. They continue without a restart."),
+        "repair-machine",
+    ),
     "found-repairs": Advice(
         lazy("After a restart, a failover or a live migration, the guest may lose its network or not start."),
         lazy("Repair them. They continue without a restart."),

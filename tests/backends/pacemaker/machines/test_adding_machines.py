@@ -1,5 +1,6 @@
 """Adding virtual machines to a cluster, removing them and refreshing their definitions: the checks and the changes."""
 
+import asyncio
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -68,6 +69,12 @@ async def refusal_code(backend: Libvirt, command: Command) -> str:
         await backend.submit("k", command)
     except Refused as refused:
         return refused.message.code
+    # The recording does not change, so a job ends up waiting for its first change to appear.
+    while isinstance(command, AddMachine) and "k-part-add" not in backend._cluster._operations:
+        assert (await backend.observe("")).tasks["k"].phase is Phase.RUNNING
+        await asyncio.sleep(0)
+    if isinstance(command, AddMachine):
+        await backend.close()
     return ""
 
 
@@ -78,19 +85,6 @@ async def test_a_machine_that_is_off_is_added_and_stays_off() -> None:
     assert line.startswith("cibadmin --create --sync-call -o resources")
     assert '<primitive id="new" class="ocf" provider="heartbeat" type="VirtualDomain">' in line
     assert 'name="target-role" value="Stopped"' in line
-
-
-async def test_a_running_machine_is_added_without_a_stop_and_its_host_definition_is_removed() -> None:
-    node_answers = {
-        STATE: Finished(0, machine_statistics("new"), ""),
-        (*VIRSH_READ, "domuuid", "--domain", "new"): Finished(0, UUID, ""),
-        PERSISTENT_MACHINES: Finished(0, "old\nnew\n", ""),
-    }
-    backend, nodes = cluster(node_answers={"node2": node_answers})
-    assert await refusal_code(backend, AddMachine(FILE)) == ""
-    (_, line), undefined = changes_made(nodes)
-    assert undefined == ("node2", " ".join((*VIRSH, "undefine", "--keep-nvram", "--domain", "new")))
-    assert 'name="target-role" value="Started"' in line
 
 
 @pytest.mark.slow_variants

@@ -63,9 +63,6 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
     if isinstance(command, commands.CancelMigration):
         await cluster.cancel_move(key, role)
         return
-    if isinstance(command, commands.AddMachine):
-        await membership.add(key, command, cluster)
-        return
     if isinstance(command, commands.RemoveMachine):
         await membership.remove(key, command, cluster)
         return

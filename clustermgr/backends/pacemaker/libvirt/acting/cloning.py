@@ -4,20 +4,19 @@ from functools import partial
 from uuid import NAMESPACE_OID, uuid5
 
 from clustermgr.backends.pacemaker.libvirt import hosts, offline
-from clustermgr.backends.pacemaker.libvirt.acting import actions, clone_files, membership
+from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, clone_files
 from clustermgr.backends.pacemaker.libvirt.acting.clone_files import Clone
 from clustermgr.backends.pacemaker.libvirt.acting.definition_files import parsed
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_files, exists, text_of
-from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import tie_to_volumes
+from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import add_ties, files_of
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
-from clustermgr.backends.pacemaker.libvirt.offered_items import volume_of
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.commands import SetRole, StartRole
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from vms.domain.cloning import plan, refusals
-from vms.domain.commands import AddMachine, CloneMachine, SetOfflineAction
+from vms.domain.commands import CloneMachine, SetOfflineAction
 from vms.domain.items import OfflineAction
 
 
@@ -98,8 +97,7 @@ async def _remove(clone: Clone, why: Message, cluster: ManagedCluster, job: Job)
 
 async def _add(clone: Clone, cluster: ManagedCluster, job: Job) -> None:
     job.report(say("adding-role"))
-    add = AddMachine(clone.folder.definition)
-    await job.in_cluster("add", partial(membership.add, command=add, cluster=cluster.pacemaker))
+    await adding.add(clone.folder.definition, cluster, job)
 
 
 async def _finish(clone: Clone, cluster: ManagedCluster, job: Job) -> Message:
@@ -108,8 +106,8 @@ async def _finish(clone: Clone, cluster: ManagedCluster, job: Job) -> Message:
     path = clone.folder.definition
     job.report(say("adding-role"))
     try:
-        hardware = read_hardware(parsed(await text_of(path, cluster) or "", path))
-        await tie_to_volumes(name, {volume_of(file, cluster.volumes) for file in (path, *hardware.files)}, cluster, job)
+        hardware = read_hardware(top := parsed(await text_of(path, cluster) or "", path))
+        await add_ties(name, files_of(path, top, None, cluster), True, cluster, job)  # after an interruption
         await _set_offline_action(SetOfflineAction(name, OfflineAction(clone.mark.offline_action)), cluster, job)
     except Refused as refused:
         raise Refused(say("clone-left", machine=name, reason=to_parameter((refused.message,)))) from None

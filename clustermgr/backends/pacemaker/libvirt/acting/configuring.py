@@ -73,7 +73,7 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
             await change.store()
         raise
     await change.store()
-    if command.new_disks:
+    if command.new_disks or "dvd" in wanted:
         await update_ties(machine, cluster, job)
     await _change_role(command, wanted, cluster, job)
     cluster.offers.expire(*(disk.path for disk in machine.vm.disks))

@@ -6,14 +6,13 @@ from functools import partial
 from uuid import NAMESPACE_OID, uuid5
 
 from clustermgr.backends.pacemaker.libvirt import definitions, hosts
-from clustermgr.backends.pacemaker.libvirt.acting import actions, answer_media, membership
+from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, answer_media, membership
 from clustermgr.backends.pacemaker.libvirt.acting.copying import clean_up, copy_image
 from clustermgr.backends.pacemaker.libvirt.acting.definition_check import require_accepted
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.machine_folder import MachineFolder, discard, open_folder
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
-from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import tie_to_volumes
 from clustermgr.backends.pacemaker.libvirt.disk_formats import format_of_unused, info_command
 from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, share_with_qemu
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
@@ -115,7 +114,7 @@ async def _create(command: commands.CreateMachine, cluster: ManagedCluster, job:
         await require_accepted(text := write_definition(top), host)
         await hosts.write_file(host, folder.definition, text)
     existing.append("definition")
-    await _make_role(command, folder, disk[0], cluster, job, existing)
+    await _make_role(command, folder, cluster, job, existing)
     await hosts.output_of(host, ("rm", "-f", "--", folder.mark))
 
 
@@ -172,7 +171,6 @@ async def _create_seed(
 async def _make_role(
     command: commands.CreateMachine,
     folder: MachineFolder,
-    disk: str,
     cluster: ManagedCluster,
     job: Job,
     existing: list[str],
@@ -181,11 +179,8 @@ async def _make_role(
     pacemaker = cluster.pacemaker
     name = command.machine
     job.report(say("adding-role"))
-    add = commands.AddMachine(folder.definition)
-    await job.in_cluster("add", partial(membership.add, command=add, cluster=pacemaker))
+    await adding.add(folder.definition, cluster, job)
     existing.append("role")
-    volumes = [cluster.volume_of(path) for path in (folder.definition, disk)]
-    await tie_to_volumes(name, volumes, cluster, job)
     if command.offline_action is not OfflineAction.SAVE:
         action = commands.SetOfflineAction(name, command.offline_action)
         await job.in_cluster("action", partial(actions.submit, command=action, cluster=pacemaker))

@@ -1,71 +1,32 @@
-"""Adds virtual machines to a cluster, removes them, and refreshes their definitions. Running guests continue."""
+"""Removes virtual machines from a cluster, and refreshes their definitions. Running guests continue."""
 
 from collections.abc import Mapping
 from functools import partial
 
-from clustermgr.backends.pacemaker.acting import commands, removals
+from clustermgr.backends.pacemaker.acting import removals
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.cluster import wall_time
-from clustermgr.backends.pacemaker.libvirt import definitions, hosts, obstacles, offline
+from clustermgr.backends.pacemaker.libvirt import definitions, hosts
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import require, trusted_view
-from clustermgr.backends.pacemaker.libvirt.mounted_volumes import nodes_with_file
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
-from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING, is_unprobed
+from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING
 from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
 from clustermgr.backends.pacemaker.state.overrides import KEEP_PREFIX, labels
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
-from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
-from vms.domain.commands import AddMachine, RefreshConfiguration, RemoveMachine
+from vms.domain.commands import RefreshConfiguration, RemoveMachine
 
 RUNNING = Task(Phase.RUNNING)
 SUCCEEDED = Task(Phase.SUCCEEDED, progress=1.0)
-
-
-async def add(key: str, command: AddMachine, cluster: PacemakerPort) -> None:
-    """Add a machine. All hosts must respond, because any of them might be running it. Raises Refused or Unreachable."""
-    view = trusted_view(cluster)
-    nodes = cluster.transports
-    require(_against_unknown_hosts(view, cluster))
-    readers = nodes_with_file(command.config, nodes, view)
-    reader = readers.get(view.node) or next(iter(readers.values()), nodes[view.node])
-    text = await hosts.output_of(reader, ("cat", "--", command.config))
-    domain = _domain(text, command.config)
-    require(definitions.against_joining(domain.name, command.config, view))
-    require(_against_copies(command.config, text, await hosts.read_file(readers, command.config)))
-    running_on = await hosts.nodes_running(nodes, domain.name)
-    defining_nodes = await hosts.nodes_defining(nodes, domain.name)
-    if len(running_on) > 1:
-        raise Refused(say("several-owners", nodes=", ".join(running_on)))
-    for node in dict.fromkeys((*running_on, *defining_nodes)):
-        await _require_same(domain, node, cluster)
-    # `undefine` on a host deletes the files in the host's own definition, which may differ from the shared one.
-    dump = (*hosts.VIRSH_READ, "dumpxml", "--inactive", domain.name)
-    host_definitions = [await hosts.output_of(nodes[node], dump) for node in defining_nodes]
-    for defined in (domain, *(_domain(definition, domain.name) for definition in host_definitions)):
-        require(await obstacles.against_losing_tpm(defined, nodes))
-    require(await obstacles.against_forgetting(domain.name, {node: nodes[node] for node in defining_nodes}))
-    has_own_agent = len(await hosts.nodes_where(nodes.values(), ("test", "-x", definitions.AGENT_FILE))) == len(nodes)
-    values = definitions.parameters(command.config, view, cluster.migration_transport)
-    program = definitions.add_command(domain.name, values, has_own_agent, bool(running_on))
-    is_added = domain.name in view.cib.definitions
-    if has_own_agent and not running_on and not is_added:
-        folder = offline.state_folder(values)
-        require(await obstacles.against_old_memory(domain.name, f"{folder}/{domain.name}.state", nodes))
-    programs = () if is_added else (program,)
-    await cluster.start_operation(key, programs, partial(_is_added, domain.name, bool(running_on)))
-    # Otherwise these hosts may start the machine. This is the last step, so that there is always a definition.
-    for node in defining_nodes:
-        await hosts.output_of(nodes[node], (*hosts.VIRSH, "undefine", "--keep-nvram", "--domain", domain.name))
 
 
 async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> None:
@@ -90,6 +51,7 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
         raise Refused(say("role-is-moving", role=migrating.id))
     until = cluster_time(view.monitor, wall_time()) + EXPIRES_AFTER
     programs = definitions.remove_commands(command.role, key, until, maintained)
+    programs += definitions.forget_on_absent_nodes(command.role, view)
     await cluster.start_operation(key, programs, partial(_is_removed, command.role))
 
 
@@ -107,9 +69,9 @@ async def refresh(key: str, command: RefreshConfiguration, cluster: PacemakerPor
     owner = find_node(unit.members[0].nodes[0], view)
     path = definition.params["config"]
     host = hosts.transport_of(owner.name if owner else "", cluster.transports)
-    old = _domain(await hosts.output_of(host, ("cat", "--", path)), path)
+    old = domain_in(await hosts.output_of(host, ("cat", "--", path)), path)
     text = await hosts.output_of(host, (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", old.name))
-    _require_same_machine(old, _domain(text, old.name), host.node)
+    require_same_machine(old, domain_in(text, old.name), host.node)
     await write_definition(path, text, host, cluster.transports)
     await cluster.start_operation(key, (), lambda view: SUCCEEDED)
     return path
@@ -150,21 +112,6 @@ def against_refreshing(role: str, cluster: PacemakerPort) -> Message:
     return NOTHING if is_running else say("role-not-running", role=role)
 
 
-def _against_unknown_hosts(view: View, cluster: PacemakerPort) -> Message:
-    """Return an error if the console cannot reach a member, which might be running the machine."""
-    members = (node.name for node in view.monitor.nodes if node.type == "member")
-    unreachable = next((name for name in members if name not in cluster.transports), "")
-    return say("node-address-missing", node=unreachable) if unreachable else NOTHING
-
-
-def _against_copies(path: str, text: str, texts: Mapping[str, str | None]) -> Message:
-    """Return an error if the nodes do not all have the same file."""
-    if missing := [node for node, content in texts.items() if content is None]:
-        return say("file-not-everywhere", file=path, nodes=", ".join(sorted(missing)))
-    different = [node for node, content in texts.items() if content != text]
-    return say("file-differs", file=path, nodes=", ".join(sorted(different))) if different else NOTHING
-
-
 async def write_definition(path: str, text: str, host: Transport, nodes: Mapping[str, Transport]) -> None:
     """Replace a definition file, also on nodes that have their own copy instead of a shared file, as far as they
     respond."""
@@ -186,20 +133,12 @@ def _is_settled(unit: Unit) -> bool:
     )
 
 
-def _is_added(name: str, is_running: bool, view: View) -> Task:
-    """Return the progress of adding a machine. One that is off is added as stopped."""
-    unit = find_unit(view, name)
-    if unit is None or any(is_unprobed(member, view) for member in unit.members):
-        return RUNNING
-    command = StartRole(name) if is_running else StopRole(name)
-    return commands.HANDLERS[type(command)].task(command, view)
-
-
 def _is_removed(role: str, view: View) -> Task:
     return SUCCEEDED if find_unit(view, role) is None and role not in view.cib.definitions else RUNNING
 
 
-def _domain(text: str, source: str) -> Domain:
+def domain_in(text: str, source: str) -> Domain:
+    """Read a definition. Raises Refused if it is none."""
     try:
         domain = read_domain(text)
     except UnreadableOutput as unreadable:
@@ -209,12 +148,7 @@ def _domain(text: str, source: str) -> Domain:
     return domain
 
 
-async def _require_same(domain: Domain, node: str, cluster: PacemakerPort) -> None:
-    """Raise Refused if another machine has the same name on that node."""
-    uuid = await hosts.output_of(cluster.transports[node], (*hosts.VIRSH_READ, "domuuid", "--domain", domain.name))
-    _require_same_machine(domain, Domain(domain.name, uuid.strip().lower()), node)
-
-
-def _require_same_machine(one: Domain, other: Domain, node: str) -> None:
+def require_same_machine(one: Domain, other: Domain, node: str) -> None:
+    """Raise Refused if the definitions are those of two machines."""
     if (one.name, one.uuid) != (other.name, other.uuid):
         raise Refused(say("another-machine-there", name=one.name, node=node))

@@ -1,15 +1,35 @@
-"""Repairs a virtual machine: applies the corrections that it needs, one after the other."""
+"""Repairs a virtual machine: finds the corrections that it needs, and applies them one after the other."""
+
+from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.acting.definition_files import read_definition, read_running
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Repair, Situation
-from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS, needed
+from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import files_of, missing_ties, volume_names
+from clustermgr.backends.pacemaker.libvirt.machines import Subject
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
+from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties, machine_files
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
-from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import RepairMachine
+from vms.domain.items import VirtualMachine
+
+
+def with_repairs(
+    vm: VirtualMachine, subject: Subject, running: Domain | None, ties: Ties | None, offers: Offers
+) -> VirtualMachine:
+    """Return the machine with the corrections that it needs, and with a warning if it lacks ties to its volumes."""
+    if subject.domain is None or subject.definition is None or ties is None:
+        return vm
+    parameters = subject.definition.params
+    files = machine_files(parameters.get("config", ""), (subject.domain, running), offers)
+    missing = ties.missing(vm.id, subject.definition.id, files)
+    warnings = (say("not-tied-to-volumes", volumes=volume_names(missing)),) if missing else ()
+    return replace(vm, repairs=needed(Situation(subject.domain, parameters, bool(missing))), warnings=warnings)
 
 
 async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> Message:
@@ -19,7 +39,9 @@ async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> M
     done = []
     for correction in CORRECTIONS:
         resource = definition_of(command.role, cluster.view())
-        seen = Situation(read_domain(edits.write_definition(work.top)), resource.params if resource else {})
+        missing = missing_ties(command.role, files_of(machine.config, work.top, work.running, cluster), cluster.view())
+        parameters = resource.params if resource else {}
+        seen = Situation(read_domain(edits.write_definition(work.top)), parameters, bool(missing))
         if correction.is_needed(seen):
             await correction.apply(work)
             await work.store()

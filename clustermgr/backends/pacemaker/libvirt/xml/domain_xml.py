@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from clustermgr.backends.pacemaker.libvirt.xml.definition_gaps import Gap, find_gaps
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import Hardware, read_hardware, total_kib
+from clustermgr.backends.pacemaker.libvirt.xml.named_files import files_in_definition
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_number, parse_xml
 
 SOURCE_ATTRIBUTES = ("file", "dev", "name", "volume", "network", "bridge")
@@ -38,6 +39,7 @@ class Domain:
     hardware: Hardware = field(default_factory=Hardware)
     gaps: frozenset[Gap] = frozenset()  # what libvirt chooses anew at each start
     has_agent: bool = False  # the guest agent of the running machine is connected
+    named_paths: frozenset[str] = frozenset()  # all files and folders, also media and logs
 
 
 def read_domain(text: str) -> Domain:
@@ -56,6 +58,7 @@ def read_domain(text: str) -> Domain:
         hardware=read_hardware(top),
         gaps=find_gaps(top),
         has_agent=top.find(CONNECTED_AGENT) is not None,
+        named_paths=frozenset(file.path for file in files_in_definition(top) if not file.pool),
     )
 
 

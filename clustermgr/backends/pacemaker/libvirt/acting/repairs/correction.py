@@ -13,10 +13,12 @@ from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 
 @dataclass(frozen=True, slots=True)
 class Situation:
-    """What was observed of a machine: its definition file, and the parameters of its resource in Pacemaker."""
+    """What was observed of a machine: its definition file, the parameters of its resource in Pacemaker, and whether
+    it lacks ties to its volumes."""
 
     domain: Domain
     parameters: Mapping[str, str]
+    lacks_ties: bool = False
 
 
 class Repair:

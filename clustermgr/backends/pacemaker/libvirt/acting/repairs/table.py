@@ -1,9 +1,9 @@
 """All corrections, in the order in which they are applied."""
 
-from clustermgr.backends.pacemaker.libvirt.acting.repairs import devices, firmware, media, transport
+from clustermgr.backends.pacemaker.libvirt.acting.repairs import devices, firmware, media, ties, transport
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
 
-CORRECTIONS = (*devices.CORRECTIONS, *firmware.CORRECTIONS, *media.CORRECTIONS, *transport.CORRECTIONS)
+CORRECTIONS = tuple(one for part in (ties, devices, firmware, media, transport) for one in part.CORRECTIONS)
 
 
 def needed(situation: Situation) -> tuple[str, ...]:
