@@ -190,12 +190,12 @@ def managing(lab: Lab, machines: dict[str, str], console: Console) -> Console:
     return console
 
 
-def add_lab(lab: Lab, console: Console) -> None:
+def add_lab(lab: Lab, console: Console, user: str = "root") -> None:
     """Add the lab to a console, with actions allowed."""
     options = lab.options()
     nodes = [word for name, option in options["nodes"].items() for word in ("--node", f"{name}={option['host']}")]
     files = ("--key-file", options["key_file"], "--known-hosts-file", options["known_hosts_file"])
-    console.manage("addcluster", "lab", "--acts", "--name", "Lab", *files, *nodes)
+    console.manage("addcluster", "lab", "--acts", "--name", "Lab", "--user", user, *files, *nodes)
 
 
 @pytest.fixture

@@ -9,13 +9,14 @@ import re
 import subprocess
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tests.lab.cluster.__main__ import inside
 from tests.lab.configuration_changes import differences, lines
 
 MAX_SECONDS = 180
@@ -36,9 +37,16 @@ class Lab:
 
     def run(self, *words: str, exit_codes: tuple[int, ...] = (0,)) -> str:
         """Run a command of the script, and return its output. Fails if the exit code is another one."""
-        done = subprocess.run([self.script, *words], capture_output=True, text=True, timeout=MAX_SECONDS, check=False)
+        done = subprocess.run(self._command(words), capture_output=True, text=True, timeout=MAX_SECONDS, check=False)
         assert done.returncode in exit_codes, f"{words}: {done.stdout}{done.stderr}"
         return done.stdout
+
+    def _command(self, words: tuple[str, ...]) -> list[str]:
+        """Run programs on a node without the script, whose start takes longer than most of them."""
+        if words[0] == "exec" and self.script == str(LAB_SCRIPT):
+            with suppress(SystemExit):  # the script says why it is not possible
+                return inside(*words[1:])
+        return [self.script, *words]
 
     def is_up(self) -> bool:
         """Whether the lab is running."""

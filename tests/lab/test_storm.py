@@ -1,5 +1,6 @@
 """A storm on the real cluster: seeded sequences of what the pages offer, while live migrations fail, probes are slow,
-and a colleague types commands. After each step, libvirt on the nodes says what is true.
+and a colleague types commands and shuts nodes down. The console has the account of the manual. After each step, libvirt
+on the nodes says what is true.
 
 STORM_SEEDS (such as 3,7) and STORM_STEPS select other sequences. STORM_CHECKOUT names the folder of another version of
 the console, which then takes the same storm.
@@ -15,10 +16,10 @@ import pytest
 
 from tests.lab.conftest import add_lab
 from tests.lab.lab_cluster import PAUSE_SECONDS, Lab
-from tests.lab.storm import rules, weather, world
+from tests.lab.storm import account, rules, weather, world
 from tests.lab.storm.pages import Pages
 from tests.lab.storm.steps import Step, Steps
-from tests.lab.storm.truth import Truth, read_truth
+from tests.lab.storm.truth import Truth, first_member, read_truth
 from tests.support.console_process import Console
 
 pytestmark = [pytest.mark.lab, pytest.mark.thorough, pytest.mark.timeout(3600)]
@@ -36,7 +37,7 @@ def check_configuration() -> None:
 
 @pytest.fixture(scope="module")
 def pages(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pages]:
-    with Console(tmp_path_factory.mktemp("storm")) as console, weather.changeable(lab):
+    with Console(tmp_path_factory.mktemp("storm")) as console, weather.changeable(lab), account.prepared(lab):
         if checkout := os.environ.get("STORM_CHECKOUT"):
             console.tree = Path(checkout)
             for command in (("migrate", "--verbosity", "0"), ("collectstatic", "--no-input"), ("firststart",)):
@@ -45,7 +46,7 @@ def pages(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pages]
             console.prepare()
         try:
             world.build(lab)
-            add_lab(lab, console.serve())
+            add_lab(lab, console.serve(), account.NAME)
             made = Pages(console)
             world.protect(lab, made)
             yield made
@@ -79,7 +80,7 @@ class Storm:
         """Wait until neither Pacemaker nor the console has changed anything for some seconds."""
         last, since = "", time.monotonic()
         while time.monotonic() - since < QUIET_SECONDS:
-            node = next(node["name"] for node in self._pages.items("nodes") if node["current_vote"])
+            node = first_member(self._lab)
             quiet = "crm_resource --wait -T 200 >/dev/null 2>&1; cibadmin --query --no-children"
             if (version := self._lab.run("exec", node, "sh", "-c", quiet, exit_codes=(0, 102))) != last:
                 last, since = version, time.monotonic()
@@ -111,6 +112,36 @@ def test_no_step_does_harm_that_it_has_not_announced(lab: Lab, pages: Pages, see
     steps.set_weather(weather.SLOW_PROBES, on=seed % 3 != 0)
     for _ in range(STEPS):
         storm.take(steps.take)
+    assert not storm.violations, "\n".join(storm.violations)
+
+
+def test_an_added_machine_continues_when_its_node_shuts_down(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    storm.take(lambda truth: steps.stop_service(truth.nodes[world.ADDED][0], "pacemaker"))
+    assert not storm.violations, "\n".join(storm.violations)
+
+
+def test_a_machine_is_added_without_a_restart_while_its_former_node_has_no_pacemaker(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    (former,) = storm.truth.nodes["web"]
+    storm.take(lambda _: steps.request("live-migrate-best", "vm", "web"))
+    storm.take(lambda _: steps.stop_service(former, "pacemaker"))
+    storm.take(lambda truth: steps.remove_and_add("web", truth))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert [operation["status"] for operation in pages.items("operations")[:2]] == ["succeeded"] * 2
+
+
+def test_a_machine_that_was_made_by_hand_is_tied_to_its_volume_by_a_repair(lab: Lab, pages: Pages) -> None:
+    def warnings() -> list[str]:
+        return [warning["code"] for warning in pages.call(f"machines/{world.FOREIGN}")["warnings"]]
+
+    storm, steps = begin(lab, pages, 0)
+    assert warnings() == []
+    world.typed(lab, "cibadmin", "--delete-all", "--force", "--xpath", f"//rsc_order[@then='{world.FOREIGN}']")
+    lab.wait_until(lambda: warnings() == ["not-tied-to-volumes"])
+    storm.take(lambda _: steps.request("repair-machine", "vm", world.FOREIGN))
+    assert warnings() == []
+    storm.take(lambda truth: steps.stop_service(truth.nodes[world.FOREIGN][0], "corosync"))
     assert not storm.violations, "\n".join(storm.violations)
 
 

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 
 from tests.lab.cluster.plan import HOSTS
 from tests.lab.lab_cluster import Lab
-from tests.lab.storm import weather, world
+from tests.lab.storm import shutdowns, weather, world
 from tests.lab.storm.pages import Pages
-from tests.lab.storm.truth import Truth
+from tests.lab.storm.truth import Truth, read_truth
 
 STOPS_ITS_MACHINE = {
     "stop-role", "take-offline", "save", "shut-down", "shut-down-forced", "turn-off", "stop-machine", "delete-machine",
@@ -24,7 +24,7 @@ WEIGHTS = {
     "cluster-maintenance-off": 20, "resume-machine": 20,
     # A node that restarts loses the logs that the storm reads, and tests/lab/test_failures.py covers fencing.
     "fence": 0,
-    # The machine would no longer be in the lists that the storm compares.
+    # A step of its own removes a machine and adds it again.
     "remove-machine": 0,
     # A paused guest ignores its power button, so that each later shutdown takes minutes.
     "pause-machine": 0,
@@ -56,7 +56,8 @@ class Steps:
         """Take one step. Choices that are not possible now are passed over."""
         ways = {
             self._use_menu: 14, self._follow_incident: 14, self._try_again: 1, self._type_command: 3,
-            self._change_weather: 1,
+            self._change_weather: 1, self._shut_down_node: 4, self._start_pacemaker: 1,
+            self._remove_and_add: 1 if len(truth.members) == len(HOSTS) else 3,
         }  # fmt: skip
         while True:
             (way,) = self._dice.choices([*ways], [*ways.values()])
@@ -123,10 +124,42 @@ class Steps:
         return answers if answers or not any(question["options"] is None for question in questions) else None
 
     def _has_spare_vote(self) -> bool:
-        return sum(node["current_vote"] for node in self._pages.items("nodes")) > MIN_NODES
+        return len(read_truth(self._lab, world.VOLUMES).members) > MIN_NODES
 
-    def _is_member(self, node: str) -> bool:
-        return bool(self._pages.call(f"nodes/{node}")["current_vote"])
+    def _shut_down_node(self, truth: Truth) -> Step | None:
+        nodes = [node for node in shutdowns.nodes_that_can_leave(self._lab, truth) if truth.machines_on(node)]
+        if not nodes:
+            return None
+        node = self._dice.choice(nodes)
+        self._last_machine = self._dice.choice(truth.machines_on(node))
+        return self.stop_service(node, self._dice.choice(["pacemaker", "pacemaker", "corosync"]))
+
+    def stop_service(self, node: str, service: str) -> Step:
+        """Stop Pacemaker as the shutdown of a node does, or Corosync after it. Live migrations work meanwhile."""
+        with weather.without(self._lab, weather.FAILING_MIGRATIONS):
+            self._lab.run("exec", node, "systemctl", "stop", service)
+        return Step(f"typed: systemctl stop {service} on {node}")
+
+    def _start_pacemaker(self, truth: Truth) -> Step | None:
+        node = next((node for node in HOSTS if node not in truth.members), None)
+        if node is None:
+            return None
+        self._lab.run("exec", node, "systemctl", "start", "pacemaker")
+        self._lab.wait_until(lambda: self._pages.call(f"nodes/{node}")["state"] in ("up", "paused"))
+        return Step(f"typed: systemctl start pacemaker on {node}")
+
+    def _remove_and_add(self, truth: Truth) -> Step | None:
+        return self.remove_and_add(self._machine(world.MACHINES), truth)
+
+    def remove_and_add(self, machine: str, truth: Truth) -> Step | None:
+        """Remove a machine from the cluster, and make it highly available again. Neither announces a stop."""
+        query = ("crm_resource", f"--resource={machine}", "--get-parameter=config")
+        config = self._lab.run("exec", truth.members[0], *query, exit_codes=tuple(range(256))).strip()
+        removed = self.request("remove-machine", "vm", machine)
+        if removed is None or "succeeded" not in removed.text:
+            return removed and Step(removed.text)
+        added = self.request("add-machine", "cluster", "", config=config)
+        return Step(f"{removed.text}; {added.text if added else 'add-machine is not offered'}")
 
     def _type_command(self, truth: Truth) -> Step | None:
         if not truth.nodes:
@@ -146,7 +179,7 @@ class Steps:
         options = manage if verb.endswith("manage") else (f"--{verb}",)
         node = truth.nodes[machine][0]
         self._lab.run("exec", node, "crm_resource", f"--resource={machine}", *options, exit_codes=tuple(range(256)))
-        is_barred = self._is_member(node) and world.is_barred(self._lab, machine, node)
+        is_barred = node in truth.members and world.is_barred(self._lab, machine, node)
         return Step(f"typed: {verb} {machine}", may_stop={machine} if is_barred else set())
 
     def _change_weather(self, truth: Truth) -> Step:

@@ -1,0 +1,48 @@
+"""The account of docs/connect/pacemaker.md, on nodes where QEMU runs with Debian's default user and group."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+
+from tests.lab.cluster.plan import HOSTS, PLACE
+from tests.lab.lab_cluster import Lab
+
+NAME = "console"
+QEMU_GROUP = "libvirt-qemu"
+# Without PAM, sshd considers a new account locked because of the "!" in its password. The group of the socket gives
+# the right to use systemctl.
+PREPARE = f"""set -e
+id {NAME} || useradd --create-home --gid haclient --shell /bin/sh --password '*' {NAME}
+usermod --append --groups {QEMU_GROUP},libvirt {NAME}
+chgrp haclient /run/init.sock
+chmod g+w /run/init.sock
+cp --no-clobber /etc/libvirt/qemu.conf /etc/libvirt/libvirtd.conf /root || true
+sed -i '/^user =/d; /^group =/d; /^dynamic_ownership =/d' /etc/libvirt/qemu.conf
+sed -i 's/^unix_sock_rw_perms.*/unix_sock_rw_perms = "0770"/' /etc/libvirt/libvirtd.conf
+echo 'unix_sock_group = "libvirt"' >>/etc/libvirt/libvirtd.conf
+systemctl restart libvirtd
+"""
+RESTORE = """
+chmod g-w /run/init.sock
+cp /root/qemu.conf /root/libvirtd.conf /etc/libvirt
+rm /root/qemu.conf /root/libvirtd.conf
+systemctl restart libvirtd
+"""
+
+
+@contextmanager
+def prepared(lab: Lab) -> Iterator[None]:
+    """Create the account and use Debian's defaults on all nodes. Afterwards, QEMU runs as `root` again."""
+    for node in HOSTS:
+        lab.run("exec", node, "sh", "-c", PREPARE)
+    try:
+        yield
+    finally:
+        for node in HOSTS:
+            lab.run("exec", node, "sh", "-c", RESTORE)
+
+
+def give_volumes(lab: Lab, volumes: Sequence[str]) -> None:
+    """Let the account and QEMU write to these volumes."""
+    folders = [f"{PLACE}/{volume}" for volume in volumes]
+    lab.run("exec", "node1", "chown", f"{NAME}:{QEMU_GROUP}", *folders)
+    lab.run("exec", "node1", "chmod", "2775", *folders)
