@@ -6,7 +6,7 @@ machine gets it immediately where libvirt can do that. libvirt judges the defini
 
 import asyncio
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Container, Iterable
 from copy import deepcopy
 from functools import partial
 from typing import Any
@@ -81,24 +81,30 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
 
 
 async def _change_hardware(command: SetMachine, change: "_Change") -> None:
+    """A command may change a device and then remove it. If it is repeated, that device may be gone."""
     for disk in command.new_disks:
         await change.add_disk(disk)
         await change.store()  # after each device, so that a later error leaves none that only the running machine has
     for identity, size in command.sizes_mb:
-        await change.grow_disk(identity, int(size))
+        if identity not in command.detached_disks or change.has_disk(identity):
+            await change.grow_disk(identity, int(size))
     for identity in command.detached_disks:
         await change.remove(edits.find_disk, identity)
         await change.store()
     for adapter in command.new_adapters:
         await change.add_adapter(adapter)
         await change.store()
-    for identity, switch in command.switches:
+    for identity, switch in _of_remaining(command.switches, command.removed_adapters):
         await change.connect(identity, switch)
-    for identity, vlan in command.vlans:
+    for identity, vlan in _of_remaining(command.vlans, command.removed_adapters):
         await change.edit_adapter(identity, partial(adapter_edits.set_vlan, number=int(vlan)))
     for identity in command.removed_adapters:
         await change.remove(edits.find_adapter, identity)
         await change.store()
+
+
+def _of_remaining(values: Iterable[tuple[str, str]], removed: Container[str]) -> list[tuple[str, str]]:
+    return [(identity, value) for identity, value in values if identity not in removed]
 
 
 def _wanted(command: SetMachine) -> dict[str, Any]:
@@ -166,6 +172,9 @@ class _Change:
             await write_definition(self._machine, self._top, self._cluster)
             self._before = text
 
+    def has_disk(self, identity: str) -> bool:
+        return edits.find_disk(self._top, identity) is not None
+
     async def add_disk(self, disk: NewDisk) -> None:
         path = disk.path or await self._create_disk(disk)
         self._cluster.volume_of(path)
@@ -174,7 +183,9 @@ class _Change:
         present = [self._top] if self._running is None else [self._top, self._running]
         kind = await format_of_unused(path, self._cluster.host(path))
         bus = edits.disk_bus(self._top) if self._running is None else "virtio"  # others cannot be added while running
-        element = disk_element(path, kind, edits.free_target(*present, bus=bus), bus)
+        attached = () if self._running is None else read_hardware(self._running).disks  # also by an earlier attempt
+        target = next((disk.target for disk in attached if disk.path == path), "")
+        element = disk_element(path, kind, target or edits.free_target(*present, bus=bus), bus)
         keep_owner(element, await share_with_qemu(path, self._cluster.host(path)))
         await self._attach(element, lambda device: source_path(device) == path)
 

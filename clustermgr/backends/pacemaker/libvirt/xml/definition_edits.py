@@ -6,6 +6,7 @@ from typing import Any
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import (
+    ALIAS_PREFIX,
     BOOT_DEVICES,
     NAMESPACE,
     adapter,
@@ -114,6 +115,12 @@ def add_device(top: Element, device: Element) -> None:
 
 
 def remove_device(top: Element, device: Element) -> None:
+    """Remove a device. Adapters that are known only by their number keep their ids, so that none gets that of the
+    removed one."""
+    for number, interface in enumerate(top.iterfind("devices/interface") if device.tag == "interface" else ()):
+        if (identity := adapter(interface, number).id) == f"net{number}":
+            interface[:] = [part for part in interface if part.tag != "alias"]
+            SubElement(interface, "alias", {"name": f"{ALIAS_PREFIX}{identity}"})
     for devices in top.iterfind("devices"):
         devices.remove(device)
 
