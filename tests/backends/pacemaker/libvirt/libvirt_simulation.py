@@ -260,7 +260,7 @@ class LibvirtSimulation:
                 self._unmanage()
             if parameter := re.search("--resource=(.*) --set-parameter=(.*) --parameter-value=(.*)", " ".join(argv)):
                 self._set_parameter(*parameter.groups())
-            temporary = {*self.view.cib.temporary, *re.findall(r'id="(console-keep-at-[^"]*)"', argv[-1])}
+            temporary = {*self.view.cib.temporary, *re.findall(r'id="(console-(?:keep|off)-at-[^"]*)"', argv[-1])}
             self.view = replace(self.view, cib=replace(self.view.cib, temporary=frozenset(temporary)))
             if argv[:2] == ("cibadmin", "--delete-all") and "//primitive" in argv[-1]:
                 self.remove_role(argv[-1].partition("@id='")[2].partition("'")[0])

@@ -7,6 +7,7 @@ by what exists which steps are done.
 import asyncio
 import contextlib
 import logging
+from collections import Counter
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
 
@@ -43,6 +44,7 @@ class Job:
         self.is_cancelled = asyncio.Event()
         self._follow = follow
         self.next_observation = observed
+        self._repeated: Counter[str] = Counter()
 
     def report(self, step: Message = NOTHING, progress: float | None = None, cancellable: bool = False) -> None:
         """Show the present step to users."""
@@ -52,6 +54,11 @@ class Job:
     def part_key(self, name: str) -> str:
         """Return the key of a part of this job."""
         return f"{self.key}{PART}{name}"
+
+    def new_part_key(self, name: str) -> str:
+        """Return a key for a part that each attempt must carry out again. The cluster ignores a key that it knows."""
+        self._repeated[name] += 1
+        return self.part_key(f"{name}-{self._repeated[name]}")
 
     async def in_cluster(self, name: str, start: Callable[[str], Awaitable[None]]) -> None:
         """Start a change of the cluster as a part of this job, and wait until it has ended. Raises Refused.

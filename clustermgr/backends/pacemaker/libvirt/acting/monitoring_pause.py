@@ -1,6 +1,5 @@
 """Lets Pacemaker ignore a machine for a short time, in which libvirt stops and starts it."""
 
-from functools import partial
 from types import TracebackType
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
@@ -21,7 +20,8 @@ class MonitoringPause:
         self._role = role
         self._cluster = cluster
         self._job = job
-        self._label = overrides.stop_label(job.part_key("pause"))
+        self._key = job.new_part_key("pause")
+        self._label = overrides.stop_label(self._key)
         self._has_ended = False
 
     async def __aenter__(self) -> None:
@@ -31,9 +31,7 @@ class MonitoringPause:
         until = cluster_time(view.monitor, wall_time()) + EXPIRES_AFTER
         program = overrides.create([(self._label, paused, until, None)], view.cib)
         # The operation stays open, because temporary settings of ended operations are deleted.
-        key = self._job.part_key("pause")
-        goal = partial(self._task)
-        await self._cluster.pacemaker.start_operation(key, (program,), goal)
+        await self._cluster.pacemaker.start_operation(self._key, (program,), self._task)
         while not self._is_paused(self._cluster.view()):
             await self._job.next_observation()
 
@@ -42,7 +40,7 @@ class MonitoringPause:
     ) -> None:
         self._has_ended = True
         await self._cluster.pacemaker.start_operation(
-            self._job.part_key("resume"), (overrides.delete(self._label),), lambda view: Task(Phase.SUCCEEDED)
+            self._job.new_part_key("resume"), (overrides.delete(self._label),), lambda view: Task(Phase.SUCCEEDED)
         )
 
     def _task(self, view: View) -> Task:
@@ -50,4 +48,5 @@ class MonitoringPause:
 
     def _is_paused(self, view: View) -> bool:
         unit = find_unit(view, self._role)
-        return unit is not None and all(member.managed is False for member in unit.members)
+        is_new = self._label in overrides.labels(view.cib)  # an older observation may show an earlier pause
+        return is_new and unit is not None and all(member.managed is False for member in unit.members)

@@ -11,6 +11,9 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.instances import is_unprobed
 from clusters.domain.operations import Phase, Task
 
+# Not two programs of the console: if it stopped between them, Pacemaker would restart the machine after the pause.
+SET_AND_FORGET = 'crm_resource "$@" && crm_resource "$1" --refresh'
+
 
 def is_needed(seen: Situation) -> bool:
     """Return whether the resource leaves the transport to libvirt."""
@@ -25,8 +28,8 @@ async def set_transport(repair: Repair) -> None:
     role = repair.machine.vm.id
     pacemaker = repair.cluster.pacemaker
     transport = used_transport(repair.cluster.view(), pacemaker.migration_transport)
-    resource = ("crm_resource", f"--resource={role}")
-    programs = ((*resource, f"--set-parameter={TRANSPORT}", f"--parameter-value={transport}"), (*resource, "--refresh"))
+    options = (f"--resource={role}", f"--set-parameter={TRANSPORT}", f"--parameter-value={transport}")
+    programs = (("sh", "-c", SET_AND_FORGET, "set-transport", *options),)
     async with MonitoringPause(role, repair.cluster, repair.job):
         start = partial(pacemaker.start_operation, programs=programs, goal=partial(_is_set, role))
         await repair.job.in_cluster("transport", start)
