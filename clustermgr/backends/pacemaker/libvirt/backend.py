@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, job_ta
 from clustermgr.backends.pacemaker.libvirt.acting.actions import as_cluster_command
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
-from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command
+from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command, against_request
 from clustermgr.backends.pacemaker.libvirt.acting.repairing import with_repairs
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
 from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import Shutdowns, destroy, is_going_off, turn_off
@@ -325,7 +325,7 @@ class Libvirt:
         return self._cluster.refusal(command, key)
 
     async def submit(self, key: str, command: Command) -> None:
-        if reason := against_command(type(command), command.subject, self._state, self._misplaced):
+        if reason := against_request(command, self._state, self._misplaced):
             raise Refused(reason)
         sets_save = isinstance(command, SetOfflineAction) and command.action is OfflineAction.SAVE
         if sets_save and command.subject.id in self._cannot_save:

@@ -9,6 +9,7 @@ from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM
 from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.running_machines import RUNNING
 from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
 from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.errors import TimedOut
@@ -109,6 +110,8 @@ class FileCluster:
     def _virsh(self, node: str, argv: tuple[str, ...]) -> Finished:
         if "--persistent" in argv:
             return Finished(0, "web\n" if node in self.defining_nodes else "", "")
+        if argv == RUNNING:
+            return Finished(0, "web\n" if node == self.host else "", "")
         if "domstats" in argv:
             return Finished(0, machine_statistics("web") if node == self.host else "", "")
         answers = {"domuuid": UUID, "dumpxml": self.definition}

@@ -6,10 +6,12 @@ import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting import jobs
 from clustermgr.maintenance.domain.validation.machines import need_no_repair
+from clusters.domain.commands import ManageRole
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.machines.file_cluster import AGENT, CONFIG, FileCluster, domain, volume
 from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, needs_pacemaker
+from tests.backends.pacemaker.pacemaker_programs import meta as meta_of
 from vms.domain.commands import AddMachine, RemoveMachine, RepairMachine
 from vms.domain.items import VirtualMachine
 
@@ -142,6 +144,29 @@ async def test_a_machine_stays_unmanaged_without_proof_that_it_continues(tmp_pat
     assert (task.phase, task.message.code) == (Phase.FAILED, "added-unmanaged")
     assert why in dict(task.message.params)["why"]
     assert (meta(cluster)["is-managed"], cluster.planned) == ("false", set())
+
+
+def unmanaged(folder: Path, states: dict[str, str] | None = None) -> FileCluster:
+    resource = BY_HAND.replace("</primitive>", f"{meta_of('web', is_managed='false')}</primitive>")
+    return cluster_in(folder, resource, states=states)
+
+
+@pytest.mark.slow
+async def test_a_machine_is_not_managed_while_old_records_would_restart_it(tmp_path: Path) -> None:
+    cluster = unmanaged(tmp_path, WITHOUT_PACEMAKER)
+    leave_old_migration(cluster)
+    task = await cluster.do(ManageRole("web", on=True))
+    assert (task.phase, cluster.changes) == (Phase.FAILED, 0), cluster.planned
+
+
+@pytest.mark.slow
+async def test_a_machine_that_pacemaker_has_not_found_is_not_managed(tmp_path: Path) -> None:
+    cluster = unmanaged(tmp_path)
+    cluster.host = ""
+    await cluster.answer("node1", ("crm_resource", "--refresh"), "")
+    cluster.host = "node2"
+    task = await cluster.do(ManageRole("web", on=True))
+    assert (task.phase, cluster.planned) == (Phase.FAILED, set())
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ volumes, and the machines would end.
 from collections.abc import Iterator, Mapping
 
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import USING_DISKS, MisplacedMachine
-from clusters.domain.commands import BringOnline, PauseNode, StartRole, StopNode
+from clusters.domain.commands import BringOnline, Command, ManageRole, PauseNode, StartRole, StopNode
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -23,6 +23,12 @@ def against_command(command: type, key: Key, state: State, misplaced: Mapping[st
     if command in STARTS and key.id in misplaced:
         return misplaced[key.id].information
     return _against_unmounting(key.id, state, misplaced) if command in UNMOUNTING else NOTHING
+
+
+def against_request(command: Command, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
+    """Do the same for a command with its values. A role that is managed again starts, unless Pacemaker has found it."""
+    is_start = isinstance(command, ManageRole) and command.on
+    return against_command(StartRole if is_start else type(command), command.subject, state, misplaced)
 
 
 def _against_unmounting(node: str, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
