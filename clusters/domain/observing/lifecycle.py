@@ -38,7 +38,8 @@ RESOURCE: dict[ResourceState, frozenset[ResourceState]] = {
     ResourceState.ONLINE: frozenset(
         {ResourceState.OFFLINE_PENDING, ResourceState.FAILED, ResourceState.OFFLINE, ResourceState.UNKNOWN}
     ),
-    ResourceState.OFFLINE_PENDING: frozenset({ResourceState.OFFLINE, ResourceState.FAILED}),
+    # Online again if a guest ignores the shutdown that a user has requested.
+    ResourceState.OFFLINE_PENDING: frozenset({ResourceState.OFFLINE, ResourceState.FAILED, ResourceState.ONLINE}),
     ResourceState.FAILED: frozenset(
         {ResourceState.ONLINE_PENDING, ResourceState.OFFLINE_PENDING, ResourceState.OFFLINE}
     ),

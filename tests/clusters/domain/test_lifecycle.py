@@ -35,9 +35,9 @@ def test_from_every_state_every_other_can_be_reached(states: type[StrEnum], tabl
         assert found | {"unknown"} == set(states) | {"unknown"}
 
 
-def test_a_resource_is_online_pending_before_it_is_online() -> None:
+def test_a_resource_is_pending_before_it_is_online() -> None:
     came_from = {before for before, after in lifecycle.RESOURCE.items() if ResourceState.ONLINE in after}
-    assert came_from == {ResourceState.ONLINE_PENDING, ResourceState.UNKNOWN}
+    assert came_from == {ResourceState.ONLINE_PENDING, ResourceState.OFFLINE_PENDING, ResourceState.UNKNOWN}
 
 
 def test_a_role_with_one_resource_has_the_transitions_of_the_resource() -> None:
