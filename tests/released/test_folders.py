@@ -10,11 +10,15 @@ from tests.support.collected_files import add_static_files
 from tests.support.console_process import Console
 from tests.support.migrated_database import with_database
 
-OLDER, NEWEST = "e4b3dc7e", "a0be2a18"
-LAST_SEAL = "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26"
+*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48"
+LAST_SEALS = {
+    "a0be2a18": "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26",
+    "80b4ba48": "190:cd81419a.b0b84d9b917372a00d4ea9714f21c44327c7bff268e737f0e2c6ca980dcaebf0",
+}
 COMMANDS = {
-    OLDER: [["rotatekeys"]],
-    NEWEST: [["rotatekeys"], ["checkaudit", "--seal", LAST_SEAL], ["copycluster", "essen"]],
+    "e4b3dc7e": [["rotatekeys"]],
+    "a0be2a18": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["a0be2a18"]], ["copycluster", "essen"]],
+    "80b4ba48": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["80b4ba48"]]],
 }
 """They must succeed. `rotatekeys` fails if it cannot decrypt a stored key, password or address."""
 
@@ -30,7 +34,7 @@ def unpacked(commit, folder):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("commit", [pytest.param(OLDER, marks=pytest.mark.thorough), NEWEST])
+@pytest.mark.parametrize("commit", [*(pytest.param(old, marks=pytest.mark.thorough) for old in OLDER), NEWEST])
 def test_the_migrations_keep_every_value(commit, tmp_path):
     console = unpacked(commit, tmp_path / "released")
     before = rows_of(console.folder)
@@ -41,7 +45,7 @@ def test_the_migrations_keep_every_value(commit, tmp_path):
 
 
 @pytest.mark.thorough
-@pytest.mark.parametrize("commit", [OLDER, NEWEST])
+@pytest.mark.parametrize("commit", [*OLDER, NEWEST])
 def test_the_pages_show_what_was_stored(commit, tmp_path):
     console = unpacked(commit, tmp_path)
     console.manage("migrate", "--verbosity", "0")
