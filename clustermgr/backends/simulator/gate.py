@@ -51,7 +51,7 @@ def _pass(engine: Engine, key: str, command: Command, announced: frozenset[str])
         return
     engine.submit(key, command)
     if engine.is_open(key) and command.subject.kind == "node":
-        engine.memo[_note(command)] = json.dumps([key, sorted(announced)])
+        engine.memo[_note(command)] = json.dumps([key, sorted(announced), codec.encode(command)])
 
 
 def _leaving(engine: Engine, but: str) -> list[Command]:
@@ -62,17 +62,17 @@ def _leaving(engine: Engine, but: str) -> list[Command]:
 
 def last_refusal(engine: Engine, key: str, command: Command) -> Message:
     """Return why a command that has passed the gate must not take its last step now, or NOTHING."""
-    task, announced = _noted(engine, command)
+    task, announced, command = _noted(engine, command)
     if not key or task != key:
         return NOTHING
     del engine.memo[_note(command)]
     return _refusal(engine, command, announced_stops.still_announced(engine.facts, command, announced))
 
 
-def _noted(engine: Engine, command: Command) -> tuple[str, list[str]]:
-    """Return the task with which the command has passed the gate, or "", and its announced roles."""
-    task, announced = json.loads(str(engine.memo.get(_note(command), '["", []]')))
-    return task, announced
+def _noted(engine: Engine, command: Command) -> tuple[str, list[str], Command]:
+    """Return the task with which such a command has passed the gate, or "", its announced roles, and that command."""
+    task, announced, *passed = json.loads(str(engine.memo.get(_note(command), '["", []]')))
+    return task, announced, codec.decode(passed[0]) if passed else command  # version 1.3 did not store it
 
 
 def _note(command: Command) -> str:

@@ -12,6 +12,7 @@ from clusters.api.reading.finding import Finder
 from clusters.api.reading.moments import LatestMoment
 from clusters.domain.actions import answer_checks, goals, registry
 from clusters.domain.actions.definition import Action, ActionContext
+from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import Command, MaintainCluster, MaintainNode, ManageRole
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -50,12 +51,15 @@ def plan(moment: LatestMoment, action: Action, body: ActionBody, done: Container
     if of_all := registry.against_series(action, moment.state, wanted):
         reasons = dict.fromkeys(keys, of_all) | reasons
     context = ActionContext(moment.state)
-    return [
+    checked = [
         replace(step, refusal=reasons.get(step.key) or answer_checks.refusal(action, context, step.key, step.command))
         if step.key and step.command and step.is_needed
         else step
         for step in steps
     ]
+    needed = {step.position: step.command for step in checked if step.command and step.is_needed}
+    joined = dict(zip(needed, requested_together(moment.state, list(needed.values())), strict=True))
+    return [replace(step, command=joined.get(step.position, step.command)) for step in checked]
 
 
 def denials(caller: Caller, moment: LatestMoment, steps: Sequence[Step]) -> dict[int, Message]:

@@ -221,6 +221,7 @@ class Action:
     check: Check = always
     effects: Effects = no_effects
     failing: Effects = no_effects  # effects if it fails
+    joint_effects: Callable[[State, Sequence[Key]], tuple[Message, ...]] = lambda state, keys: ()  # of the selection
     together: Together = any_selection  # checks the selection as a whole
     applies: Callable[[State, Key], bool] = lambda state, key: True
     questions: tuple[Question, ...] = ()

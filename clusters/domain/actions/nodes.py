@@ -1,10 +1,11 @@
 """Actions of nodes, in the order of FCM's Nodes view."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from functools import partial
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions import risks
+from clusters.domain.actions import node_stops, risks
 from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first, kinds
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.items import Node, Role, key_of
@@ -12,7 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.placement.capacity import node_refusal
-from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster, stops_cluster_together
+from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
@@ -24,6 +25,7 @@ from clusters.domain.verdicts.storage import verdict_on_pools
 
 NODE = kinds("node")
 TARGET = Question("target", AnswerKind.NODE, optional=True)
+OTHER_MACHINES = Question("stop_other_machines", AnswerKind.FLAG, optional=True)
 
 
 def _owned(state: State, node: str) -> list[Role]:
@@ -50,12 +52,6 @@ def one_node_remains(state: State, keys: Sequence[Key]) -> Message:
     """Return why these nodes cannot be drained together: one node must be left for their roles."""
     left = any(not node_refusal(node) and key_of(node) not in keys for node in state.all(Node))
     return NOTHING if left else say("no-node-would-be-left")
-
-
-def quorum_remains(state: State, keys: Sequence[Key]) -> Message:
-    """Return why these nodes cannot leave together: all roles would stop, which the effects of none of them say."""
-    stops = stops_cluster_together(state, [key.id for key in keys])
-    return say("cluster-stops-with-nodes") if stops and any(_roles(state, n.id) for n in state.nodes()) else NOTHING
 
 
 def pause_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -141,6 +137,10 @@ def only_one_node(state: State, keys: Sequence[Key]) -> Message:
 
 def has_pool(context: ActionContext, key: Key) -> Message:
     return NOTHING if has_direct_storage(context.state) else say("no-storage-pool")
+
+
+def _shutdown(key: Key, answers: Mapping[str, str], *, restart: bool) -> commands.ShutDownNode:
+    return commands.ShutDownNode(key.id, restart=restart, stop_other_machines=answers.get(OTHER_MACHINES.name) == "on")
 
 
 ACTIONS = (
@@ -237,7 +237,7 @@ ACTIONS = (
         check=when.node_started,
         effects=stop_effects,
         failing=risks.of_emptying,
-        together=quorum_remains,
+        joint_effects=node_stops.joint_effects,
         submenu=POWER,
     ),
     Action(
@@ -292,10 +292,12 @@ ACTIONS = (
         risk=Risk.INTERRUPTS,
         icon="power",
         command=commands.ShutDownNode,
-        make=lambda key, answers: commands.ShutDownNode(key.id),
+        make=partial(_shutdown, restart=False),
         check=first(when.node_started, when.node_has_power),
         effects=shutdown_effects,
-        together=quorum_remains,
+        joint_effects=node_stops.joint_effects,
+        questions=(OTHER_MACHINES,),
+        refuses=node_stops.against_other_machines,
         submenu=POWER,
     ),
     Action(
@@ -306,10 +308,12 @@ ACTIONS = (
         risk=Risk.INTERRUPTS,
         icon="rotate-clockwise",
         command=commands.ShutDownNode,
-        make=lambda key, answers: commands.ShutDownNode(key.id, restart=True),
+        make=partial(_shutdown, restart=True),
         check=first(when.node_started, when.node_has_power),
         effects=restart_effects,
-        together=quorum_remains,
+        joint_effects=node_stops.joint_effects,
+        questions=(OTHER_MACHINES,),
+        refuses=node_stops.against_other_machines,
         submenu=POWER,
     ),
     # Needs the node's name: an old configuration could replace the newer one (Q13).

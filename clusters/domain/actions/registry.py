@@ -102,7 +102,7 @@ def break_panel(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Offe
 def consequences(action: Action, state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
     """Return the effects of an action on these objects, without duplicates. Effects of a failure come last."""
     done = _summed(message for key in keys for message in action.effects(state, key))
-    return tuple(dict.fromkeys((*done, *failure_effects(action, state, keys))))
+    return tuple(dict.fromkeys((*action.joint_effects(state, keys), *done, *failure_effects(action, state, keys))))
 
 
 def _summed(messages: Iterable[Message]) -> tuple[Message, ...]:

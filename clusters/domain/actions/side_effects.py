@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from clusters.domain import commands
+from clusters.domain.actions import node_stops
 from clusters.domain.actions import role_interruptions as roles
 from clusters.domain.actions.field_effects import CommandEffect, Row, row
 from clusters.domain.actions.roles import POLICIES
@@ -18,8 +19,12 @@ FIELDS: Table[type, Row] = Table(
         commands.PauseNode: row("node target before_updates not_after needs_proof", drain=roles.drained_anyway),
         commands.ResumeNode: row("node", failback=roles.failed_back),
         commands.StartNode: row("node force_quorum prevent_quorum clear_quarantine"),
-        commands.StopNode: row("needs_proof", node=roles.offline_with_node),
-        commands.ShutDownNode: row("node restart not_after needs_proof"),
+        commands.StopNode: row("needs_proof", node=roles.offline_with_node, stops_cluster=node_stops.stopped_cluster),
+        commands.ShutDownNode: row(
+            "node restart not_after needs_proof",
+            stops_cluster=node_stops.stopped_cluster,
+            stop_other_machines=node_stops.stopped_other_machines,
+        ),
         commands.SetStorageMaintenance: row("node on"),
         commands.SetNode: row("node assigned_vote"),
         commands.SetSite: row("node", site=roles.moved_by_site),

@@ -69,6 +69,7 @@ class StopNode(OfNode):
     """Stop the Cluster service on a node (D14)."""
 
     needs_proof: bool = False  # see `proof`
+    stops_cluster: bool = False  # the request has further nodes, and announced that all roles stop
 
 
 @as_command("shut-down-node", Replay.ONCE, scenario="shut-down-node <object>... [restart]", time_limit_h=12)
@@ -79,6 +80,8 @@ class ShutDownNode(OfNode):
     restart: bool = False
     not_after: datetime | None = None  # cluster time; see `latest_start`
     needs_proof: bool = False  # see `proof`
+    stops_cluster: bool = False  # as for StopNode
+    stop_other_machines: bool = False  # machines outside the cluster may stop, by their automatic stop action
 
 
 @as_command("evict-node", Replay.ONCE, scenario="evict <object>...", time_limit_h=12)

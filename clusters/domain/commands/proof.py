@@ -25,5 +25,7 @@ def without_conditions(command: Command) -> Command:
     if isinstance(command, PauseNode):
         command = replace(command, before_updates=False, not_after=None)
     elif isinstance(command, ShutDownNode):
-        command = replace(command, not_after=None)
+        command = replace(command, not_after=None, stops_cluster=False)
+    elif isinstance(command, StopNode):
+        command = replace(command, stops_cluster=False)
     return needing_proof(command, is_needed=False)

@@ -21,9 +21,9 @@ def stops_cluster(state: State, node: str) -> bool:
 
 
 def stops_cluster_together(state: State, nodes: Sequence[str]) -> bool:
-    """Return whether the cluster stops if these nodes leave one after the other, but not without any single one."""
+    """Return whether the cluster stops if these nodes leave one after the other. One node alone does not count."""
     leaving = [node for node in nodes if is_serving(state, node)]
-    if len(leaving) < 2 or not windows_version(state.cluster) or any(stops_cluster(state, node) for node in leaving):
+    if len(leaving) < 2 or not windows_version(state.cluster):
         return False
     ballot = ballot_of(state)
     for node in leaving:

@@ -2,7 +2,7 @@
 announces.
 
 The dialogs that shut down the cluster, force quorum and remove a shared volume announce every machine that they can
-stop. No other announces a machine that is no role.
+stop. A shutdown can accept the machines outside the cluster on its node. No other dialog announces such a machine.
 """
 
 from collections.abc import Callable, Collection, Iterable
@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from clusters.domain import commands
+from clusters.domain.actions.node_stops import is_cluster_stop
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.editing import disk_changes
@@ -52,15 +53,19 @@ MACHINES: Rows[Callable[[State, Collection[str] | None], Iterable[AnnouncedMachi
 
 @dataclass(frozen=True, slots=True)
 class AnnouncedLoss:
-    """What a command takes away on these nodes: the disks, or else the Cluster service. `host` also loses its power."""
+    """What a command takes away on these nodes: the disks, or else the Cluster service. `host` also loses its power.
+
+    With `accepts_others`, the machines outside the cluster that run on `host` are meant to stop.
+    """
 
     nodes: tuple[str, ...] = ()
     disks: frozenset[str] = frozenset()
     host: str = ""
+    accepts_others: bool = False
 
     def stops(self, machine: AnnouncedMachine) -> bool:
         """Without its Cluster service, a node also loses the disks of the cluster."""
-        if machine.is_stopped:
+        if machine.is_stopped or (self.accepts_others and not machine.role and machine.node == self.host):
             return False
         if self.disks:
             return not self.disks.isdisjoint(machine.volumes)
@@ -78,7 +83,9 @@ def loss_by(state: State, command: Command) -> AnnouncedLoss:
         return AnnouncedLoss()  # the cluster runs nothing there, and a dead node could never answer
     if isinstance(command, (*LEAVING, commands.PatchNode)):
         nodes = serving if stops_cluster(state, command.node) else (command.node,)
-        return AnnouncedLoss(nodes, host=command.node if isinstance(command, SWITCHING_OFF) else "")
+        host = command.node if isinstance(command, SWITCHING_OFF) else ""
+        accepts_others = isinstance(command, commands.ShutDownNode) and command.stop_other_machines
+        return AnnouncedLoss(nodes, host=host, accepts_others=accepts_others)
     disks = [disk for disk in _disks_taken_away(state, command) if disk.state in disk_changes.WORKING]
     nodes = tuple(node for node in serving if any(d.use is DiskUse.SHARED_VOLUME or d.owner == node for d in disks))
     return AnnouncedLoss(nodes, frozenset(disk.id for disk in disks))
@@ -86,7 +93,7 @@ def loss_by(state: State, command: Command) -> AnnouncedLoss:
 
 def announced_roles(state: State, command: Command) -> frozenset[str]:
     """Return the roles of which the dialog says that they stop, or are unavailable for a moment."""
-    if isinstance(command, LEAVING) and not stops_cluster(state, command.node):
+    if isinstance(command, LEAVING) and not (is_cluster_stop(command) or stops_cluster(state, command.node)):
         return _failing_over(state, command)
     if isinstance(command, commands.TakeDiskOffline):
         return frozenset(role.id for role in disk_changes.stopping_roles(state, command.disk))
@@ -135,9 +142,12 @@ def after_waiting(announced: Iterable[str], earlier: Iterable[Iterable[str]]) ->
 
 
 def movable_roles(state: State, command: Command) -> frozenset[str]:
-    """Return the roles that a drain is going to move before the command stops anything."""
+    """Return the roles that a drain is going to move before the command stops anything.
+
+    If the whole cluster is to stop, a role that cannot move must not keep its node running.
+    """
     drains = isinstance(command, commands.ShutDownNode) and drains_on_shutdown(state, command.node)
-    return _active(state, command.subject.id) if drains else frozenset()
+    return _active(state, command.subject.id) if drains and not is_cluster_stop(command) else frozenset()
 
 
 def proof_of(

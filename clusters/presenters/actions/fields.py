@@ -6,10 +6,12 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions.definition import Action, AnswerKind, Question
+from clusters.domain.actions.nodes import OTHER_MACHINES
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.features import known_priorities, not_in_version
@@ -42,6 +44,8 @@ class Field:
 
 def is_asked(question: Question, action: Action, state: State) -> bool:
     """Return whether the cluster takes an answer. One that places roles continuously chooses the targets of a drain."""
+    if question is OTHER_MACHINES:
+        return bool(other_machines(state))
     is_drain_target = action.command is PauseNode and question.answer is AnswerKind.NODE
     return not (is_drain_target and Trait.PLACES_CONTINUOUSLY in state.cluster.traits)
 

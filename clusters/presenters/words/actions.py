@@ -206,6 +206,10 @@ QUESTIONS: Table[str, QuestionText] = Table(
         "apart_always": QuestionText(lazy("Enforced anti-affinity names, separated by commas")),
         "leaves_after": QuestionText(lazy("Failures on a node before the role moves")),
         "forgets_after_s": QuestionText(lazy("Clear failures after (seconds)")),
+        "stop_other_machines": QuestionText(
+            lazy("Stop machines outside the cluster"),
+            lazy("Hyper-V saves them, shuts them down or turns them off, according to their automatic stop action."),
+        ),
         "assigned_vote": QuestionText(lazy("Assigned vote")),
         "site": QuestionText(lazy("Site, such as a building or a server room")),
         "new_name": QuestionText(lazy("Name")),

@@ -75,6 +75,7 @@ OTHER_NAMES: Table[tuple[type, str], str] = Table(
 """By command and field: the question that asks for it."""
 
 _PROOF = {"needs_proof": FieldWords(lazy("Only if safe"), as_flag)}
+_WHOLE_CLUSTER = {"stops_cluster": FieldWords(lazy("The whole cluster stops"), as_flag)}
 EXTRA_FIELDS: Table[type, dict[str, FieldWords]] = Table(
     {
         commands.SetWitness: {
@@ -116,8 +117,8 @@ EXTRA_FIELDS: Table[type, dict[str, FieldWords]] = Table(
             "return_minutes": FieldWords(lazy("Minutes to wait for each restart")),
             "not_after": FieldWords(lazy("Latest start")),
         },
-        commands.ShutDownNode: {"not_after": FieldWords(lazy("Latest start")), **_PROOF},
-        commands.StopNode: _PROOF,
+        commands.ShutDownNode: {"not_after": FieldWords(lazy("Latest start")), **_PROOF, **_WHOLE_CLUSTER},
+        commands.StopNode: _PROOF | _WHOLE_CLUSTER,
         commands.EvictNode: _PROOF,
         commands.InjectFault: {"fault": FieldWords(lazy("Fault"), _fault_settings)},
         commands.SetClock: {"speed": FieldWords(QUESTIONS["speed"].label, lambda value, names: f"{value:g}×")},

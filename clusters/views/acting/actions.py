@@ -16,6 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from clusters.access import signin
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Risk
+from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
@@ -212,7 +213,10 @@ def _request_operations(
     target = visit.state.find(Node, answers.get("target", ""))
     gone = node_refusal(target) if target and target.state not in IN_SERVICE else NOTHING
     wanted = [(key, command) for key in dict.fromkeys(keys) for command in registry.series(action, key, answers)]
-    of_all = gone or registry.against_series(action, visit.state, [one for key, one in wanted if key not in reasons])
+    possible = [command for key, command in wanted if key not in reasons]
+    of_all = gone or registry.against_series(action, visit.state, possible)
+    joined = iter(requested_together(visit.state, possible))
+    wanted = [(key, command if key in reasons else next(joined)) for key, command in wanted]
     requests = [
         (key, batches.CommandRequest(f"{token}-{number}", command, reasons.get(key, of_all)))
         for number, (key, command) in enumerate(wanted)

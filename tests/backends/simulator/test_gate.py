@@ -10,12 +10,14 @@ from clustermgr.backends.simulator.backend import Simulator
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, files
 from clusters.domain.actions import registry
-from clusters.domain.actions.command_risks import refusals_together
+from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Phase
+from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.states import DrainState, NodeState
 from tests.backends.harmful_commands import CLUSTER, HARMFUL, LEAVING, NO_DRAIN, ONE_BY_ONE, OUTSIDE, PAIR, TOO_MANY
 from tests.backends.simulator.memory_store import MemoryStore, WallClock
@@ -157,12 +159,35 @@ def test_a_node_that_waits_for_its_turn_can_be_kept():
 
 @pytest.mark.parametrize("kind", [*LEAVING, lambda node: ShutDownNode(node, restart=True)])
 @pytest.mark.parametrize(
-    ("cluster", "is_refused"),
+    ("cluster", "stops"),
     [(PAIR, True), (TOO_MANY["no quorum"][0], True), (CLUSTER, False), ("cluster nodes=2 witness=share", False)],
 )
-def test_a_request_for_several_nodes_is_refused_if_it_would_stop_all_roles(cluster, is_refused, kind):
-    reasons = refusals_together([kind("N1"), kind("N2")], script_of(cluster=cluster).cluster.state())
-    assert reasons == [say("cluster-stops-with-nodes")] * is_refused
+def test_a_request_for_several_nodes_announces_that_it_stops_all_roles(cluster, stops, kind):
+    state = script_of(cluster=cluster).cluster.state()
+    effects = effects_of(requested_together(state, [kind("N1"), kind("N2")]), state)
+    assert (say("cluster-stops-with-nodes") in effects) == stops
+
+
+@pytest.mark.parametrize("before", ["", NO_DRAIN])
+@pytest.mark.parametrize("kind", [StopNode, ShutDownNode])
+@pytest.mark.parametrize("cluster", [PAIR, CLUSTER, *(cluster for cluster, _nodes in TOO_MANY.values())])
+def test_all_nodes_leave_if_one_request_names_them(cluster, kind, before):
+    engine = script_of(before, cluster).cluster
+    commands = requested_together(engine.state(), [kind(node.id) for node in engine.facts.nodes()])
+    engine, tasks = at_once(engine, commands)
+    assert [(task.phase, task.message) for task in tasks] == [(Phase.SUCCEEDED, NOTHING)] * len(commands)
+    assert {node.state for node in engine.facts.nodes()} == {NodeState.DOWN}
+
+
+@pytest.mark.parametrize("before", ["", NO_DRAIN])
+def test_a_shutdown_can_accept_that_machines_outside_the_cluster_stop(before):
+    engine = script_of(f"{before}\nremove dc01").cluster
+    node = next(machine.node for machine in other_machines(engine.state()))
+    engine, (refused,) = at_once(engine, [ShutDownNode(node)])
+    assert refused.message.code == "machines-still-run"
+    gate.submit(engine, "accepted", ShutDownNode(node, stop_other_machines=True))
+    engine.run_until(engine.now + HOUR_MS)
+    assert (engine.tasks["accepted"].phase, engine.facts.node(node).state) == (Phase.SUCCEEDED, NodeState.DOWN)
 
 
 def test_the_dialog_of_forced_quorum_announces_that_machines_stop():

@@ -144,7 +144,8 @@ notes:
     be lost."
   - "V(reset-monitored): Reset the monitored state of a virtual machine. The critical state is cleared. Monitoring
     continues."
-  - "V(restart-node): Restart a node. The operating system of the node restarts. The node then joins the cluster again."
+  - "V(restart-node): Restart a node. The operating system of the node restarts. The node then joins the cluster again.
+    Answers: C(stop_other_machines)."
   - "V(resume): Resume a paused node, so that it accepts roles again. No roles return automatically."
   - "V(resume-fail-back): Resume a paused node, and fail its roles back. The roles that the drain moved away return to
     this node now."
@@ -200,7 +201,7 @@ notes:
   - "V(share-disk): Add a disk to Cluster Shared Volumes. All nodes can use the disk at the same time."
   - "V(shut-down): Shut down a virtual machine. The guest closes its applications first."
   - "V(shut-down-forced): Shut down a virtual machine without waiting for applications. Unsaved work is lost."
-  - "V(shut-down-node): Shut down a node. The operating system of the node shuts down."
+  - "V(shut-down-node): Shut down a node. The operating system of the node shuts down. Answers: C(stop_other_machines)."
   - "V(simulate-failure): Simulate a failure of a resource. The cluster treats this like a real failure: it restarts the
     resource or fails over the role."
   - "V(start-cluster): Start the cluster. Roles start in order of priority, highest first."

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
 from clusters.domain import commands
+from clusters.domain.actions.node_stops import is_cluster_stop
 from clusters.domain.actions.permits import name_of, role_of
 from clusters.domain.affinity import TOGETHER, AffinityRule
 from clusters.domain.commands import CLUSTER, Command, values_in
@@ -93,11 +94,20 @@ def _raised_priority(command: Command, state: State) -> Iterator[Need]:
 def _lost_quorum(command: Command, state: State) -> Iterator[Need]:
     """A cluster without quorum stops the roles of all nodes."""
     stops = isinstance(command, commands.StopNode | commands.ShutDownNode)
-    if stops and state.cluster.has_quorum is not False and not votes_without(state, {command.subject.id}).quorum:
+    alone = stops and state.cluster.has_quorum is not False and not votes_without(state, {command.subject.id}).quorum
+    if alone or is_cluster_stop(command):
         yield Need(CLUSTER, say("quorum-needs-cluster"))
 
 
-FINDERS: Rows[Finder] = Rows([_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum])
+def _other_machines(command: Command, state: State) -> Iterator[Need]:
+    """Machines outside the cluster are within no limit."""
+    if isinstance(command, commands.ShutDownNode) and command.stop_other_machines:
+        yield Need(CLUSTER, say("other-machines-need-cluster"))
+
+
+FINDERS: Rows[Finder] = Rows(
+    [_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum, _other_machines]
+)
 """`vms` adds its own."""
 
 

@@ -7,8 +7,16 @@ from clusters.presenters.words.sentences import Sentences
 ANNOUNCED_STOPS = {
     "cluster-stops-with-node": lazy("The cluster has no quorum without %(node)s, so all roles on all nodes stop."),
     "cluster-stops-with-nodes": lazy(
-        "The cluster has no quorum without these nodes, so all roles would stop. Select fewer nodes, or shut down the "
-        "cluster."
+        "The cluster has no quorum without these nodes, so all roles on all nodes stop. The nodes leave one after the "
+        "other."
+    ),
+    "other-machines-run": lazy(
+        "Virtual machines outside the cluster run on %(node)s: %(machines)s. Shut them down first, or select “Stop "
+        "machines outside the cluster” (in programs: stop_other_machines)."
+    ),
+    "other-machines-stop-with-node": lazy(
+        "Virtual machines outside the cluster that run on %(node)s are saved, shut down or turned off, according to "
+        "their automatic stop action."
     ),
     "force-quorum-stops-machines": lazy(
         "Virtual machines that still run on this node or in another part of the cluster can be turned off."

@@ -25,6 +25,9 @@ PERMISSIONS = {
     "quorum-needs-cluster": lazy(
         "Without this node, the cluster could lose its quorum. You need a permission for the whole cluster to stop it."
     ),
+    "other-machines-need-cluster": lazy(
+        "You need a permission for the whole cluster to stop virtual machines outside the cluster."
+    ),
     "offline-action-needs-turn-off": lazy("With this setting the machine gets turned off, which you may not do."),
     "file-needs-cluster": lazy(
         "An existing file can contain the data of another machine. You need a permission for the whole cluster to "

@@ -9,6 +9,7 @@ import pytest
 
 from clustermgr.backends.windows.acting import run
 from clustermgr.maintenance.domain.patching.updates import separated
+from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import EvictNode, PatchNode, PauseNode, ShutDownNode, StartNode, StopNode
 from clusters.domain.items import Disk, Node
 from clusters.domain.messages import say
@@ -224,3 +225,22 @@ async def test_a_start_to_join_does_not_stop_the_service_below_running_machines(
         task = await console.carry_out(StartNode(console.ids["N2"], prevent_quorum=True), step_s=0)
         assert running(console) == before == {("web", "N2"), ("dc01", "N2")}
         assert task.message == say("machines-still-run", node=console.ids["N2"], machines="dc01, web")
+
+
+@simulation
+@pytest.mark.parametrize("kind", [StopNode, ShutDownNode])
+async def test_all_nodes_leave_if_one_request_names_them(kind):
+    async with console_after("") as console:
+        commands = requested_together(console.state, [kind(node.id) for node in console.state.nodes()])
+        keys = [await console.begin(command) for command in commands]
+        tasks = [await console.end(key) for key in keys]
+        assert [(task.phase, task.message.code) for task in tasks] == [(Phase.SUCCEEDED, "")] * len(commands)
+        console.lab.advance(600)
+        assert running(console) == set()
+
+
+@simulation
+async def test_a_restart_can_accept_that_machines_outside_the_cluster_stop():
+    async with console_after(OUTSIDE) as console:
+        task = await console.carry_out(ShutDownNode(console.ids["N2"], restart=True, stop_other_machines=True))
+        assert (task.phase, console.lab.commands.count("Restart-Computer")) == (Phase.SUCCEEDED, 1)
