@@ -27,6 +27,7 @@ from clusters.api.tasks.stored_rows import row_of
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.messages import say
 from clusters.domain.requests.rights.action_sets import possible_actions
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.legible import legible
 
@@ -74,7 +75,7 @@ class NewRight(Input):
     expires_at: datetime | None = Field(None, description="Without it: no end. Without an offset: UTC.")
 
 
-@route("GET", "rights", Scope.ADMIN, response=AccessRightList, tag=TAG)
+@route("GET", "rights", Scope.ADMIN, response=AccessRightList, tag=TAG, since=Release.V1_3)
 def list_rights(request: ApiRequest, query: Query[RightFilters]) -> HttpResponse:
     """List the rights of people, programs and groups, also expired ones."""
     refuse_unknown_parameters(request, query)
@@ -91,7 +92,7 @@ def list_rights(request: ApiRequest, query: Query[RightFilters]) -> HttpResponse
     return list_response([_describe(right) for right in page], after)
 
 
-@route("POST", "rights", Scope.ADMIN, response={200: AccessRight, 201: AccessRight}, tag=TAG)
+@route("POST", "rights", Scope.ADMIN, response={200: AccessRight, 201: AccessRight}, tag=TAG, since=Release.V1_3)
 def give_right(request: ApiRequest, body: NewRight) -> HttpResponse:
     """Give a right to a person, a program or a group.
 
@@ -108,13 +109,13 @@ def give_right(request: ApiRequest, body: NewRight) -> HttpResponse:
     raise ApiProblem(409, say("right-is-lower"))
 
 
-@route("GET", "rights/{right}", Scope.ADMIN, response=AccessRight, tag=TAG)
+@route("GET", "rights/{right}", Scope.ADMIN, response=AccessRight, tag=TAG, since=Release.V1_3)
 def get_right(request: ApiRequest, right: str) -> HttpResponse:
     """Show a right."""
     return json_response(_describe(_find(right)))
 
 
-@route("DELETE", "rights/{right}", Scope.ADMIN, response={204: None}, tag=TAG)
+@route("DELETE", "rights/{right}", Scope.ADMIN, response={204: None}, tag=TAG, since=Release.V1_3)
 def remove_right(request: ApiRequest, right: str) -> HttpResponse:
     """Remove a right, except that of an administrator.
 

@@ -1,5 +1,6 @@
 """Lists the requests that need a second person, waits for them, and decides about them."""
 
+from contextlib import suppress
 from datetime import datetime
 from typing import Annotated, cast
 
@@ -11,6 +12,7 @@ from pydantic import Field
 
 from clustermgr.approvals.presenters.requests import present_outcome
 from clustermgr.approvals.services import contents, deciding
+from clustermgr.approvals.services.contents import commands_of
 from clustermgr.approvals.services.details import Details, present_details
 from clustermgr.approvals.words.titles import outcome_mark, title_of
 from clusters.api.acting.operation_values import OperationValue, operations_json
@@ -28,9 +30,11 @@ from clusters.api.reading.lists import (
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.waiting import answer_when
+from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.requests.approvals import LIFETIME, Outcome, Topic
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.ledger import snapshots
 from clusters.models import Approval, Cluster
@@ -39,6 +43,8 @@ from clusters.operations.services import Refused
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
+ADDED_TOPICS: dict[str, Release] = {Topic.ACTION_TEST: Release.V1_3, Topic.PATCHING_SCHEDULE: Release.V1_3}
+"""The requests that older tokens cannot approve, with the version that added each."""
 TAG = "Approvals"
 PATH = "clusters/{cluster}/approvals"
 EXPIRY_NOTICED_SECONDS = 10
@@ -179,7 +185,12 @@ def approve_request(request: ApiRequest, cluster: str, approval: str) -> HttpRes
     """
     found = request.caller.cluster(cluster)
     row = _find(found, approval)
-    names = names_of(snapshots.current(found.pk).state)
+    state = snapshots.current(found.pk).state
+    names = names_of(state)
+    if row.topic in ADDED_TOPICS:
+        request.caller.require_release(ADDED_TOPICS[row.topic])
+    with suppress(codec.Unreadable):  # `approve` refuses such a request
+        request.caller.require_release_for(commands_of(row), state)
     if _needs_destroy_scope(row):
         request.caller.require(Scope.DESTROY, found)
     try:

@@ -21,6 +21,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.form_problems import require_valid
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.presenters.words.sentences import sentence
 
@@ -90,7 +91,9 @@ def list_housekeeping(request: ApiRequest, query: Query[HousekeepingFilters]) ->
     )
 
 
-@route("POST", f"{FINDING}/keep", Scope.ACT, response=HousekeepingFinding, tag=TAG, accepts_limits=True)
+@route(
+    "POST", f"{FINDING}/keep", Scope.ACT, response=HousekeepingFinding, tag=TAG, accepts_limits=True, since=Release.V1_3
+)
 def keep_finding(request: ApiRequest, cluster: str, finding: str, body: KeepOnPurpose) -> HttpResponse:
     """Keep a finding on purpose, which hides it until a day."""
     found = _find(request, cluster, finding)
@@ -100,7 +103,15 @@ def keep_finding(request: ApiRequest, cluster: str, finding: str, body: KeepOnPu
     return json_response(_describe(found))
 
 
-@route("POST", f"{FINDING}/list-again", Scope.ACT, response=HousekeepingFinding, tag=TAG, accepts_limits=True)
+@route(
+    "POST",
+    f"{FINDING}/list-again",
+    Scope.ACT,
+    response=HousekeepingFinding,
+    tag=TAG,
+    accepts_limits=True,
+    since=Release.V1_3,
+)
 def list_finding_again(request: ApiRequest, cluster: str, finding: str) -> HttpResponse:
     """Stop keeping a finding on purpose."""
     found = _find(request, cluster, finding)

@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy
 from clusters.admin.readonly import BySuperusers, Scoped
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.requests.rights.action_sets import possible_actions
+from clusters.domain.requests.rights.releases import PRESENT
 from clusters.ledger import notify
 from clusters.models import Grant, GroupGrant, LimitedPermission
 
@@ -75,6 +76,8 @@ class LimitedPermissionForm(FormOfPermission):
         cleaned: dict[str, Any] = super().clean() or {}
         if bool(cleaned.get("user")) == bool(cleaned.get("group")):
             raise ValidationError(_("Select a person or a group, not both."))
+        if "action_set" in self.changed_data:  # another set is a new right
+            self.instance.release = PRESENT
         return cleaned
 
 

@@ -1,5 +1,6 @@
 """Who sends a request to the API, and which clusters this caller may use."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import cached_property
 
@@ -12,8 +13,12 @@ from clusters.access.permissions import Audience
 from clusters.access.throttle import MustWait
 from clusters.api.problems import ApiProblem
 from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.origins import action_of
+from clusters.domain.commands import Command
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import Release, release_from, release_of
 from clusters.domain.requests.scopes import Scope, included
+from clusters.domain.state import State
 from clusters.domain.text.similar_names import similar_names
 from clusters.models import ApiToken, Cluster
 
@@ -78,6 +83,17 @@ class Caller:
             return
         if reason := permissions.refusal_for(self.audience, cluster):
             raise ApiProblem(403, reason)
+
+    def require_release(self, since: Release) -> None:
+        """Raise ApiProblem if the token is older than the version that added what it asks for."""
+        created = release_from(self.token.release)
+        if created < since:
+            raise ApiProblem(403, say("token-is-older", created=created.number, since=since.number))
+
+    def require_release_for(self, commands: Iterable[Command], state: State) -> None:
+        """Do the same for commands that are already stored, and are to be approved, repeated or undone."""
+        for action in filter(None, (action_of(command, state) for command in commands)):
+            self.require_release(release_of(action.name))
 
 
 class ApiRequest(HttpRequest):

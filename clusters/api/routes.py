@@ -9,6 +9,7 @@ from typing import Any, Literal, TypeVar
 
 from django.http import HttpResponseBase
 
+from clusters.domain.requests.rights.releases import FIRST, Release
 from clusters.domain.requests.scopes import Scope
 from clusters.extending import extensions
 
@@ -30,6 +31,7 @@ class Route:
     can_check: bool
     extra: Mapping[str, Any]  # merged into its part of the schema
     accepts_limits: bool
+    since: Release
 
 
 def route(
@@ -42,12 +44,15 @@ def route(
     can_check: bool = False,
     extra: Mapping[str, Any] | None = None,
     accepts_limits: bool = False,
+    since: Release = FIRST,
 ) -> Callable[[View], Route]:
     """Make a view an address. Its name is the id of the operation, and the first line of its docstring the summary.
 
     `response` is the class of the answer, or a dictionary of classes by status. With `can_check`, the view has the
     parameter `check: bool = False` and changes nothing if it is true. The scope `read` is then enough. With
     `accepts_limits`, limited permissions are enough to reach the view, which must check them for each object.
+
+    A new address that needs more than the scope `read` names its version in `since`. Older tokens cannot use it.
 
     An address that creates something answers 201 or 202, which makes it honour `Idempotency-Key`. Its answer is stored
     for that, unless it has a field `secret` or `password`, or the header `Cache-Control: no-store`.
@@ -63,6 +68,7 @@ def route(
         can_check=can_check,
         extra=extra or {},
         accepts_limits=accepts_limits,
+        since=since,
     )
 
 

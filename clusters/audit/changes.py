@@ -45,7 +45,11 @@ RECORDED = {
     "auth.Group": Watch(AuditEvent.RIGHTS_CHANGED, "group"),
     "clusters.Grant": Watch(AuditEvent.RIGHTS_CHANGED, "permission"),
     "clusters.GroupGrant": Watch(AuditEvent.RIGHTS_CHANGED, "permission of a group"),
-    "clusters.LimitedPermission": Watch(AuditEvent.RIGHTS_CHANGED, "limited permission"),
+    "clusters.LimitedPermission": Watch(
+        AuditEvent.RIGHTS_CHANGED,
+        "limited permission",
+        "user group cluster limit_kind limit_value action_set actions expires_at",
+    ),
     "clusters.DirectoryGroup": Watch(AuditEvent.RIGHTS_CHANGED, "mapped group"),
     "clusters.ApiToken": Watch(AuditEvent.TOKEN_CHANGED, "token", "owner scopes clusters networks expires_at"),
     "clusters.Program": Watch(AuditEvent.ACCOUNT_CHANGED, "program", "description"),

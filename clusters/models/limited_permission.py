@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from clusters.domain.actions.permits import Limit, LimitKind, Permit
 from clusters.domain.requests.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
+from clusters.domain.requests.rights.releases import present_release, release_from
 from clusters.models.cluster import Cluster
 
 LIMIT_KINDS = {
@@ -52,6 +53,8 @@ class LimitedPermission(models.Model):
     limit_value = models.CharField(max_length=255, blank=True)
     action_set = models.CharField(max_length=20, choices=ACTION_SETS)
     actions = models.JSONField(default=list, blank=True)
+    # The version in which it was given: a ready set has the actions that it had then.
+    release = models.PositiveSmallIntegerField(default=present_release, editable=False)
     expires_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
@@ -73,7 +76,8 @@ class LimitedPermission(models.Model):
     @property
     def permit(self) -> Permit:
         """The limit and the actions, for the policy."""
-        return permit_of(Limit(LimitKind(self.limit_kind), self.limit_value), ActionSet(self.action_set), self.actions)
+        limit = Limit(LimitKind(self.limit_kind), self.limit_value)
+        return permit_of(limit, ActionSet(self.action_set), self.actions, release_from(self.release))
 
     @property
     def makes_operator(self) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from clusters.domain.actions import side_effects
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.messages import say
-from clusters.domain.requests.rights import action_sets, reach
+from clusters.domain.requests.rights import action_sets, reach, releases
 from clusters.domain.requests.rights.reach import Need
 from clusters.domain.state import State
 from vms.domain import commands
@@ -18,6 +18,11 @@ OF_MACHINES = frozenset({
     "set-monitoring", "refresh-configuration", "repair-machine", "reset-monitored", "remove-machine", "delete-machine",
     "create-checkpoint", "apply-checkpoint", "rename-checkpoint", "delete-checkpoint", "move-storage",
 })  # fmt: skip
+
+ADDED_IN_1_3 = (
+    "clone-machine", "remove-answer-file", "pause-replication", "resume-replication", "resynchronize-replication",
+    "start-test-failover", "stop-test-failover", "break-backup", "break-backup-leftover", "break-replication-link",
+)  # fmt: skip
 
 CHANGE_FILES = (commands.DeleteMachine, commands.MoveStorage, commands.ApplyCheckpoint, commands.DeleteCheckpoint)
 
@@ -71,6 +76,7 @@ def _files(machine: VirtualMachine) -> set[str]:
 RIGHTS = (
     action_sets.OF_MACHINES.plus(*OF_MACHINES),
     action_sets.IRREVERSIBLE.plus("remove-machine", "delete-checkpoint"),
+    releases.ADDED_ACTIONS.plus(dict.fromkeys(ADDED_IN_1_3, releases.Release.V1_3)),
     reach.MOVES.plus(commands.LiveMigrate, commands.QuickMigrate),
     reach.FINDERS.plus(_turned_off_later, _foreign_files, _shared_disks),
     reach.TAG_CHANGES.plus(_changed_tags),

@@ -19,6 +19,7 @@ from clustermgr.accounts.services.right_words import ROLES, label_with_object, l
 from clusters.domain.actions.permits import Limit, LimitKind
 from clusters.domain.items import Node, Role
 from clusters.domain.requests.rights.action_sets import BEST, possible_actions
+from clusters.domain.requests.rights.releases import PRESENT
 from clusters.domain.states import RoleType
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -132,7 +133,9 @@ class RightForm(forms.Form):
             actions = sorted(possible_actions(limit.kind) & set(values["actions"])) if role is AccessRole.CHOSEN else []
             if role is AccessRole.CHOSEN and not actions:
                 raise ValidationError(_("Select at least one action."))
-            self.right = Right(holder, role, cluster, limit, tuple(actions), self._end())
+            # A new end or limit must not change which actions the right has.
+            release = self.old.release if self.old and self.old.role is role else PRESENT
+            self.right = Right(holder, role, cluster, limit, tuple(actions), self._end(), release=release)
         if giving.is_given(self.right, self.old):
             raise ValidationError(already_given(holder), ALREADY_GIVEN)
 

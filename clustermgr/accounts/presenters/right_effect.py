@@ -10,7 +10,13 @@ from django.utils.translation import ngettext
 
 from clustermgr.accounts.services.given_rights import WHOLE_CLUSTER, AccessRole, Right, rights_of
 from clustermgr.accounts.services.holders import Holder, name_of
-from clustermgr.accounts.services.right_words import permitted_label, permitted_labels, right_text, some_of
+from clustermgr.accounts.services.right_words import (
+    older_meaning,
+    permitted_label,
+    permitted_labels,
+    right_text,
+    some_of,
+)
 from clusters.domain.actions import permits, registry
 from clusters.domain.actions.permits import SCREEN, LimitKind, Rights
 from clusters.domain.items import Node, Role
@@ -41,6 +47,8 @@ def effect_of(right: Right, clusters: Sequence[Cluster], now: datetime, old: Rig
     roles = [] if is_whole else [role for cluster in reached for role in _covered(right, state_of(cluster))]
     sentences = [_people(right.holder), _abilities(right), "" if is_whole else _objects(right, roles), _reading(right)]
     warnings = [_("No virtual machine matches at the moment.")] if not is_whole and not roles else []
+    if older := older_meaning(right):
+        warnings.append(older)
     if others := remaining(right, now, old):
         warnings.append(_("Other rights continue to apply: %(rights)s.") % {"rights": others})
     is_listed = right.role is AccessRole.CHOSEN or not is_whole

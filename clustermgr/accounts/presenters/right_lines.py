@@ -79,7 +79,7 @@ def right_line(overview: Overview, held: Held, sources: Mapping[str, str]) -> Ri
         who=who(overview, held.holder),
         right=right,
         role=str(right_words.ROLES[right.role]),
-        actions=right_words.some_of(right_words.permitted_labels(right.actions)),
+        actions=right_words.older_meaning(right) or right_words.some_of(right_words.permitted_labels(right.actions)),
         target=right_words.target_text(right),
         icon=ICONS.get(right.limit.kind, ""),
         cluster=right_words.clusters_text(right) if right.limit.kind in ICONS else "",

@@ -13,6 +13,7 @@ from django.utils.translation import ngettext, pgettext
 
 from clusters.access import permissions
 from clusters.access.token_lists import REMINDER_TIME
+from clusters.domain.requests.rights.releases import LAST_CHANGE, release_from
 from clusters.domain.requests.scopes import Scope, included
 from clusters.domain.text.typed_networks import short_form
 from clusters.models import ApiToken, Cluster, Program
@@ -38,6 +39,7 @@ class TokenLine:
 
     token: ApiToken
     scope: str
+    older_powers: str
     clusters: str
     networks: str
     new_address: str
@@ -106,6 +108,7 @@ def _line(token: ApiToken, viewer: User, names: Mapping[int, str], now: datetime
     return TokenLine(
         token=token,
         scope=scope_name(token),
+        older_powers=_older_powers(token) if is_valid else "",
         clusters=_clusters(token, names),
         networks=_networks(token),
         new_address=token.addresses[-1] if is_marked else "",
@@ -115,6 +118,14 @@ def _line(token: ApiToken, viewer: User, names: Mapping[int, str], now: datetime
         may_renew=token.owner.is_active and token.ended_at is None and (is_of_program or token.owner == viewer),
         may_end=is_valid,
     )
+
+
+def _older_powers(token: ApiToken) -> str:
+    release = release_from(token.release)
+    if release >= LAST_CHANGE or Scope.ACT not in included(token.scopes):
+        return ""
+    text = _("Created in version %(version)s. Renew it to allow what later versions have added.")
+    return text % {"version": release.number}
 
 
 def _mark(token: ApiToken, now: datetime) -> StateMark | None:

@@ -1,7 +1,7 @@
 """Reads superusers, `Grant`, `GroupGrant` and `LimitedPermission` as one kind of value: who, which role, on what."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from typing import Any
@@ -12,6 +12,7 @@ from django.db.models import QuerySet
 from clustermgr.accounts.services.holders import Holder
 from clusters.domain.actions.permits import Limit, LimitKind, Permit
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
+from clusters.domain.requests.rights.releases import PRESENT, Release, release_from
 from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
 
 Row = User | Grant | GroupGrant | LimitedPermission
@@ -41,6 +42,7 @@ class Right:
     expires_at: datetime | None = None
     table: str = ""
     number: int = 0
+    release: Release = field(default=PRESENT, compare=False)  # in which it was given
 
     @property
     def action_set(self) -> ActionSet:
@@ -51,7 +53,7 @@ class Right:
     @property
     def permit(self) -> Permit:
         """The actions, and the objects on which they are permitted."""
-        return permit_of(self.limit, self.action_set, self.actions)
+        return permit_of(self.limit, self.action_set, self.actions, self.release)
 
     def is_valid(self, now: datetime) -> bool:
         """Whether it has not ended."""
@@ -126,4 +128,5 @@ def _limited(row: LimitedPermission) -> Right:
         expires_at=row.expires_at,
         table="limited",
         number=row.pk,
+        release=release_from(row.release),
     )

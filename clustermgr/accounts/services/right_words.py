@@ -10,6 +10,7 @@ from clustermgr.accounts.services.given_rights import AccessRole, Right
 from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, LimitKind
 from clusters.domain.items import Node, Role
 from clusters.domain.requests.rights.action_sets import BEST, OF_NODES, OF_OTHER_ROLES, OF_RESOURCES
+from clusters.domain.requests.rights.releases import Release
 from clusters.models.limited_permission import ACTION_SETS
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_label
@@ -45,6 +46,16 @@ def label_with_object(action: str) -> str:
 def permitted_labels(actions: Iterable[str]) -> list[str]:
     """Return the names in order. A move to the best node is part of its move."""
     return sorted({permitted_label(action) for action in actions if not action.endswith(BEST)})
+
+
+def older_meaning(right: Right) -> str:
+    """Return how the right differs from one with the same access role that is given today, or ""."""
+    if right.role is AccessRole.OPERATE_MACHINES and right.release is Release.V1_2:
+        return _(
+            "Given in version 1.2: also allows deleting checkpoints, removing machines from the cluster, and changes "
+            "of settings that cannot be undone."
+        )
+    return ""
 
 
 def some_of(names: Iterable[str]) -> str:

@@ -11,6 +11,7 @@ from clusters.api.caller import ApiRequest
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.form_problems import require_valid
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 
 TAG = "Alerts"
@@ -34,13 +35,13 @@ class QuietHoursChange(Input):
     critical_passes: bool | None = Field(None, description=CRITICAL)
 
 
-@route("GET", "quiet-hours", Scope.ADMIN, response=QuietHours, tag=TAG)
+@route("GET", "quiet-hours", Scope.ADMIN, response=QuietHours, tag=TAG, since=Release.V1_3)
 def get_quiet_hours(request: ApiRequest) -> HttpResponse:
     """Show the hours in which warnings are held back."""
     return json_response(_describe(Row.objects.first()))
 
 
-@route("PATCH", "quiet-hours", Scope.ADMIN, response=QuietHours, tag=TAG)
+@route("PATCH", "quiet-hours", Scope.ADMIN, response=QuietHours, tag=TAG, since=Release.V1_3)
 def change_quiet_hours(request: ApiRequest, body: QuietHoursChange) -> HttpResponse:
     """Change the hours in which warnings are held back.
 

@@ -19,6 +19,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.console_settings import ALL, ONE_OR_ALL, one_or_all
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 
 TAG = "Alerts"
@@ -52,7 +53,7 @@ class AlertRuleChange(Input):
     only_after_minutes: int | None = Field(None, ge=0, le=MAX_MINUTES, description=ONLY_AFTER)
 
 
-@route("GET", "alert-rules", Scope.ADMIN, response=AlertRuleList, tag=TAG)
+@route("GET", "alert-rules", Scope.ADMIN, response=AlertRuleList, tag=TAG, since=Release.V1_3)
 def list_alert_rules(request: ApiRequest, query: Query[AlertRuleFilters]) -> HttpResponse:
     """List the alert rules that apply to all clusters, or to one."""
     refuse_unknown_parameters(request, query)
@@ -61,7 +62,7 @@ def list_alert_rules(request: ApiRequest, query: Query[AlertRuleFilters]) -> Htt
     return list_response([_describe(in_effect[code], query.cluster) for code in page], after)
 
 
-@route("PATCH", "alert-rules/{rule}", Scope.ADMIN, response=AlertRule, tag=TAG)
+@route("PATCH", "alert-rules/{rule}", Scope.ADMIN, response=AlertRule, tag=TAG, since=Release.V1_3)
 def change_alert_rule(request: ApiRequest, rule: str, body: AlertRuleChange) -> HttpResponse:
     """Change an alert rule for all clusters, or for one.
 

@@ -1,5 +1,6 @@
 """Silences for planned maintenance. Superusers manage those of all clusters, and operators those of their own."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Annotated
 
@@ -22,6 +23,7 @@ from clusters.api.tasks.form_problems import require_valid
 from clusters.api.tasks.stored_rows import newest_first, row_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.times.periods import FIRST_YEAR, LAST_YEAR
 from clusters.models import Cluster
@@ -100,7 +102,7 @@ def list_cluster_silences(request: ApiRequest, cluster: str, query: Query[Paging
     return list_response([_describe(row) for row in page], after)
 
 
-@route("POST", OF_CLUSTER, Scope.ACT, response={201: Silence}, tag=TAG, accepts_limits=True)
+@route("POST", OF_CLUSTER, Scope.ACT, response={201: Silence}, tag=TAG, accepts_limits=True, since=Release.V1_3)
 def create_cluster_silence(request: ApiRequest, cluster: str, body: NewClusterSilence) -> HttpResponse:
     """Silence the alerts of this cluster, or of a node that you may restart.
 
@@ -109,7 +111,15 @@ def create_cluster_silence(request: ApiRequest, cluster: str, body: NewClusterSi
     return json_response(_describe(_store(request.caller, request.caller.cluster(cluster), body)), 201)
 
 
-@route("DELETE", f"{OF_CLUSTER}/{{silence}}", Scope.ACT, response={204: None}, tag=TAG, accepts_limits=True)
+@route(
+    "DELETE",
+    f"{OF_CLUSTER}/{{silence}}",
+    Scope.ACT,
+    response={204: None},
+    tag=TAG,
+    accepts_limits=True,
+    since=Release.V1_3,
+)
 def end_cluster_silence(request: ApiRequest, cluster: str, silence: str) -> HttpResponse:
     """End a silence of this cluster, or of a node that you may restart."""
     found = request.caller.cluster(cluster)
@@ -126,7 +136,9 @@ def _not_ended() -> QuerySet[Row]:
 def _require_right(caller: Caller, cluster: Cluster, node: str) -> None:
     """Raise Denied unless the caller may restart the node or, without a node, operate the whole cluster."""
     if node:
-        permissions.require_action(caller.audience, cluster, "restart-node", state_of(cluster), [Key("node", node)])
+        limits = frozenset(limit for limit in caller.audience.limits if limit[1].may_silence)
+        audience = replace(caller.audience, limits=limits)
+        permissions.require_action(audience, cluster, "restart-node", state_of(cluster), [Key("node", node)])
     else:
         permissions.require_operator(caller.user, cluster)
 

@@ -20,6 +20,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.models import Cluster
 from clusters.presenters.current_state import snapshot_of, state_of
@@ -77,7 +78,7 @@ def get_patching_schedule(request: ApiRequest, cluster: str) -> HttpResponse:
     return json_response(_describe(found, row))
 
 
-@route("POST", ADDRESS, Scope.ACT, response={201: PatchingSchedule}, tag=TAG)
+@route("POST", ADDRESS, Scope.ACT, response={201: PatchingSchedule}, tag=TAG, since=Release.V1_3)
 def save_patching_schedule(request: ApiRequest, cluster: str, body: NewPatchingSchedule) -> HttpResponse:
     """Repeat a patching run in maintenance windows.
 
@@ -96,7 +97,7 @@ def save_patching_schedule(request: ApiRequest, cluster: str, body: NewPatchingS
     return json_response(_describe(found, row), 201)
 
 
-@route("DELETE", ADDRESS, Scope.ACT, response={204: None}, tag=TAG)
+@route("DELETE", ADDRESS, Scope.ACT, response={204: None}, tag=TAG, since=Release.V1_3)
 def stop_patching_schedule(request: ApiRequest, cluster: str) -> HttpResponse:
     """Stop the patching schedule. A run that is open continues."""
     if row := schedules.current(request.caller.cluster(cluster).pk):

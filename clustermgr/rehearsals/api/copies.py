@@ -14,6 +14,7 @@ from clusters.api.reading.lists import refuse_unknown_parameters
 from clusters.api.routes import route
 from clusters.api.schemas import Input, json_response
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.times.moments import YEARS, whole_second
 from clusters.presenters.current_state import load_state_once
@@ -55,7 +56,7 @@ def create_copy(request: ApiRequest, cluster: str, body: NewCopy) -> HttpRespons
     return json_response(describe_cluster(load_state_once(added), request.caller.audience), 201)
 
 
-@route("POST", "clusters/{cluster}/copy/reset", Scope.DESTROY, response={204: None}, tag=TAG)
+@route("POST", "clusters/{cluster}/copy/reset", Scope.DESTROY, response={204: None}, tag=TAG, since=Release.V1_3)
 def reset_copy(request: ApiRequest, cluster: str) -> HttpResponse:
     """Reset this copy to the state in which it was made.
 
@@ -65,7 +66,7 @@ def reset_copy(request: ApiRequest, cluster: str) -> HttpResponse:
     return HttpResponse(status=204)
 
 
-@route("DELETE", "clusters/{cluster}/copy", Scope.ADMIN, response={204: None}, tag=TAG)
+@route("DELETE", "clusters/{cluster}/copy", Scope.ADMIN, response={204: None}, tag=TAG, since=Release.V1_3)
 def delete_copy(request: ApiRequest, cluster: str) -> HttpResponse:
     """Delete this copy, with its history and rehearsals.
 

@@ -16,6 +16,7 @@ from clusters.api.problems import ApiProblem
 from clusters.api.reading.addresses import kind_routes
 from clusters.api.routes import Route, declared
 from clusters.domain.messages import say
+from clusters.domain.requests.rights.releases import FIRST
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.legible import legible
 
@@ -38,6 +39,8 @@ class Token(HttpBearer):
         only_checks = self._route.can_check and request.GET.get("check", "").lower() in YES
         vars(request)["only_checks"] = only_checks  # for the audit log
         caller = identify(request, Scope.READ if only_checks else self._route.scope, self._route.accepts_limits)
+        if not only_checks:
+            caller.require_release(self._route.since)
         if request.resolver_match and (slug := request.resolver_match.kwargs.get("cluster")):
             caller.cluster(slug)
         if self._route.method != "GET":
@@ -64,6 +67,7 @@ def _takes_moment(route: Route) -> bool:
 
 def _add(route: Route) -> None:
     summary, _, description = (inspect.getdoc(route.view) or "").partition("\n")
+    needed_token = f" The token must be from version {route.since.number} or later." if route.since > FIRST else ""
     api.api_operation(
         [route.method],
         route.path,
@@ -71,7 +75,7 @@ def _add(route: Route) -> None:
         response=dict(route.responses),
         operation_id=route.view.__name__,
         summary=summary,
-        description=f"{description.strip()}\n\nScope: `{route.scope}`.".strip(),
+        description=f"{description.strip()}\n\nScope: `{route.scope}`.{needed_token}".strip(),
         tags=[route.tag],
         openapi_extra={"x-scope": route.scope.value, **route.extra},
     )(route.view)

@@ -118,5 +118,9 @@ def _check(request: ApiRequest, operation: Operation, stored: codec.Json, refusa
 
 def _require_scope(request: ApiRequest, operation: Operation, stored: codec.Json) -> None:
     command = command_in(stored)
-    if command and destroys(command, state_of(operation.cluster)):
+    if command is None:
+        return
+    state = state_of(operation.cluster)
+    request.caller.require_release_for([command], state)
+    if destroys(command, state):
         request.caller.require(Scope.DESTROY, operation.cluster)

@@ -23,6 +23,7 @@ from clusters.domain.commands import CLUSTER, setting_text
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.rights.releases import release_of
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
@@ -94,6 +95,7 @@ def permission_refusal(caller: Caller, cluster: Cluster, action: Action, state: 
     """Return why the caller may request the action for none of the objects, or NOTHING."""
     try:
         caller.require(scope_of(action))
+        caller.require_release(release_of(action.name))
         permissions.require_action(caller.audience, cluster, action.name, state, keys or [CLUSTER])
     except (ApiProblem, permissions.Denied) as refused:
         return refused.message

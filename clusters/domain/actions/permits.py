@@ -51,12 +51,14 @@ class Permit:
     """Actions within a limit. With `only_machines`, they are not for other roles that have the same actions.
 
     Without `may_destroy`, they are not permitted where their content or the state makes them destroy something.
+    With `may_silence`, the alerts of a node that may be restarted may also be silenced.
     """
 
     limit: Limit
     actions: frozenset[str]
     only_machines: bool = False
     may_destroy: bool = True
+    may_silence: bool = True
 
     def covers(self, state: State, key: Key) -> bool:
         """Return whether the actions are permitted on the object now."""

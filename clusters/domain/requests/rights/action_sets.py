@@ -6,11 +6,12 @@ from enum import StrEnum
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, Limit, LimitKind, Permit
 from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.requests.rights.releases import PRESENT, Release, release_of
 from clusters.domain.values.tables import Members
 
 
 class ActionSet(StrEnum):
-    """The values are stored. A ready set also has the actions that later versions add to it."""
+    """The values are stored. A ready set keeps the actions that it had in the version in which it was given."""
 
     USE = "use"
     OPERATE_MACHINES = "operate-machines"
@@ -52,24 +53,32 @@ def possible_actions(kind: LimitKind) -> frozenset[str]:
     return frozenset({*OF_MACHINES, *OF_RESOURCES, *on_nodes, ACKNOWLEDGE})
 
 
-def actions_of(action_set: ActionSet, kind: LimitKind, chosen: Iterable[str] = ()) -> frozenset[str]:
+def actions_of(
+    action_set: ActionSet, kind: LimitKind, chosen: Iterable[str] = (), release: Release = PRESENT
+) -> frozenset[str]:
     """Return the names of the permitted actions. A move to a chosen node includes the one to the best node."""
     match action_set:
         case ActionSet.USE:
             return USE
         case ActionSet.OPERATE_MACHINES:
-            names = OF_MACHINES - IRREVERSIBLE
+            names = _known_in(release, OF_MACHINES if release is Release.V1_2 else OF_MACHINES - IRREVERSIBLE)
             return frozenset(name for name in names if name == SCREEN or ACTIONS[name].risk < Risk.DESTROYS)
         case ActionSet.OPERATE:
-            return possible_actions(kind)
+            return _known_in(release, possible_actions(kind))
         case ActionSet.CHOSEN:
             return possible_actions(kind) & {name + ending for name in chosen for ending in ("", BEST)}
 
 
-def permit_of(limit: Limit, action_set: ActionSet, chosen: Iterable[str] = ()) -> Permit:
-    """Return what a stored permission permits."""
+def _known_in(release: Release, actions: Iterable[str]) -> frozenset[str]:
+    return frozenset(name for name in actions if release_of(name) <= release)
+
+
+def permit_of(limit: Limit, action_set: ActionSet, chosen: Iterable[str] = (), release: Release = PRESENT) -> Permit:
+    """Return what a permission permits that was given in this version. In 1.2, only the name of an action counted."""
     only_machines = action_set in (ActionSet.USE, ActionSet.OPERATE_MACHINES)
-    return Permit(limit, actions_of(action_set, limit.kind, chosen), only_machines, may_destroy=not only_machines)
+    may_destroy = not only_machines or release is Release.V1_2
+    actions = actions_of(action_set, limit.kind, chosen, release)
+    return Permit(limit, actions, only_machines, may_destroy, may_silence=release >= Release.V1_3)
 
 
 def is_operator(kind: LimitKind, action_set: ActionSet) -> bool:

@@ -12,6 +12,10 @@ TOKENS = {
     "token-owner-disabled": lazy("The account of this token is disabled."),
     "token-wrong-network": lazy("This token may not be used from %(address)s."),
     "too-many-wrong-tokens": lazy("This address has sent too many wrong tokens. Check the token, then try again."),
+    "token-is-older": lazy(
+        "This token was created in version %(created)s of the console, and keeps the powers that it had then. This "
+        "request needs a token from version %(since)s or later. Renew the token on the page Tokens."
+    ),
     "scope-missing": lazy("This needs a token with the scope %(scope)s. Create one on the page Tokens."),
     "api-needs-superuser": lazy("Only superusers may do this, with a token for all clusters."),
 }

@@ -1,0 +1,47 @@
+"""The versions of the console in which tokens and rights were given. An upgrade changes nobody's powers."""
+
+from enum import IntEnum
+
+from clusters.domain.values.tables import Table
+
+
+class Release(IntEnum):
+    """The values are stored. Tokens and limited rights began with version 1.2."""
+
+    V1_2 = 102
+    V1_3 = 103
+    V1_4 = 104
+
+    @property
+    def number(self) -> str:
+        """The version as the changelog writes it, such as "1.2"."""
+        return f"{self // 100}.{self % 100}"
+
+
+FIRST = min(Release)
+PRESENT = max(Release)
+LAST_CHANGE = Release.V1_3
+"""The last version that changed what a scope or a ready set of actions allows."""
+
+ADDED_ACTIONS: Table[str, Release] = Table(
+    dict.fromkeys(("break-drive", "break-endless-repair", "break-storage-maintenance-fails"), Release.V1_3)
+)
+"""The actions that older tokens and limited rights lack, with the version that added each. `vms` adds its own.
+
+Storage maintenance mode is not among them: it is a step of patching a node, which they were always allowed to do.
+"""
+
+
+def release_of(action: str) -> Release:
+    """Return the oldest version whose tokens and limited rights can have the action."""
+    return ADDED_ACTIONS.get(action, FIRST)
+
+
+def present_release() -> int:
+    """Return what new tokens and rights store. As a function, this default needs no migration for each version."""
+    return PRESENT.value
+
+
+def release_from(stored: int) -> Release:
+    """Return the version of a stored token or right. One that a later version has stored counts as the present one."""
+    return Release(min(stored, PRESENT))
