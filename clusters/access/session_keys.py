@@ -7,11 +7,13 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.models import User
+from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest
 from django.utils import timezone
 
 from clusters.access import permissions
 from clusters.access.signin import PROVED_AT, REPLACED
+from clusters.ledger.database.faults import stored_if_possible
 
 RIGHTS = "rights"  # a digest
 OVERLAP = timedelta(seconds=10)
@@ -23,25 +25,31 @@ def remember_rights(sender: object, request: HttpRequest, user: User, **also: An
 
 
 def renew_if_rights_changed(request: HttpRequest, user: User) -> None:
-    """Replace the key, also that of a session whose earlier rights are unknown."""
+    """Replace the key, also that of a session whose earlier rights are unknown.
+
+    If the new key cannot be stored, a later request tries again.
+    """
     rights = _digest(user)
     if request.session.get(RIGHTS) != rights:
-        request.session[RIGHTS] = rights
-        _renew(request)
+        with stored_if_possible("The new key of a session") as writing:
+            renewed = _renewed(request.session, rights)
+        if writing.is_stored:
+            request.session = renewed
 
 
-def _renew(request: HttpRequest) -> None:
+def _renewed(present: SessionBase, rights: str) -> SessionBase:
     """Keep the old key for some seconds. Django would answer requests that are under way by deleting the cookie."""
     store = import_module(settings.SESSION_ENGINE).SessionStore
-    old = request.session
-    new = store()
-    new.update(dict(old.items()))
+    new: SessionBase = store()
+    new.update({**dict(present.items()), RIGHTS: rights})
     new.create()
+    old = store(present.session_key)  # a copy, because the request continues with `present` after a failure
+    old[RIGHTS] = rights
     old[REPLACED] = True
     old.pop(PROVED_AT, None)
     old.set_expiry(timezone.now() + OVERLAP)
     old.save()
-    request.session = new
+    return new
 
 
 def _digest(user: User) -> str:

@@ -68,15 +68,14 @@ def test_the_sign_in_page_shortens_a_long_name(browser: Client) -> None:
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("address", ["/", "/health/details/", "/sessions/"])
-def test_a_full_disk_is_named_also_when_the_session_is_renewed(
-    browser: Client, monkeypatch: pytest.MonkeyPatch, address: str
+def test_a_full_disk_is_named_also_when_the_session_must_be_stored(
+    browser: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(*args: object, **options: object) -> None:
         raise OperationalError("database or disk is full")
 
-    browser.force_login(User.objects.create_superuser("root"))  # the next request stores the time of this activity
+    browser.force_login(User.objects.create_superuser("root"))
     monkeypatch.setattr(Session, "save", fail)
-    answer = browser.get(address)
+    answer = browser.get("/clusters/add/")  # stores a draft
     assert answer.status_code == 503
     assert "The disk of the database is full." in answer.content.decode()

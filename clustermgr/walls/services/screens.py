@@ -17,6 +17,7 @@ from clustermgr.walls.models import Screen
 from clusters.audit.changes import record_change
 from clusters.domain.times import pauses
 from clusters.ledger import notify
+from clusters.ledger.database.faults import stored_if_possible
 from clusters.ledger.notify import Account
 from clusters.operations import retention
 
@@ -56,7 +57,8 @@ def record_use(screen: Screen, accounts: Iterable[Account | None] = ()) -> None:
         in_use = {account(screen), *accounts}
         ids = [int(name.removeprefix(ACCOUNT)) for name in in_use if isinstance(name, str)]
         # The access of another screen may have ended a moment ago, and its page is still open.
-        _with_access(now).filter(pk__in=ids).update(seen_at=now, access_until=now + ACCESS_WITHOUT_USE)
+        with stored_if_possible("The use of a screen"):
+            _with_access(now).filter(pk__in=ids).update(seen_at=now, access_until=now + ACCESS_WITHOUT_USE)
 
 
 def _with_access(now: datetime) -> QuerySet[Screen]:

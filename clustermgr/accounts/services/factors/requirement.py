@@ -14,6 +14,7 @@ from clusters.access import permissions, signin
 from clusters.access.signin import SignInWay
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
+from clusters.ledger.database.faults import stored_if_possible
 from clusters.models.lookups import rows
 
 RULE_ID = 1
@@ -54,10 +55,12 @@ def deadline(user: User, session: SessionBase, now: datetime) -> Deadline | None
     """Return until when the user must set up a factor, or None. The time begins with the first call."""
     if not applies(user, session) or stored.factors_of(user).exists():
         return None
-    notice, _is_new = FactorNotice.objects.get_or_create(user_id=user.pk, defaults={"since": now})
-    if notice.since > now:  # the clock was ahead: otherwise the time would not run until it shows that day again
-        FactorNotice.objects.filter(pk=notice.pk).update(since=now)
-    return factor_rule.deadline(notice.since, now)
+    notice = FactorNotice.objects.filter(user_id=user.pk).first()
+    # If the clock was ahead, the time would otherwise not run until it shows that day again.
+    if notice is None or notice.since > now:
+        with stored_if_possible("The beginning of the time to set up a second factor"):
+            FactorNotice.objects.update_or_create(user_id=user.pk, defaults={"since": now})
+    return factor_rule.deadline(notice.since if notice else now, now)
 
 
 def is_overdue(user: User, session: SessionBase, now: datetime) -> bool:
