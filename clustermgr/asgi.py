@@ -19,6 +19,7 @@ from clustermgr.accounts.middleware.proxy import SocketsOfProxy
 from clustermgr.server.middleware.admission import FewAtATime
 from clustermgr.server.middleware.audit import RecordedSockets
 from clustermgr.server.middleware.origins import OwnPagesOnly
+from clustermgr.server.middleware.outages import ClosedInOutage
 from clustermgr.server.middleware.probes import AnsweredProbes
 from clustermgr.server.middleware.versions import SameVersionOnly
 from clusters.live.routing import websocket_urlpatterns
@@ -27,7 +28,7 @@ from vms.screens.routing import screen_urlpatterns
 _sockets = URLRouter([*websocket_urlpatterns, *screen_urlpatterns])  # type: ignore[list-item]  # its stubs know consumers only
 _with_user = AuthMiddlewareStack(SocketsOfProxy(RecordedSockets(_sockets, has_user=True)))
 # The origin is checked before the session is read, so that foreign pages cannot use it.
-_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(FewAtATime(_with_user))))
+_of_own_pages = AllowedHostsOriginValidator(OwnPagesOnly(SameVersionOnly(FewAtATime(ClosedInOutage(_with_user)))))
 application = ProtocolTypeRouter(
     {"http": AnsweredProbes(_http), "websocket": RecordedSockets(_of_own_pages, has_user=False)}
 )

@@ -14,6 +14,7 @@ from clusters.contract.self_tests import LISTEN_SECONDS, SelfTestReport
 from clusters.domain import codec
 from clusters.domain.messages import Message, say
 from clusters.ledger import processes
+from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.workers.claims import while_claimed
 from clusters.workers.loop import repeat
@@ -53,7 +54,9 @@ class SelfTestWorker:
             return await self_tests.run(row.cluster, self._note_progress, self._listen_s)
         except BackendError as error:
             return error.message
-        except Exception:
+        except Exception as error:
+            if is_outage(error):  # the run stays open, and begins again
+                raise
             log.exception("cluster %s: its self-test has failed", row.cluster_id)
             return say("self-test-error")
 

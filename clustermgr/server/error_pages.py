@@ -5,12 +5,12 @@ import sys
 from django.conf import settings
 from django.contrib.sessions.exceptions import SessionInterrupted
 from django.core.exceptions import DisallowedHost, RequestDataTooBig, TooManyFieldsSent
-from django.db import InterfaceError, OperationalError
 from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 from django.views.defaults import server_error
 
+from clusters.ledger.database.faults import is_outage, outage_behind
 from clusters.ledger.database.threads import renew_connections
 
 RETRY_SECONDS = 5
@@ -19,7 +19,7 @@ RETRY_SECONDS = 5
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
     """Return a page that says what is wrong with the request."""
     # Django reports a session that could not be stored as a bad request, whatever the cause was.
-    if isinstance(exception, SessionInterrupted) and (fault := _fault_behind(exception)):
+    if isinstance(exception, SessionInterrupted) and (fault := outage_behind(exception)):
         return _unavailable(fault)
     match exception:
         case DisallowedHost():
@@ -39,27 +39,17 @@ def server_failure(request: HttpRequest) -> HttpResponse:
     error = sys.exc_info()[1]
     if isinstance(error, RecursionError):  # a form with JSON that is nested too deeply
         return bad_request(request, error)
-    # "No such table" means that a migration is missing, not that the database is unavailable.
-    if not isinstance(error, OperationalError | InterfaceError) or "no such" in str(error):
-        return server_error(request)
-    return _unavailable(error)
+    return _unavailable(error) if error and is_outage(error) else server_error(request)
 
 
-def _fault_behind(error: BaseException | None) -> Exception | None:
-    """Return the error of the database that led to this one, or None."""
-    while error is not None and not isinstance(error, OperationalError | InterfaceError):
-        error = error.__cause__ or error.__context__
-    return error
-
-
-def _unavailable(error: Exception) -> HttpResponse:
+def _unavailable(error: BaseException) -> HttpResponse:
     """Return a page that says why the database cannot be used."""
     renew_connections()
     page = render_to_string("503.html", {"reason": database_fault(error)})
     return HttpResponse(page, status=503, headers={"Retry-After": str(RETRY_SECONDS)})
 
 
-def database_fault(error: Exception) -> str:
+def database_fault(error: BaseException) -> str:
     """Return the cause of an error of the database."""
     text = str(error).lower()
     if "disk is full" in text or "no space left" in text:

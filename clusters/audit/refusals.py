@@ -13,12 +13,13 @@ from datetime import datetime
 from ipaddress import ip_address, ip_network
 
 from django.contrib.auth.models import User
-from django.db import Error, transaction
+from django.db import transaction
 from django.db.models import F
 
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import AuditRecord
 from clusters.domain.audit.events import AuditEvent, Way
+from clusters.ledger.database.faults import ERRORS
 from clusters.models import RefusalCount
 
 STRANGERS = "strangers"
@@ -58,7 +59,7 @@ def store(refusals: Sequence[AuditRecord]) -> None:
             with transaction.atomic():
                 if _is_within_limits(entry):
                     entries.store(entry)
-    except Error as error:  # the request is refused anyway
+    except ERRORS as error:  # the request is refused anyway
         log.error("A refusal could not be stored in the audit log: %s", error)
 
 

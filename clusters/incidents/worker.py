@@ -7,13 +7,13 @@ import logging
 from datetime import datetime, timedelta
 from time import thread_time
 
-from django.db import InterfaceError, OperationalError
 from django.utils import timezone
 
 from clusters.domain.incidents.problems import Thresholds
 from clusters.incidents.evaluator import Evaluator
 from clusters.incidents.thresholds import ChangedThresholds
 from clusters.ledger import notify, processes
+from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Ledger
@@ -100,11 +100,12 @@ class IncidentWorker:
             return evaluator.evaluate(head, thresholds, now)
         except LeaseLost:
             log.info("cluster %s: another process evaluates its incidents", evaluator.cluster_id)
-        except (InterfaceError, OperationalError) as error:  # no fault of this cluster, so its alerts must not wait
-            log.warning("cluster %s: its incidents could not be stored: %r", evaluator.cluster_id, error)
-        except Exception:
-            log.exception("cluster %s: its incidents could not be evaluated", evaluator.cluster_id)
-            self._failed_at[evaluator.cluster_id] = now
+        except Exception as error:
+            if is_outage(error):  # no fault of this cluster, so its alerts must not wait
+                log.warning("cluster %s: its incidents could not be stored: %r", evaluator.cluster_id, error)
+            else:
+                log.exception("cluster %s: its incidents could not be evaluated", evaluator.cluster_id)
+                self._failed_at[evaluator.cluster_id] = now
         # A new evaluator reads again what is stored.
         del self._evaluators[evaluator.cluster_id]
         return None

@@ -5,7 +5,7 @@ import logging
 from collections.abc import Callable
 from functools import partial
 
-from django.db import InterfaceError, OperationalError, transaction
+from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
@@ -13,6 +13,7 @@ from clusters.domain import codec
 from clusters.domain.operations import OPEN
 from clusters.domain.operations import Operation as OpenOperation
 from clusters.ledger import interruptions, lease, processes, windows_reports
+from clusters.ledger.database.faults import ERRORS, is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation
 
@@ -47,7 +48,10 @@ class JournalStore:
             while True:
                 try:
                     return await in_database_thread(save)
-                except (InterfaceError, OperationalError) as error:  # giving up would leave the work half done
+                except ERRORS as error:
+                    if not is_outage(error):
+                        raise
+                    # Giving up would leave the work half done.
                     log.warning("cluster %s: the journal of %s is saved later: %r", self._cluster_id, key, error)
                 await asyncio.sleep(RETRY_SECONDS)
 

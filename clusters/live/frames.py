@@ -6,8 +6,9 @@ from collections import OrderedDict
 from concurrent.futures import ThreadPoolExecutor
 from weakref import WeakKeyDictionary
 
-from django.db import DatabaseError, connection
+from django.db import connection
 
+from clusters.ledger.database.faults import ERRORS
 from clusters.ledger.positions import Position
 from clusters.live import updates
 from clusters.live.updates import Frame, Page, Resync
@@ -26,7 +27,7 @@ def _render(page: Page, upto: Position) -> Outcome:
     # The thread keeps its database connection: opening one takes longer than rendering most frames.
     try:
         return updates.render_frame(page, upto)
-    except DatabaseError:
+    except ERRORS:
         connection.close()
         raise
 

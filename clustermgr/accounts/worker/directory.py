@@ -16,6 +16,7 @@ from clusters.access.company_accounts import NoMappedGroup
 from clusters.audit.origin import working_as
 from clusters.domain.audit.events import Way
 from clusters.domain.times import pauses
+from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import CompanyAccount
 from clusters.workers.claims import Claims
@@ -93,6 +94,8 @@ def _check_all(directory: Directory, stop: Event) -> DirectoryError | None:
                 connection = connect(directory, password)
                 broken.close()
             except Exception as error:  # one person must not keep all others from being checked
+                if is_outage(error):  # no fault of the directory
+                    raise
                 log.exception("the account %s could not be checked", account)
                 failure = DirectoryError(DirectoryProblem.FAILED, type(error).__name__)
     finally:

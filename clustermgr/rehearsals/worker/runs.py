@@ -21,6 +21,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.ledger import processes, snapshots, sources
+from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster
 from clusters.operations.services import Refused
@@ -85,7 +86,9 @@ class RehearsalWorker:
             return refused.message
         except TimeoutError:
             return say("drill-takes-too-long")
-        except Exception:
+        except Exception as error:
+            if is_outage(error):  # the run stays open, and begins again
+                raise
             log.exception("cluster %s: its rehearsals have failed", row.cluster_id)
             return say("drill-simulator-failed")
         return report

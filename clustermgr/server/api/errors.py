@@ -3,7 +3,6 @@
 import logging
 
 from django.core.exceptions import DisallowedHost, RequestDataTooBig, TooManyFieldsSent
-from django.db import InterfaceError, OperationalError
 from django.http import Http404, HttpRequest
 from ninja.errors import HttpError, ValidationError
 
@@ -15,6 +14,7 @@ from clusters.api.problems import ApiProblem
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.messages import say
 from clusters.domain.text.similar_names import similar_names
+from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import renew_connections
 from clusters.operations.approvals import AwaitsApproval
 from clusters.operations.services import Refused
@@ -43,7 +43,7 @@ def as_problem(request: HttpRequest, error: Exception) -> ApiProblem:
             return ApiProblem(400, say("api-unreadable-request"))
         case DisallowedHost():
             return ApiProblem(400, say("api-host-not-allowed"))
-        case OperationalError() | InterfaceError() if "no such" not in str(error):
+        case _ if is_outage(error):
             log.error("A request to the API cannot use the database: %s", error)
             renew_connections()
             return ApiProblem(503, say("api-unavailable", text=database_fault(error)), retry_seconds=RETRY_SECONDS)

@@ -11,7 +11,7 @@ from asgiref.sync import async_to_sync
 from channels.layers import get_channel_layer
 from django.conf import settings
 from django.contrib.sessions.models import Session
-from django.db import Error, connection, transaction
+from django.db import connection, transaction
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -23,6 +23,7 @@ from clustermgr.auditlog.presenters.states import receiver_states, seal_state
 from clustermgr.server.error_pages import database_fault
 from clustermgr.server.health.libraries import limitations
 from clusters.ledger import lease
+from clusters.ledger.database.faults import ERRORS
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Cluster, Source
 from clusters.presenters.current_state import load_states_once
@@ -74,7 +75,7 @@ def _database() -> Part:
     product = "PostgreSQL" if connection.vendor == "postgresql" else "SQLite"
     try:
         _write_and_delete()
-    except Error as error:
+    except ERRORS as error:
         log.error("The health page cannot write to the database: %s", error)
         return Part("database", _("Database"), _fault(), database_fault(error))
     text = _("The console can read and write its database (%(product)s).") % {"product": product}

@@ -11,7 +11,6 @@ from urllib.parse import parse_qs, urlsplit
 
 from channels.db import database_sync_to_async
 from django.core.handlers.asgi import ASGIRequest
-from django.db import Error
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 
 from clustermgr.server.middleware.api import is_for_api
@@ -21,6 +20,7 @@ from clusters.audit import origin, refusals
 from clusters.audit.origin import Origin, Person
 from clusters.audit.recording import Detail, record, record_refused_change
 from clusters.domain.audit.events import AuditEvent, Way
+from clusters.ledger.database.faults import ERRORS
 from clusters.live.consumers import FORBIDDEN
 from clusters.models import Cluster
 
@@ -42,7 +42,7 @@ def record_requests(respond: Callable[[HttpRequest], HttpResponseBase]) -> Calla
             if not source.refusals:
                 try:
                     _note_refusal(request, response, source)
-                except Error as error:
+                except ERRORS as error:
                     log.error("A refusal could not be stored in the audit log: %s", error)
             refusals.store(source.refusals or ())
         return response

@@ -3,12 +3,12 @@
 import logging
 from collections.abc import Callable
 
-from django.db import Error
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils import timezone
 
 from clustermgr.server.upgrades import watch
 from clusters.ledger import sources
+from clusters.ledger.database.faults import ERRORS
 from clusters.ledger.database.threads import renew_connections
 
 log = logging.getLogger(__name__)
@@ -34,7 +34,7 @@ def _is_healthy() -> bool:
         return False
     try:
         neglected = sources.neglected(timezone.now())
-    except Error as error:
+    except ERRORS as error:
         log.error("The health check cannot reach the database: %s", error)
         renew_connections()
         return False

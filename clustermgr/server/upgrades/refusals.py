@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 
 from django.core.management.base import CommandError
-from django.db import Error, connection
+from django.db import connection
 
 from clustermgr.server.upgrades import registry
 from clustermgr.server.upgrades.registry import Running
 from clustermgr.server.upgrades.stored_format import Difference, difference, own_format
+from clusters.ledger.database.faults import ERRORS
 
 MAX_NAMES = 3
 
@@ -16,7 +17,7 @@ def require_own_format() -> None:
     """Raise CommandError if the database is older or newer than this version."""
     try:
         found = difference()
-    except Error:
+    except ERRORS:
         return  # a console may start before its database; `watch` compares later
     finally:
         connection.close()

@@ -6,11 +6,12 @@ from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from time import monotonic
 
-from django.db import Error, connection
+from django.db import connection
 
 from clustermgr.server.upgrades import refusals, registry, shared_files
 from clustermgr.server.upgrades.stored_format import Difference, difference
 from clustermgr.server.upgrades.version import own_version
+from clusters.ledger.database.faults import ERRORS
 from clusters.ledger.database.threads import in_database_thread
 
 WATCH_SECONDS = 5
@@ -40,7 +41,7 @@ class Watch:
     def prepare_pages(self) -> None:
         """Call this before the first page is served, because other processes must have its static files, too."""
         own_version()
-        with suppress(Error):  # the next look tries again
+        with suppress(*ERRORS):  # the next look tries again
             self._share()
         connection.close()
 
@@ -55,7 +56,7 @@ class Watch:
                     self._on_mismatch()
                     await self._look_later()
         finally:
-            with suppress(Error):  # without a sign of life, the row is soon ignored
+            with suppress(*ERRORS):  # without a sign of life, the row is soon ignored
                 await in_database_thread(registry.report_stopped)
 
     async def _work_until_mismatch(self) -> None:
@@ -76,7 +77,7 @@ class Watch:
             registry.report_alive(self._address, controls=self._work is not None and not _mismatch)
             if self._address and not _mismatch:
                 self._share()
-        except Error as error:
+        except ERRORS as error:
             log.warning("this process could not record its sign of life: %s", error)
 
     def _share(self) -> None:

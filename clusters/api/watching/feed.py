@@ -16,11 +16,11 @@ from math import inf
 from weakref import WeakKeyDictionary, WeakValueDictionary
 
 from channels.db import database_sync_to_async
-from django.db import InterfaceError, OperationalError
 
 from clusters.api import open_responses
 from clusters.api.permits import Permit
 from clusters.api.watching.updates import Selection, Update, Wish, position_text, read_updates
+from clusters.ledger.database.faults import is_outage
 from clusters.ledger.positions import LedgerMark
 from clusters.live.hub import local_hub
 from clusters.live.viewers import pause_after
@@ -165,7 +165,7 @@ def _read_possible(cluster_id: int, wishes: tuple[Wish, ...]) -> dict[Wish, Upda
     try:
         return read_updates(cluster_id, wishes)
     except Exception as error:
-        if len(wishes) == 1 or isinstance(error, OperationalError | InterfaceError):
+        if len(wishes) == 1 or is_outage(error):
             log.warning("the changes of cluster %s could not be read: %r", cluster_id, error)
             return {}
     half = len(wishes) // 2

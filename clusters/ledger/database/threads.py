@@ -10,7 +10,9 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Any, TypeVar
 
-from django.db import InterfaceError, OperationalError, connection
+from django.db import connection
+
+from clusters.ledger.database.faults import ERRORS, is_outage
 
 T = TypeVar("T")
 
@@ -31,7 +33,7 @@ async def in_database_thread(function: Callable[..., T], *args: object) -> T:
 def renew_connections() -> None:
     """Replace broken connections. After a restart of PostgreSQL, each one in the pool would make other work fail."""
     if connection.vendor == "postgresql":
-        with suppress(OperationalError, InterfaceError):
+        with suppress(*ERRORS):
             database: Any = connection  # its type knows no PostgreSQL
             database.close()
             database.pool.check()
@@ -40,8 +42,9 @@ def renew_connections() -> None:
 def _call(function: Callable[..., T], args: tuple[object, ...]) -> T:
     try:
         return function(*args)
-    except (InterfaceError, OperationalError):
-        renew_connections()
+    except ERRORS as error:
+        if is_outage(error):
+            renew_connections()
         raise
     finally:
         # After an error, the database may have been away: the next call connects again.

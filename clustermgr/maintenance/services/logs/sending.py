@@ -6,7 +6,6 @@ import time
 from collections.abc import AsyncGenerator
 from dataclasses import replace
 
-from django.db import DatabaseError
 from django.utils import timezone, translation
 
 from clustermgr.maintenance.domain.log_downloads import LogDownload
@@ -14,6 +13,7 @@ from clustermgr.maintenance.services.logs import downloads
 from clustermgr.maintenance.services.logs.collector import Collector
 from clustermgr.maintenance.services.logs.sources import source_of
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.ledger.database.faults import ERRORS
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster
 
@@ -155,6 +155,6 @@ class _Transfer:
     async def _report(self, download: LogDownload) -> Message:
         try:
             return await in_database_thread(downloads.report, self._cluster, download, timezone.now())
-        except DatabaseError as error:  # the next report tries again
+        except ERRORS as error:  # the next report tries again
             log.warning("the progress of the logs of %s could not be stored: %s", self._cluster.slug, error)
             return NOTHING
