@@ -5,6 +5,7 @@ new file may be replaced after an interruption, whether a copy is up to date, an
 """
 
 import asyncio
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import partial
 from pathlib import PurePosixPath
@@ -79,13 +80,7 @@ async def evacuate(command: EvacuateVolume, cluster: ManagedCluster, job: Job) -
             raise Cancelled
         job.report(cancellable=True)
         raise Unreachable(say("disks-unknown", role=unread[0].id))
-    search = ("find", *cluster.volumes.values(), "-maxdepth", "2", "-name", f"*{SOURCE_ENDING}")
-    marks = (await hosts.run(cluster.host(), search)).out.splitlines()
-    remarks = []
-    for vm in machines:
-        for disk in [disk for disk in vm.disks if f"{disk.path}{SOURCE_ENDING}" in marks]:  # before an interruption
-            moved = _Move(cluster.machine(vm.id), DiskFile(disk.id, disk.path), disk.path)
-            remarks += await _delete_old(moved, cluster)
+    remarks = await _finish_interrupted(machines, command.disk, cluster, job)
     failed = []
     for planned in evacuation_plan(cluster.state(), command.disk, command.target):
         try:
@@ -105,6 +100,23 @@ async def evacuate(command: EvacuateVolume, cluster: ManagedCluster, job: Job) -
     return as_result([staying, *remarks])
 
 
+async def _finish_interrupted(
+    machines: Iterable[VirtualMachine], volume: str, cluster: ManagedCluster, job: Job
+) -> list[Message]:
+    """Complete the moves of disks that are in their new place already, and return which old files stay."""
+    search = ("find", *cluster.volumes.values(), "-maxdepth", "2", "-name", f"*{SOURCE_ENDING}")
+    marks = (await hosts.run(cluster.host(), search)).out.splitlines()
+    remarks = []
+    for vm in machines:
+        moved = [disk for disk in vm.disks if f"{disk.path}{SOURCE_ENDING}" in marks]
+        if moved and all(disk.volume != volume for disk in vm.disks):  # the evacuation has no plan for it any more
+            await update_ties(cluster.machine(vm.id), cluster, job)
+        for disk in moved:
+            planned = _Move(cluster.machine(vm.id), DiskFile(disk.id, disk.path), disk.path)
+            remarks += await _finish_disk(planned, cluster)
+    return remarks
+
+
 async def _move_machine(
     role: str, volume: str, only: tuple[str, ...], cluster: ManagedCluster, job: Job
 ) -> list[Message]:
@@ -121,12 +133,15 @@ async def _move_machine(
         await _require_possible(planned, bool(hardware.checkpoints), cluster)
     remarks = []
     for disk in [disk for disk in disks if disk not in leaving]:  # moved before an interruption
-        remarks += await _delete_old(_Move(machine, disk, disk.path), cluster)
+        remarks += await _finish_disk(_Move(machine, disk, disk.path), cluster)
     for planned in moves:
         await _copy(planned, bool(hardware.checkpoints), cluster, job)
         await write_definition(machine, await _changed_definition(planned, cluster), cluster)
-        remarks += await _delete_old(planned, cluster)
+        if planned is not moves[-1]:
+            remarks += await _delete_old(planned, cluster)
     await update_ties(machine, cluster, job)
+    if moves:  # its mark has shown until now that the ties may be missing
+        remarks += await _delete_old(moves[-1], cluster)
     cluster.offers.expire()
     return remarks
 
@@ -263,6 +278,14 @@ async def _changed_definition(planned: _Move, cluster: ManagedCluster) -> Elemen
         edits.set_file(disk, planned.new)
         keep_owner(disk, await share_with_qemu(planned.new, cluster.host(planned.new)))
     return top
+
+
+async def _finish_disk(moved: _Move, cluster: ManagedCluster) -> list[Message]:
+    """Take the last steps for a disk that an interrupted job has moved. Return why its old file stays."""
+    if not await exists(moved.mark, cluster):
+        return []
+    await write_definition(moved.machine, await read_definition(moved.machine, cluster), cluster)  # on all nodes
+    return await _delete_old(moved, cluster)
 
 
 async def _delete_old(planned: _Move, cluster: ManagedCluster) -> list[Message]:
