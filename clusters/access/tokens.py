@@ -103,7 +103,7 @@ def end(token: ApiToken, now: datetime) -> None:
 
 
 def _remember_use(token: ApiToken, address: str, now: datetime) -> None:
-    """Store the use once a minute. The first one from an address is stored at once: it may be that of a thief."""
+    """Store the use once a minute. The first one from an address is always stored: it may be that of a thief."""
     plain = _plain(address)
     use: dict[str, object] = {}
     if token.last_used_at is None or pauses.is_over(USE_STORED_EVERY, token.last_used_at, now):

@@ -15,7 +15,6 @@ from clusters.domain.commands import CLUSTER, Command, for_command
 from clusters.domain.items import Disk, Resource, key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.remembered import REMEMBERED
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows, Table
 
@@ -57,9 +56,9 @@ def with_protections(state: State, protections: Iterable[Protection]) -> State:
     return state if wanted == present else state.with_changes({**dict.fromkeys(present), **wanted}.items())
 
 
-def shares_objects(stored: State, observed: State) -> bool:
-    """Return whether the stored state consists of the very objects of the observed one, and of the console's own."""
-    kinds = {*stored.kinds, *observed.kinds} - {Protection.kind, *REMEMBERED}
+def shares_objects(stored: State, observed: State, own_kinds: Iterable[str] = ()) -> bool:
+    """Return whether the stored state consists of the very objects of the observed one, protections and `own_kinds`."""
+    kinds = {*stored.kinds, *observed.kinds} - {Protection.kind, *own_kinds}
     return all(stored.kinds.get(kind) is observed.kinds.get(kind) for kind in kinds)
 
 

@@ -25,7 +25,7 @@ from clusters.domain.log import LogEntry, Transition
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.observing.changes import ItemChange, apply, diff
 from clusters.domain.observing.identities import roles_in_question
-from clusters.domain.observing.remembered import concluded, with_remembered
+from clusters.domain.observing.remembered import REMEMBERED, concluded, with_remembered
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
@@ -157,7 +157,7 @@ def is_stored(cluster_id: int, observation: Observation, now: datetime) -> bool:
     stored = snapshots.last_read(cluster_id)
     return (
         stored is not None
-        and shares_objects(stored.state, observation.state)
+        and shares_objects(stored.state, observation.state, REMEMBERED)
         and not observation.transitions
         and not observation.explained
         and not observation.log

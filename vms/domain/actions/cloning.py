@@ -17,7 +17,7 @@ from clusters.domain.state import State
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.cloning import plan, refusals, series, unconnected
 from vms.domain.commands import CloneMachine, ResumeMachine, SetMachine
-from vms.domain.items import Power, VirtualMachine
+from vms.domain.items import Power, UnconnectedClone, VirtualMachine
 
 
 def _command(key: Key, answers: Mapping[str, str]) -> Command:
@@ -52,29 +52,28 @@ def address_used_twice(command: CloneMachine, state: State) -> Iterator[CommandE
 
 def first_connected(command: SetMachine, state: State) -> Iterator[CommandEffect]:
     """This also counts while the clone is off, because the cluster can start it without another request."""
-    if unconnected.connects(command):
-        yield from _on_network(state, command.role, "clone-first-connected")
+    machine = state.find(VirtualMachine, command.role)
+    if machine and unconnected.connects(command) and (clone := unconnected.find(state, command.role)):
+        yield _on_network(machine, clone)
 
 
 def started_on_network(state: State, role: str) -> Iterator[CommandEffect]:
     """Another tool may have connected the clone."""
     machine = state.find(VirtualMachine, role)
-    if machine is None or machine.power is Power.RUNNING:
+    if machine is None or machine.power is Power.RUNNING or (clone := unconnected.find(state, role)) is None:
         return
     if unconnected.is_connected(machine):
-        yield from _on_network(state, role, "clone-first-connected")
+        yield _on_network(machine, clone)
     elif not machine.is_hardware_known:
-        yield from _on_network(state, role, "clone-adapters-unread")
+        yield CommandEffect(Risk.INTERRUPTS, say("clone-adapters-unread", machine=machine.name, name=clone.original))
 
 
 def resumed_on_network(command: ResumeMachine, state: State) -> Iterator[CommandEffect]:
     return started_on_network(state, command.role)
 
 
-def _on_network(state: State, role: str, code: str) -> Iterator[CommandEffect]:
-    machine = state.find(VirtualMachine, role)
-    if machine and (clone := unconnected.find(state, role)):
-        yield CommandEffect(Risk.INTERRUPTS, say(code, machine=machine.name, name=clone.original))
+def _on_network(machine: VirtualMachine, clone: UnconnectedClone) -> CommandEffect:
+    return CommandEffect(Risk.INTERRUPTS, say("clone-first-connected", machine=machine.name, name=clone.original))
 
 
 ACTIONS = (
