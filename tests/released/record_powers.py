@@ -40,8 +40,8 @@ def add_right(console, username, kind, action_set):
     """Store an account with a limited right for the cluster amsterdam, in the tables of version 1.2 or 1.3."""
     with closing(sqlite3.connect(console.folder / "console.sqlite3")) as database, database:
         user = database.execute(
-            "INSERT INTO auth_user (username, password, is_superuser, is_staff, is_active, first_name, last_name, email,"
-            " date_joined) VALUES (?, '!', 0, 0, 1, '', '', '', '2026-12-27 10:00:00')",
+            "INSERT INTO auth_user (username, password, is_superuser, is_staff, is_active, first_name, last_name,"
+            " email, date_joined) VALUES (?, '!', 0, 0, 1, '', '', '', '2026-12-27 10:00:00')",
             (username,),
         ).lastrowid
         database.execute(

@@ -15,7 +15,7 @@ from tests.support.responses import text
 from vms.domain.commands import CloneMachine
 
 ACTIONS = "clusters/ams/actions"
-CLONE = {"objects": ["DEV-03"], "machine": "DEV-04"}
+CLONE = {"objects": ["DEV-03"], "clone_name": "DEV-04"}
 CLONE_COMMAND = CloneMachine("dev-03", "DEV-04")
 
 

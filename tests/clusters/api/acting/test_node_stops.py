@@ -1,6 +1,5 @@
 """A request can stop all nodes, and a node with machines outside the cluster. The check says the same beforehand."""
 
-
 import pytest
 
 from clusters.models import LimitedPermission, Operation
