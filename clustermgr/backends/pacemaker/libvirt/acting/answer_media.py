@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.definition_files import read_d
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result, delete_unneeded
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
+from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import update_ties
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware
 from clustermgr.backends.pacemaker.libvirt.xml.mac_addresses import fixed_mac
@@ -40,6 +41,8 @@ async def remove(command: RemoveAnswerFile, cluster: ManagedCluster, job: Job) -
     if is_answer_medium(hardware.dvd):
         await configure(SetMachine(command.role, (("dvd", ""),)), cluster, job)
     files = await own_media(machine, cluster)
+    if files and not is_answer_medium(hardware.dvd):  # an interrupted job may have ejected it
+        await update_ties(machine, cluster, job)
     if cluster.unmounted_volumes and not files:
         raise Refused(say("answer-file-not-found", disk=min(cluster.unmounted_volumes)))
     for checkpoint in hardware.checkpoints if files else ():
