@@ -1,0 +1,1 @@
+"""What people wrote for the clients of released versions gives the same results today."""

@@ -1,0 +1,62 @@
+"""Each result of a released test or example that differs today, with the reason why it must."""
+
+from dataclasses import dataclass
+
+from tests.released.clients.checkouts import RELEASED, TODAY
+
+
+@dataclass(frozen=True)
+class Difference:
+    commit: str
+    clients: tuple[str, ...]
+    place: str  # a file of tests, or a page of the manual
+    case: str  # a test, a case of a PowerShell script, or an example
+    result: str  # a part of today's error
+    reason: str
+
+
+BOTH = (RELEASED, TODAY)
+DIFFERENCES = (
+    Difference(
+        "a0be2a18",
+        BOTH,
+        "test_actions_api.py",
+        "test_a_signed_webhook_receives_the_end_of_an_operation",
+        "from clusters.alerts import addresses",
+        "The test adds its webhook with inner modules, which have moved and are no stable Python names. "
+        "The same test of 80b4ba48 adds it with their present names.",
+    ),
+    Difference(
+        "a0be2a18",
+        (TODAY,),
+        "powershell/test_module.py",
+        "our names win over an import; those that we lack stay real",
+        "VM-0001 | Heartbeat | Live Migration | Management | ",
+        "Since 1.3.0, Get-ClusterNetwork and names with their module lead to the console. Scripts rely on that "
+        "to stay away from real clusters. The module of 1.2.0 has the former meaning.",
+    ),
+    Difference(
+        "a0be2a18",
+        (TODAY,),
+        "powershell/test_module.py",
+        "old data says so",
+        "error old-data,Get-ConClusterNode",
+        "Since 1.3.0, reading fails while a cluster does not answer. Scripts rely on that not to act on old data. "
+        "-AllowOldData and the module of 1.2.0 give the former warning.",
+    ),
+)
+
+
+def unexplained(commit, clients, places, errors):
+    """Return the errors that are not listed, and the listed ones that are gone. `errors` has (place, case) as keys."""
+    listed = {
+        (one.place, one.case): one.result
+        for one in DIFFERENCES
+        if one.commit == commit and clients in one.clients and one.place.startswith(places)
+    }
+    new = [
+        f"new: {place}: {case}: {error}"
+        for (place, case), error in errors.items()
+        if error and ((place, case) not in listed or listed[place, case] not in error)
+    ]
+    return new + [f"gone: {place}: {case}" for place, case in listed if not errors.get((place, case))]
