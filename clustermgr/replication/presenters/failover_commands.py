@@ -71,8 +71,10 @@ function Assert-PrimaryStopped($replica) {
 # The results are: 0 done, 4096 started, 32782 a shutdown is already in progress.
 SHUT_DOWN = """if ($vm.State -eq 'Off') { return }
 $query = "SELECT * FROM Msvm_ShutdownComponent WHERE SystemName = '$($vm.Id)'"
-$result = Get-CimInstance -ComputerName $vm.ComputerName -Namespace root/virtualization/v2 -Query $query |
-    Invoke-CimMethod -MethodName InitiateShutdown -Arguments @{ Force = $false; Reason = 'Planned failover' }
+$place = @{ ComputerName = $vm.ComputerName; Namespace = 'root/virtualization/v2' }
+$request = @{ Force = $false; Reason = 'Planned failover' }
+$result = Get-CimInstance @place -Query $query |
+    Invoke-CimMethod -MethodName InitiateShutdown -Arguments $request
 if ($result.ReturnValue -notin 0, 4096, 32782) {
     throw 'The guest refuses or does not answer. Sign in to the guest, and shut it down.'
 }
