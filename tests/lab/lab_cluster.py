@@ -81,7 +81,7 @@ class Lab:
     def temporary_settings(self) -> set[str]:
         """Return the ids and names of settings that the console makes only for the duration of an operation."""
         text = self.run("exec", "node1", "cibadmin", "--query", "-o", "configuration")
-        return set(re.findall(r'"(console-(?!(?:prefers|bars|with|after)-)[^"]*)"', text))
+        return set(re.findall(r'"(console-(?!(?:prefers|bars|with|after|before)-)[^"]*)"', text))
 
     def runs(self, machine: str, *hosts: str) -> list[str]:
         """Return the hosts on which the hypervisor runs the machine."""

@@ -6,6 +6,7 @@ STORM_SEEDS (such as 3,7) and STORM_STEPS select other sequences. STORM_CHECKOUT
 the console, which then takes the same storm.
 """
 
+import itertools
 import os
 import random
 import time
@@ -121,6 +122,17 @@ def test_an_added_machine_continues_when_its_node_shuts_down(lab: Lab, pages: Pa
     assert not storm.violations, "\n".join(storm.violations)
 
 
+def test_all_machines_continue_when_they_leave_a_node_together(lab: Lab, pages: Pages) -> None:
+    """Some have to wait for their turn, so their volumes must stay mounted for long."""
+    storm, steps = begin(lab, pages, 0)
+    for action, node in itertools.product(("pause-drain", "resume"), ("node1", "node2")):
+        storm.take(lambda _, action=action, node=node: steps.request(action, "node", node))
+    assert storm.truth.machines_on("node3") == sorted(world.MACHINES)
+    storm.take(lambda _: steps.type_for_volume("refresh", world.PROTECTED))
+    storm.take(lambda _: steps.stop_service("node3", "pacemaker"))
+    assert not storm.violations, "\n".join(storm.violations)
+
+
 def test_a_machine_is_added_without_a_restart_while_its_former_node_has_no_pacemaker(lab: Lab, pages: Pages) -> None:
     storm, steps = begin(lab, pages, 0)
     (former,) = storm.truth.nodes["web"]
@@ -137,7 +149,7 @@ def test_a_machine_that_was_made_by_hand_is_tied_to_its_volume_by_a_repair(lab: 
 
     storm, steps = begin(lab, pages, 0)
     assert warnings() == []
-    world.typed(lab, "cibadmin", "--delete-all", "--force", "--xpath", f"//rsc_order[@then='{world.FOREIGN}']")
+    world.typed(lab, "cibadmin", "--modify", "--xml-text", f'<rsc_order id="{world.FOREIGN}-after" kind="Optional"/>')
     lab.wait_until(lambda: warnings() == ["not-tied-to-volumes"])
     storm.take(lambda _: steps.request("repair-machine", "vm", world.FOREIGN))
     assert warnings() == []

@@ -190,7 +190,7 @@ def rm_vm(options: argparse.Namespace) -> None:
     """Stop and delete a guest."""
     host, name = any_host(), options.name
     for argv in (
-        ("cibadmin", "--delete-all", "--force", "--xpath", f"//constraints/*[@rsc='{name}' or @then='{name}']"),
+        ("cibadmin", "--delete-all", "--force", "--xpath", f"//constraints/*[@*='{name}']"),
         ("crm_resource", "--resource", name, "--meta", "-p", "target-role", "-v", "Stopped"),
         ("crm_resource", "--wait", "-T", "90"),
         ("crm_resource", "--cleanup", "--resource", name),  # otherwise its failures would remain

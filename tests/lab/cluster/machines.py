@@ -91,7 +91,7 @@ def resource(name: str, node: str, agent: str, mounted: str) -> str:
     if mounted:
         constraint += (
             f'<rsc_colocation id="{name}-with" rsc="{name}" with-rsc="{mounted}-clone" score="INFINITY"/>'
-            f'<rsc_order id="{name}-after" first="{mounted}-clone" then="{name}" kind="Optional"/>'
+            f'<rsc_order id="{name}-after" first="{mounted}-clone" then="{name}" kind="Mandatory"/>'
         )
     return (
         f'<configuration><resources><primitive id="{name}" class="ocf" provider="{provider}" type="{kind}">'

@@ -166,6 +166,8 @@ class Steps:
             return None
         machine = self._machine(sorted(truth.nodes))
         verb = self._dice.choice(["refresh", "refresh", "cleanup", "unmanage", "manage", "crash", "crash"])
+        if verb == "refresh" and self._dice.random() < 0.25:
+            return self.type_for_volume(verb, self._dice.choice(world.VOLUMES))
         return self.crash(machine, truth) if verb == "crash" else self.type(verb, machine, truth)
 
     def crash(self, machine: str, truth: Truth) -> Step:
@@ -181,6 +183,11 @@ class Steps:
         self._lab.run("exec", node, "crm_resource", f"--resource={machine}", *options, exit_codes=tuple(range(256)))
         is_barred = node in truth.members and world.is_barred(self._lab, machine, node)
         return Step(f"typed: {verb} {machine}", may_stop={machine} if is_barred else set())
+
+    def type_for_volume(self, verb: str, volume: str) -> Step:
+        """Let Pacemaker forget where a volume is mounted. The machines that depend on it must continue."""
+        world.typed(self._lab, "crm_resource", f"--resource={volume}-clone", f"--{verb}")
+        return Step(f"typed: {verb} {volume}")
 
     def _change_weather(self, truth: Truth) -> Step:
         kind = self._dice.choice([weather.FAILING_MIGRATIONS, weather.SLOW_PROBES])

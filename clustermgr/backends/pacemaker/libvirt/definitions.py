@@ -127,7 +127,7 @@ def remove_commands(role: str, key: str, until: datetime, maintained: str = "") 
     own = f"//rsc_location[@rsc='{role}'] | //rsc_ticket[@rsc='{role}']"
     sets = f"//constraints/*[resource_set/resource_ref/@id='{role}' and not(resource_set/resource_ref/@id!='{role}')]"
     pairs = f"//rsc_colocation[starts-with(@id,'{CONSOLE_PREFIX}') and (@rsc='{role}' or @with-rsc='{role}')]"
-    orders = f"//rsc_order[starts-with(@id,'{CONSOLE_PREFIX}') and @then='{role}']"
+    orders = f"//rsc_order[starts-with(@id,'{CONSOLE_PREFIX}') and (@then='{role}' or @first='{role}')]"
     path = f"//primitive[@id='{role}'] | {own} | {sets} | {pairs} | {orders}"
     return (
         keep_orphans(key, role, until, maintained),

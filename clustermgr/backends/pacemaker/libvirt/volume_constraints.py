@@ -1,7 +1,10 @@
 """Ties: constraints that run a machine only where its shared volumes are mounted, and start it after them. Pure.
 
 Without the order, a node that shuts down unmounts a volume before the machine has left, which ends the machine. The
-order is optional: a required one would restart the machine when the volume is mounted on another node.
+order must be mandatory, because Pacemaker ignores an optional one for the stop that ends a live migration. A volume
+that is mounted or unmounted on another node does not restart the machine.
+
+A machine does not depend on a volume from which it has only a file open, such as a DVD. Only their stops are in order.
 """
 
 from collections.abc import Iterable, Iterator
@@ -13,11 +16,13 @@ from clustermgr.backends.pacemaker.libvirt.mounted_volumes import is_shared_volu
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.cib import Cib
+from clustermgr.backends.pacemaker.parsing.constraints import constraints_of
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.domain.values.scores import INFINITY
 
 WITH = "console-with-"
 AFTER = "console-after-"
+BEFORE = "console-before-"
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,10 +44,14 @@ class Tie:
 
     def constraints(self) -> Iterator[Element]:
         name = f"{self.clone}--{self.role}"
-        yield Element("rsc_order", {"id": f"{AFTER}{name}", "first": self.clone, "then": self.role, "kind": "Optional"})
         if self.is_needed:
-            pair = {"rsc": self.role, "with-rsc": self.clone}
-            yield Element("rsc_colocation", {"id": f"{WITH}{name}", **pair, "score": "INFINITY"})
+            starts = {"first": self.clone, "then": self.role, "kind": "Mandatory"}
+            yield Element("rsc_order", {"id": f"{AFTER}{name}", **starts})
+            pair = {"rsc": self.role, "with-rsc": self.clone, "score": "INFINITY"}
+            yield Element("rsc_colocation", {"id": f"{WITH}{name}", **pair})
+        else:
+            stops = {"first": self.role, "first-action": "stop", "then": self.clone, "then-action": "stop"}
+            yield Element("rsc_order", {"id": f"{BEFORE}{name}", **stops, "kind": "Serialize", "symmetrical": "false"})
 
 
 def machine_files(config: str, domains: Iterable[Domain | None], offers: Offers) -> MachineFiles:
@@ -83,24 +92,32 @@ class Ties:
         own = {role, resource}
         followed = self._followed(own)
         earlier = self._stopped_after(own, followed)
-        ties = ((tie, set(self._line(tie.volume))) for tie in self._wanted(role, files))
-        return [tie for tie, names in ties if not names & earlier or (tie.is_needed and not names & followed)]
+        orders = constraints_of(own, self._cib.constraints.orders)
+        waiting = {order.resources[1] for order in orders if order.serializes_stops and order.resources[0] in own}
+
+        def exists(tie: Tie) -> bool:
+            names = set(self._line(tie.volume))
+            return bool(names & earlier and names & followed if tie.is_needed else names & (earlier | waiting))
+
+        return [tie for tie in self._wanted(role, files) if not exists(tie)]
 
     def removals(self, role: str, files: MachineFiles) -> Iterator[Argv]:
         """Return the programs that delete the console's ties to volumes that the machine no longer uses."""
         wanted = {element.get("id") for tie in self._wanted(role, files) for element in tie.constraints()}
         present = {mention.id for mention in self._cib.constraints.references.get(role, ())}
-        for old in sorted(identity for identity in present if identity.startswith((WITH, AFTER))):
+        for old in sorted(identity for identity in present if identity.startswith((WITH, AFTER, BEFORE))):
             if old not in wanted:
                 yield ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", f"//constraints/*[@id='{old}']")
 
     def _wanted(self, role: str, files: MachineFiles) -> Iterator[Tie]:
-        for volume, folder in self._folders.items():
-            is_needed = any(path.startswith(folder) for path in files.needed)
-            if is_needed or any(f"{path}/".startswith(folder) for path in files.opened):
-                clone = self._line(volume)[-1]
-                if clone != role:  # a cloned group orders its own members
-                    yield Tie(role, volume, clone, is_needed)
+        used = {volume: self._line(volume)[-1] for volume in self._volumes_of(files.needed | files.opened)}
+        needed = {used[volume] for volume in self._volumes_of(files.needed)}  # one clone can mount several volumes
+        # A cloned group orders its own members.
+        return (Tie(role, volume, clone, clone in needed) for volume, clone in used.items() if clone != role)
+
+    def _volumes_of(self, paths: frozenset[str]) -> Iterator[str]:
+        folders = self._folders.items()
+        return (volume for volume, folder in folders if any(f"{path}/".startswith(folder) for path in paths))
 
     @cached_property
     def _folders(self) -> dict[str, str]:

@@ -34,17 +34,19 @@ class Colocation:
 class Order:
     """Resources that start one after the other. If `mandatory`, later ones stop when an earlier one stops.
 
-    If it `is_reversed_at_stop`, later ones stop first. The members of an `unordered` set do not wait for each other.
+    If it `is_reversed_at_stop`, later ones stop first, also by a live migration. The members of an `unordered` set do
+    not wait for each other. An order that `serializes_stops` says only that its resources stop one after the other.
     """
 
     id: str
     resources: tuple[str, ...]
     mandatory: bool
-    is_reversed_at_stop: bool = True
+    is_reversed_at_stop: bool = False
     unordered: tuple[frozenset[str], ...] = ()
+    serializes_stops: bool = False
 
     def stopping_after(self, resource: str) -> frozenset[str]:
-        """Return the resources that wait with their stop until this one has stopped."""
+        """Return the resources that start before this one, and stop only after it has left."""
         earlier = self.resources[: self.resources.index(resource)] if self.is_reversed_at_stop else ()
         return frozenset(earlier).difference(*(group for group in self.unordered if resource in group))
 
@@ -240,10 +242,12 @@ def read_orders(constraints: Element | None, aliases: Aliases) -> Iterator[Order
     """Return the order constraints."""
     for order in () if constraints is None else children_with_id(constraints, "rsc_order"):
         identity, mandatory = order.get("id", ""), _is_mandatory(order)
-        reverses = _is_reversed_at_stop(order)
+        reverses = mandatory and _is_symmetrical_start(order)
+        facts = (order.get("kind", "").lower(), order.get("first-action"), order.get("then-action", "stop"))
+        serializes_stops = facts == ("serialize", "stop", "stop")
         for first in _resources(order, "first", aliases):
             for then in _resources(order, "then", aliases):
-                yield Order(identity, (first, then), mandatory, reverses)
+                yield Order(identity, (first, then), mandatory, reverses, serializes_stops=serializes_stops)
         if in_sets := tuple(_resources_in_sets(order, aliases)):
             groups = (group for group in order.iterfind("resource_set") if not _is_sequence(group))
             unordered = tuple(frozenset(name for name, _ in _set_members(group, aliases)) for group in groups)
@@ -265,12 +269,12 @@ def _resources_in_sets(constraint: Element, aliases: Aliases) -> Iterator[str]:
         yield from _resources(reference, "id", aliases)
 
 
-def _is_reversed_at_stop(order: Element) -> bool:
+def _is_symmetrical_start(order: Element) -> bool:
     """Return whether an order is about starts, and applies to stops in the opposite direction."""
     sets = order.findall("resource_set")
     actions = {order.get("first-action"), order.get("then-action"), *(group.get("action") for group in sets)}
     is_symmetrical = all(parse_bool(part.get("symmetrical", "true")) is not False for part in (order, *sets))
-    return is_symmetrical and order.get("kind", "").lower() != "serialize" and actions <= {None, "start"}
+    return is_symmetrical and actions <= {None, "start"}
 
 
 def _is_mandatory(order: Element) -> bool:

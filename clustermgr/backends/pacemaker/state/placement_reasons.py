@@ -172,7 +172,7 @@ def _constraint_reasons(names: frozenset[str], view: View) -> Iterator[Message]:
     yield from _colocation_reasons(names, view.cib)
     for order in constraints_of(names, view.cib.constraints.orders):
         position = [place for place, resource in enumerate(order.resources) if resource in names]
-        if position:
+        if position and not order.serializes_stops:
             yield from _order_reasons(order.resources, position[0], order.mandatory, order.id)
     granted = {ticket.id: ticket.granted for ticket in view.monitor.tickets}
     for ticket in constraints_of(names, view.cib.constraints.tickets):

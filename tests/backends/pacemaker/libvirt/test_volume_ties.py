@@ -1,6 +1,7 @@
 """Which constraints tie a machine to its volumes, and which of its files count."""
 
 from datetime import UTC, datetime
+from xml.etree.ElementTree import tostring
 
 import pytest
 
@@ -39,7 +40,7 @@ def ties_in(constraints: str) -> Ties:
     (near(), False),
     (order(), False),
     (near() + order(), True),
-    (near() + order(more='kind="Optional"'), True),
+    (near() + order(more='kind="Optional"'), False),
     (near(score="100") + order(), False),
     (near("first-clone", "web") + order(), False),
     (near() + order("web", "first-clone"), False),
@@ -60,7 +61,9 @@ def test_constraints_of_an_administrator_count_if_they_have_the_same_effect(cons
 def test_a_medium_needs_only_the_order_so_that_the_machine_runs_without_its_volume() -> None:
     files = MachineFiles(frozenset(), frozenset({"/srv/first/tools.iso"}))
     (tie,) = ties_in("").missing("web", "web", files)
-    assert [constraint.tag for constraint in tie.constraints()] == ["rsc_order"]
+    (constraint,) = tie.constraints()
+    assert constraint.get("kind") == "Serialize"
+    assert ties_in(tostring(constraint, encoding="unicode")).missing("web", "web", files) == []
     assert ties_in(order()).missing("web", "web", files) == []
 
 

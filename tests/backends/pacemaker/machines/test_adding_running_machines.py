@@ -1,16 +1,18 @@
 """A running machine is added and repaired without a stop. Pacemaker's own scheduler judges every change."""
 
+import re
 from pathlib import Path
 
 import pytest
 
+from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
 from clustermgr.backends.pacemaker.libvirt.acting import jobs
 from clustermgr.maintenance.domain.validation.machines import need_no_repair
 from clusters.domain.commands import ManageRole
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.machines.file_cluster import AGENT, CONFIG, FileCluster, domain, volume
-from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, needs_pacemaker
+from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, needs_pacemaker, run_program
 from tests.backends.pacemaker.pacemaker_programs import meta as meta_of
 from vms.domain.commands import AddMachine, RemoveMachine, RepairMachine
 from vms.domain.items import VirtualMachine
@@ -21,7 +23,7 @@ VOLUMES = ("first", "second", "media")
 WEB = domain("/srv/first/web/web.qcow2", "/srv/second/data.qcow2", dvd="/srv/media/tools.iso")
 TIES = {
     "console-with-first-clone--web", "console-after-first-clone--web", "console-with-second-clone--web",
-    "console-after-second-clone--web", "console-after-media-clone--web",
+    "console-after-second-clone--web", "console-before-media-clone--web",
 }  # fmt: skip
 BY_HAND = (
     f'<primitive id="web" {AGENT}><instance_attributes id="values"><nvpair id="file" name="config" value="{CONFIG}"/>'
@@ -38,19 +40,22 @@ MIGRATED_AWAY = (
     'transition-magic="0:0;2:1:0:x" migrate_source="node3" migrate_target="node1"/></lrm_resource>'
 )
 NOT_ON_NODE1 = '<rsc_location id="ban" rsc="second-clone" node="node1" score="-INFINITY"/>'
+NOT_ON_NODE2 = NOT_ON_NODE1.replace("node1", "node2")
+SIMULATE = ("crm_simulate", "--live-check", "--simulate", "--output-as=xml")
 CHANGES = 5  # resource, definition of the host, ties, management, mark
 
 
 def cluster_in(folder: Path, resource: str = "", ban: str = "", states: dict[str, str] | None = None) -> FileCluster:
     members = [node for node in NODES if node not in (states or {})]
-    mounts = [
-        (name, node) for name in VOLUMES for node in members if (ban, name, node) != (NOT_ON_NODE1, "second", "node1")
-    ]
+    mounts = [(name, node) for name in VOLUMES for node in members if f'"{name}-clone" node="{node}"' not in ban]
     resources = "".join(map(volume, VOLUMES)) + resource
     options = {"stonith-enabled": "true"}
     fencing = '<primitive id="fence" class="stonith" type="fence_dummy"/>'
     running = [*mounts, ("web", "node1"), ("fence", "node1")]
     cib = build_cib(resources + fencing, ban, options, STICKY, running=running, states=states)
+    # Without a digest of the parameters, the scheduler plans a restart, unless the record is of a recurring check.
+    recurring = 'operation="monitor" \\1 interval="10000"'
+    cib = re.sub('operation="start" (.*?) interval="0"', recurring, cib).replace("_start_0", "_monitor_10000")
     return FileCluster(cib, folder, WEB)
 
 
@@ -82,6 +87,31 @@ async def test_a_running_machine_is_tied_to_its_volumes_and_continues(tmp_path: 
     assert (task.phase, task.message.code) == (Phase.SUCCEEDED, "")
     assert_is_added(cluster)
     assert cluster.changes == CHANGES
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_added", [True, False], ids=["added", "repaired"])
+async def test_a_node_that_shuts_down_unmounts_volumes_after_the_live_migration(tmp_path: Path, is_added: bool) -> None:
+    """Earlier versions wrote optional orders, which Pacemaker ignores here."""
+    optional = '<rsc_order id="console-after-first-clone--web" first="first-clone" then="web" kind="Optional"/>'
+    migratable = BY_HAND.replace("</primitive>", f"{meta_of('web', allow_migrate='true')}</primitive>")
+    cluster = cluster_in(tmp_path) if is_added else cluster_in(tmp_path, migratable, optional)
+    assert (await cluster.do(AddMachine(CONFIG) if is_added else RepairMachine("web"))).phase is Phase.SUCCEEDED
+    assert not cluster.planned
+    shutdown = '<instance_attributes id="status-1"><nvpair id="end" name="shutdown" value="1"/></instance_attributes>'
+    cib = re.sub(r'<instance_attributes id="status-1" ?/>', shutdown, cluster.file.read_text())
+    steps = [step for step in read_plan(run_program(cib, tmp_path, *SIMULATE)).operations if step[0] != "fence"]
+    assert steps[:3] == [("web", "migrate_to"), ("web", "migrate_from"), ("web", "stop")]
+    assert {resource.partition(":")[0] for resource, task in steps[3:] if task == "stop"} == set(VOLUMES)
+
+
+@pytest.mark.slow
+async def test_a_volume_that_is_mounted_on_another_node_does_not_restart_the_machine(tmp_path: Path) -> None:
+    cluster = cluster_in(tmp_path, ban=NOT_ON_NODE2)
+    await cluster.do(AddMachine(CONFIG))
+    await cluster.answer("node1", ("cibadmin", "--delete", "--xpath", "//*[@id='ban']"), "")
+    plan = read_plan(run_program(cluster.file.read_text(), tmp_path, *SIMULATE))
+    assert [(resource.partition(":")[0], task) for resource, task in plan.operations] == [("second", "start")]
 
 
 @pytest.mark.slow
