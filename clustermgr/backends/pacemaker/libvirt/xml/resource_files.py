@@ -14,8 +14,8 @@ from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 def files_of_resources(resources: Iterable[Definition], volumes: Collection[str]) -> Iterator[tuple[str, NamedFile]]:
     """Yield each path with the id of its resource. `volumes` are the folders of the shared volumes.
 
-    A folder on a volume stands for all files in it. A whole volume does not: resources mount, export and watch it for
-    the machines.
+    A folder on a volume includes all files in it. A whole volume does not count: resources mount, export and watch it
+    for the machines.
     """
     roots = {*map(PurePosixPath, volumes)}
     for resource in resources:
