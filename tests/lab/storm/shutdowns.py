@@ -18,6 +18,9 @@ def nodes_that_can_leave(lab: Lab, truth: Truth) -> list[str]:
         return []
     if report.find("nodes/node[@maintenance='true']") is not None or "console-pause-" in lab.constraints():
         return []
+    # Pacemaker ignores all orders with a volume while one of its machines is blocked.
+    if report.find("resources/resource[@blocked='true']") is not None:
+        return []
     free = {node.get("name", "") for node in report.iterfind("nodes/node[@standby='false']")}
 
     def can_leave(machine: str, node: str) -> bool:

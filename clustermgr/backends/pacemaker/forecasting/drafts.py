@@ -191,8 +191,12 @@ def _set_meta(resource: str, name: str, value: str | None, draft: Draft) -> None
 
 
 def _pause(command: PauseNode, draft: Draft) -> None:
-    """Pause a node. If roles cannot leave, it does not go into standby."""
-    if held_roles(command.node, draft.view):
+    """Pause a node. If roles cannot leave, it does not go into standby.
+
+    Nor does it here while a role on another node is blocked: the scheduler has no plan for unmounting its volumes.
+    """
+    is_any_blocked = any(member.blocked for unit in draft.view.monitor.units for member in unit.members)
+    if is_any_blocked or held_roles(command.node, draft.view):
         ban = emptying.plan_ban(ID_PREFIX, command.node, Purpose.PAUSE, draft.view)
         _constraints(draft).append(emptying.constraint(ban))
     else:

@@ -1,17 +1,22 @@
 """Which constraints tie a machine to its volumes, and which of its files count."""
 
 from datetime import UTC, datetime
-from xml.etree.ElementTree import tostring
+from pathlib import Path
+from xml.etree.ElementTree import SubElement, tostring
 
 import pytest
 
+from clustermgr.backends.pacemaker.forecasting.forecasting import plan_commands
+from clustermgr.backends.pacemaker.forecasting.probed_history import replace_history
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Image
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import MachineFiles, Ties, machine_files
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
+from clustermgr.backends.pacemaker.parsing.document import parse_xml
+from clusters.domain.commands import PauseNode
 from tests.backends.pacemaker.machines.file_cluster import CONFIG, domain, volume
-from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy
+from tests.backends.pacemaker.pacemaker_programs import SchedulerNode, build_cib, dummy, needs_pacemaker, read_view
 
 RESOURCES = volume("first") + volume("first2") + dummy("web") + f'<clone id="daemons">{dummy("daemon")}</clone>'
 ON_FIRST = MachineFiles(frozenset({CONFIG}))
@@ -81,3 +86,24 @@ def test_base_images_and_disks_of_the_present_run_are_needed() -> None:
     offers.images = {"/a": Image("qcow2", 1, backing="/base"), "/base": Image("qcow2", 1, backing="/a")}
     files = machine_files(CONFIG, (read_domain(domain("/a")), read_domain(domain("/a", "/b", dvd="/iso"))), offers)
     assert (files.needed, files.opened - files.needed) == ({CONFIG, "/a", "/base", "/b"}, {"/iso"})
+
+
+@needs_pacemaker
+@pytest.mark.slow
+async def test_a_drain_has_a_plan_while_a_tied_machine_on_another_node_is_blocked(tmp_path: Path) -> None:
+    blocks = '<operations><op id="migration" name="migrate_to" interval="0" on-fail="block"/></operations>'
+    constraints = "".join(near(name) + order(then=name) for name in ("web", "db"))
+    top = parse_xml(build_cib(volume("first") + dummy("web") + dummy("db", blocks), constraints), "cib")
+    for resource, nodes in {"first": ("1", "2", "3"), "web": ("2",), "db": ("1",)}.items():
+        replace_history(top, resource, nodes)
+    (history,) = top.findall("status/node_state[@id='1']//lrm_resource[@id='db']")
+    failure = {
+        "id": "db_last_failure_0", "operation": "migrate_to", "operation_key": "db_migrate_to_0", "call-id": "9",
+        "rc-code": "1", "op-status": "0", "interval": "0", "transition-key": "2:1:0:x",
+        "transition-magic": "0:1;2:1:0:x", "migrate_source": "node1", "migrate_target": "node3",
+    }  # fmt: skip
+    SubElement(history, "lrm_rsc_op", failure)
+    cib = tostring(top, encoding="unicode")
+    view = read_view(cib, tmp_path)
+    _, plan = await plan_commands(cib, [PauseNode("2")], SchedulerNode("node1"), view, datetime.now(UTC))
+    assert plan.stops == (("web", "node2"),)
