@@ -88,6 +88,8 @@ def run_lines(lines, served, variables, folder):
 def ccon(released, clients, served, folder, monkeypatch):
     monkeypatch.setattr(program, "PACKAGE", clients / "ccon")
     (folder / "silence.json").write_text('{"cluster": "amsterdam", "minutes": 5}')
+    if programs.call(served, "clusters/amsterdam/machines?q=APP-PROD-02")["items"]:  # the demo lacks this tag
+        programs.act(served, "amsterdam", "configure-machine", objects=["APP-PROD-02"], tags=["web"])
     lines = examples.shell_lines(examples.pages(released, "command-line", "cloning", "verdicts"), "ccon")
     return run_lines(lines, served, program.environment_with_program(folder), folder)
 
