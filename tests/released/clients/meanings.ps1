@@ -22,7 +22,6 @@ Add-Result 'assign a size' {
 }
 Add-Result 'assign to an owner' { $role = Get-FirstRole; $role.OwnerNode.Name = 'label'; $role.OwnerNode }
 Add-Result 'first column' { (Get-ConClusterNode HV01 | ConvertTo-Csv -WarningAction Ignore)[0].Split(',')[0] }
-Add-Result 'core group' { Get-ConClusterGroup Cluster* }
 Add-Result 'missing property' { (Get-ConClusterNode HV01).BuildNumber }
 Add-Result 'object and name' { (Get-FirstRole | Start-ConClusterGroup -Name VM-0002).Count }
 
@@ -35,6 +34,7 @@ Add-Result 'former owner' {
     $null = Move-ClusterVirtualMachineRole VM-0002 -Node HV03
     $was.OwnerNode
 }
+Add-Result 'core group' { Get-ConClusterGroup Cluster* }
 Add-Result 'assign a state' { $node = Get-ClusterNode HV01; $node.State = 'Down'; $node.State }
 Add-Result 'name with module' { FailoverClusters\Get-ClusterGroup VM-0001 }
 Add-Result 'other command' { Get-ClusterAccess }

@@ -19,7 +19,6 @@ RESULTS = {  # with the module of 1.2.0, that of 1.3.0, and today's
     "assign a size": ("8", "throws", "8"),
     "assign to an owner": ("label", "throws", "throws"),
     "first column": ('"State"', '"Name"', '"Name"'),
-    "core group": ("", "Cluster Group", "Cluster Group"),
     "missing property": ("", "throws", "throws"),
     "object and name": ("2", "throws", "throws"),
     # After -ReplaceFailoverClusters
@@ -27,6 +26,7 @@ RESULTS = {  # with the module of 1.2.0, that of 1.3.0, and today's
     "text of a state as key": ("OK", "OK", "OK"),
     "state in JSON": ('{"State":"Up"}', '{"State":0}', '{"State":0}'),
     "former owner": ("HV02", "HV03", "HV03"),
+    "core group": ("", "Cluster Group", "Cluster Group"),
     "assign a state": ("Down", "throws", "throws"),
     "name with module": ("real", "VM-0001", "VM-0001"),
     "other command": ("real", "throws", "throws"),
