@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
+from clusters.domain.actions.nodes import OTHER_MACHINES
 from clusters.domain.actions.origins import action_of
 from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic
 from clusters.domain.state import State
@@ -77,7 +78,8 @@ def _label(stored: dict[str, Any]) -> str:
     """Return the name of the operation, or that of its action if opposite actions share the command."""
     with suppress(codec.Unreadable):  # of another version
         command = codec.decode(stored)
-        if type(command) in IN_TITLE and (action := action_of(command, State())) and not action.questions:
+        action = action_of(command, State()) if type(command) in IN_TITLE else None
+        if action and action.questions in ((), (OTHER_MACHINES,)):
             return action_label(action.name)
     return operation_label(stored["$"].partition(".")[2], stored)
 

@@ -208,7 +208,7 @@ QUESTIONS: Table[str, QuestionText] = Table(
         "forgets_after_s": QuestionText(lazy("Clear failures after (seconds)")),
         "stop_other_machines": QuestionText(
             lazy("Stop machines outside the cluster"),
-            lazy("Hyper-V saves them, shuts them down or turns them off, according to their automatic stop action."),
+            none=lazy("Hyper-V saves them, shuts them down or turns them off, by their automatic stop action."),
         ),
         "assigned_vote": QuestionText(lazy("Assigned vote")),
         "site": QuestionText(lazy("Site, such as a building or a server room")),

@@ -1,4 +1,4 @@
-"""The versions of the console in which tokens and rights were given. An upgrade changes nobody's powers."""
+"""The versions of the console in which tokens and rights were given. An upgrade does not change their powers."""
 
 from enum import IntEnum
 
