@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.contract.backend import Refused
 from clusters.domain.commands import MoveRole, PauseNode, StartRole, StopRole
@@ -15,8 +16,8 @@ from tests.lab.lab_cluster import Lab
 from tests.lab.machines.test_machine_actions import do, is_clean, machine, names
 from tests.lab.machines.test_queued_migrations import MODERATE, migrating_machines, one_at_a_time  # noqa: F401 (a fixture)
 from tests.lab.test_backend import ended, until
-from vms.domain.commands import LiveMigrate, ShutDownMachine, TurnOffMachine
-from vms.domain.items import Power
+from vms.domain.commands import LiveMigrate, SetOfflineAction, ShutDownMachine, TurnOffMachine
+from vms.domain.items import OfflineAction, Power
 
 pytestmark = pytest.mark.lab
 
@@ -107,18 +108,26 @@ def unresponsive(lab: Lab, machines: dict[str, str]) -> Iterator[str]:
 
 
 async def test_a_guest_that_does_not_shut_down_is_reported_and_can_be_turned_off(
-    lab: Lab, backend: Libvirt, unresponsive: str
+    lab: Lab, backend: Libvirt, unresponsive: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     backend.watch(lambda: None)  # notifications of the hypervisors contain how a guest has stopped
     await backend.observe("")
     await backend.submit("unheard", ShutDownMachine(unresponsive))
-    observations = await until(backend, lambda seen: seen.tasks["unheard"].message.code == "guest-shutdown-requested")
+    observations = await until(backend, lambda seen: seen.tasks["unheard"].message.code == "guest-shutdown-awaited")
     assert observations[-1].tasks["unheard"].phase is Phase.RUNNING
     await backend.submit("cut", TurnOffMachine(unresponsive))
     seen = (await until(backend, ended("cut")))[-1]
     assert (seen.tasks["cut"].phase, machine(seen, unresponsive).power) == (Phase.SUCCEEDED, Power.OFF)
     await do(backend, "awake", StartRole(unresponsive))
+    monkeypatch.setattr(guest_shutdown, "WAIT_MINUTES", 0.3)  # longer than the grace of a forced offline action
     await backend.submit("unheard-again", ShutDownMachine(unresponsive, forced=True))
-    task = (await until(backend, ended("unheard-again")))[-1].tasks["unheard-again"]
+    seen = (await until(backend, ended("unheard-again")))[-1]
+    task = seen.tasks["unheard-again"]
+    assert (task.phase, task.message.code) == (Phase.FAILED, "guest-keeps-running")
+    assert machine(seen, unresponsive).power is Power.RUNNING
+    await until(backend, is_clean(lab))
+    await do(backend, "forced", SetOfflineAction(unresponsive, OfflineAction.SHUT_DOWN_FORCED))
+    await backend.submit("offline", StopRole(unresponsive))
+    task = (await until(backend, ended("offline")))[-1].tasks["offline"]
     assert (task.phase, task.message.code) == (Phase.SUCCEEDED, "guest-turned-off")
     await until(backend, is_clean(lab))

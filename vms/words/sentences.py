@@ -58,6 +58,16 @@ REFUSALS = {
     "guest-shutdown-requested": lazy(
         "The guest was asked to shut down. If it does not do so, it is turned off %(seconds)s after the request."
     ),
+    "guest-shutdown-awaited": lazy(
+        "The guest was asked to shut down. The console waits for up to %(minutes)s minutes, and does not turn it off."
+    ),
+    "guest-shutdown-not-awaited": lazy(
+        "The console no longer waits for the guest. If the guest still shuts down, the cluster starts it again."
+    ),
+    "guest-keeps-running": lazy(
+        "The guest has not shut down within %(minutes)s minutes, and was not turned off. If it shuts down later, the "
+        "cluster starts it again. Try again, or save the virtual machine or turn it off."
+    ),
     "guest-turned-off": lazy("%(role)s was turned off, because its guest did not shut down in time."),
     "memory-not-kept": lazy(
         "The memory of %(role)s could not be saved, so the virtual machine was shut down and its memory was lost. "
@@ -145,9 +155,6 @@ CONSEQUENCES = {
     "locked-guest-is-turned-off": lazy(
         "A Windows guest with a locked screen can refuse to shut down. The cluster then turns it off, and data can be"
         " lost. For such guests, choose Shut down (forced)."
-    ),
-    "slow-guest-is-turned-off": lazy(
-        "If the guest does not shut down in time, the cluster turns it off, and data may be lost."
     ),
     "waits-for-processes": lazy("The shutdown waits for the processes in the guest, which can take a long time."),
     "loses-unsaved-work": lazy("The shutdown does not wait for slow processes. Unsaved work in the guest may be lost."),

@@ -4,12 +4,8 @@ from typing import Any
 
 import pytest
 
-from clusters.domain.items import ClusterInfo, key_of
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.observing.lifecycle import ROLE_SEVERITY
-from clusters.domain.state import State
-from clusters.domain.values.traits import Trait
-from vms.domain.actions.power import ACTIONS
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 from vms.domain.offline import DEFAULT, EFFECTS, RUNS_ON, Occasion, choices, effects, refusal
 
@@ -91,12 +87,3 @@ def test_a_machine_that_hangs_while_stopping_can_be_turned_off() -> None:
 
 def test_a_machine_in_an_unknown_state_allows_no_action() -> None:
     assert {choice.refusal.code for choice in choices(machine(Power.UNKNOWN))} == {"state-unknown"}
-
-
-@pytest.mark.parametrize("name", ["shut-down", "shut-down-forced"])
-@pytest.mark.parametrize("traits", [(Trait.FENCING,), (Trait.WINDOWS,), (Trait.SIMULATED,)])
-def test_a_shutdown_warns_where_the_cluster_turns_off_a_slow_guest(name: str, traits: tuple[Trait, ...]) -> None:
-    info = ClusterInfo("self", "LAB", "2025", traits=traits)
-    action = next(action for action in ACTIONS if action.name == name)
-    messages = action.effects(State().with_changes([(key_of(info), info)]), key_of(machine()))
-    assert (say("slow-guest-is-turned-off") in messages) == (Trait.FENCING in traits)

@@ -33,16 +33,6 @@ def losses(action: OfflineAction) -> tuple[Message, ...]:
     return tuple(loss for loss in EFFECTS[action].loses if loss != LOCKED_GUEST)
 
 
-def shutdown_effects(action: OfflineAction) -> Effects:
-    """Return the effects of a shutdown. A cluster with fencing turns off a slow guest, so that the stop succeeds."""
-
-    def all_effects(state: State, key: Key) -> tuple[Message, ...]:
-        has_deadline = Trait.FENCING in state.cluster.traits
-        return (*losses(action), say("slow-guest-is-turned-off")) if has_deadline else losses(action)
-
-    return all_effects
-
-
 def offline_effects(occasion: Occasion, *more: Message) -> Effects:
     """Return a function that adds whether the offline action is carried out on that occasion (F10-F17)."""
 

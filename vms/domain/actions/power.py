@@ -8,7 +8,7 @@ from clusters.domain.commands import StopRole
 from clusters.domain.messages import say
 from vms.domain import commands
 from vms.domain import conditions as vm
-from vms.domain.actions.effects import VM, is_machine, losses, offline_effects, shutdown_effects
+from vms.domain.actions.effects import VM, is_machine, losses, offline_effects
 from vms.domain.items import OfflineAction
 from vms.domain.offline import Occasion
 
@@ -40,7 +40,7 @@ ACTIONS = (
         command=commands.ShutDownMachine,
         make=lambda key, answers: commands.ShutDownMachine(key.id),
         check=first(when.has_quorum, when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN)),
-        effects=shutdown_effects(OfflineAction.SHUT_DOWN),
+        effects=lambda state, key: losses(OfflineAction.SHUT_DOWN),
         failing=risks.of_stopping,
         applies=is_machine,
         submenu=POWER,
@@ -55,7 +55,7 @@ ACTIONS = (
         command=commands.ShutDownMachine,
         make=lambda key, answers: commands.ShutDownMachine(key.id, forced=True),
         check=first(when.has_quorum, when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN_FORCED)),
-        effects=shutdown_effects(OfflineAction.SHUT_DOWN_FORCED),
+        effects=lambda state, key: losses(OfflineAction.SHUT_DOWN_FORCED),
         failing=risks.of_stopping,
         applies=is_machine,
         submenu=POWER,

@@ -21,13 +21,13 @@ from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command, against_request
 from clustermgr.backends.pacemaker.libvirt.acting.repairing import with_repairs
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
-from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import Shutdowns, destroy, is_going_off, turn_off
+from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import GuestShutdowns
+from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import Shutdowns, destroy, is_going_off, turn_off
 from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
 from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS, EVENTS, HostQueries, is_relevant
-from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
 from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
     Subject,
@@ -118,6 +118,7 @@ class Libvirt:
         self._traffic = Traffic()
         self._saved_memory = SavedMemoryChecks()
         self._shutdowns = Shutdowns()
+        self._guests = GuestShutdowns(self._jobs, self._managed)
         self._machine_names: dict[str, str] = {}  # by role
         self._cannot_save: dict[str, Message] = {}  # by role: why a machine is shut down instead of saved
         self._misplaced: dict[str, MisplacedMachine] = {}
@@ -234,20 +235,10 @@ class Libvirt:
 
     async def _interrupt(self, subjects: list[Subject], hosts: Mapping[str, Host], tasks: Mapping[str, Task]) -> None:
         """End what a user has cancelled or replaced, and what the cluster itself does not end."""
-        await self._abort_migrations(subjects, hosts)
+        await actions.abort_migrations(subjects, hosts, self._cluster)
         for role in self._shutdowns.roles_to_turn_off(tasks, self._cluster.view):
             with contextlib.suppress(Refused, Unreachable):  # tried again after the next observation
                 await destroy(role, self._machine_names.get(role, role), self._cluster)
-
-    async def _abort_migrations(self, subjects: list[Subject], hosts: Mapping[str, Host]) -> None:
-        """Abort cancelled migrations on their source host. If a migration has just ended, the cluster reports how."""
-        roles = set(self._cluster.migrations_to_abort().values())
-        for name in [subject.domain_name for subject in subjects if subject.role.id in roles]:
-            for node in [node for node, host in hosts.items() if name in host.jobs]:
-                with contextlib.suppress(TransportError):
-                    await self._cluster.transports[node].run(
-                        (*VIRSH, "domjobabort", "--domain", name), DEADLINE_SECONDS
-                    )
 
     def _with_memory_results(
         self, tasks: Mapping[str, Task], subjects: list[Subject], hosts: Mapping[str, Host]
@@ -318,6 +309,8 @@ class Libvirt:
             return job_table.refusal(command, key.id, self._managed)
         if command in power.COMMANDS:
             return power.refusal(command, key.id, self._managed)
+        if command is TurnOffMachine and self._guests.is_awaited(key.id):
+            return self._cluster.why_untrusted()
         if command in COMMANDS:
             return actions.refusal(command, key.id, self._cluster)
         if command is SetMigrationNetworks:
@@ -343,7 +336,10 @@ class Libvirt:
             return
         if isinstance(command, AddMachine):
             self._jobs.begin(key, await adding.prepare(command, self._managed))
-            return
+        elif not await self._guests.begin(key, command):
+            await self._submit_to_cluster(key, command)
+
+    async def _submit_to_cluster(self, key: str, command: Command) -> None:
         view = self._cluster.view  # from before the command, when the machine was still running
         if isinstance(command, TurnOffMachine) and view and is_going_off(command.role, view):
             await turn_off(key, command.role, self._machine_names.get(command.role, command.role), self._cluster)

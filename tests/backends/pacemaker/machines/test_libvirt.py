@@ -281,7 +281,7 @@ async def test_turning_off_a_machine_changes_the_offline_action_of_its_stop() ->
 async def test_a_way_to_stop_that_the_resource_agent_does_not_support_is_refused() -> None:
     backend, nodes = cluster("healthy", HEALTHY)
     await backend.observe("")
-    for command in (TurnOffMachine("vm3"), ShutDownMachine("vm3"), SetOfflineAction("vm3", OfflineAction.SAVE)):
+    for command in (TurnOffMachine("vm3"), SaveMachine("vm3"), SetOfflineAction("vm3", OfflineAction.SAVE)):
         with pytest.raises(Refused) as caught:
             await backend.submit("op-1", command)
         assert caught.value.message.code == "agent-lacks-support"

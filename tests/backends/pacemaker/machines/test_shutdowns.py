@@ -1,6 +1,7 @@
 """Guests that do not shut down: what the console shows, and how they can be turned off."""
 
 import contextlib
+import re
 from functools import partial
 
 import pytest
@@ -10,13 +11,14 @@ from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Finished
+from clusters.domain.commands import StopRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.acting.test_resume_with_failback import replay_recording
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster, machine_statistics
 from tests.backends.pacemaker.recordings import RecordedNode
-from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine, TurnOffMachine
+from vms.domain.commands import QuickMigrate, SaveMachine, TurnOffMachine
 
 DESTROY = (*VIRSH, "destroy", "--domain", "vm1")
 DESTROYED = "event 'lifecycle' for domain 'vm1': Stopped Destroyed"
@@ -28,12 +30,18 @@ def stopping(out: str, target: str = "Stopped") -> str:
     return head + vm1 + tail.replace('role="Started"', f'role="Stopping" target_role="{target}"', 1)
 
 
+def with_offline_action(action: str, out: str) -> str:
+    return re.sub(r'(name="offline_action" value=")[a-z-]+', rf"\g<1>{action}", out)
+
+
 async def shutting_down(forced: bool = False) -> tuple[Libvirt, dict[str, RecordedNode]]:
-    """Return a cluster that is shutting down vm1."""
+    """Return a cluster that is taking vm1 offline, whose offline action is a shutdown."""
     backend, nodes = cluster("healthy", HEALTHY)
+    action = partial(with_offline_action, "forced-shutdown" if forced else "shutdown")
+    replay_recording(nodes.values(), "healthy", action)
     await backend.observe("")
-    await backend.submit("k", ShutDownMachine("vm1", forced=forced))
-    replay_recording(nodes.values(), "healthy", stopping)
+    await backend.submit("k", StopRole("vm1"))
+    replay_recording(nodes.values(), "healthy", lambda out: stopping(action(out)))
     return backend, nodes
 
 
@@ -76,7 +84,7 @@ async def test_turning_off_ends_a_shutdown_that_has_just_begun() -> None:
     """The last observation is from before the shutdown."""
     backend, nodes = cluster("healthy", HEALTHY)
     await backend.observe("")
-    await backend.submit("k", ShutDownMachine("vm1"))
+    await backend.submit("k", StopRole("vm1"))
     await backend.submit("off", TurnOffMachine("vm1"))
     assert not [name for name, node in nodes.items() if DESTROY in node.calls]
     replay_recording(nodes.values(), "healthy", stopping)

@@ -3,31 +3,35 @@
 Pacemaker itself moves and stops the machines. If libvirt did, Pacemaker would start them a second time.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from functools import partial
 
 from clustermgr.backends.pacemaker.forecasting.drafts import Forget, MoveLive
 from clustermgr.backends.pacemaker.libvirt import offline
 from clustermgr.backends.pacemaker.libvirt.acting import membership
-from clustermgr.backends.pacemaker.libvirt.acting.shutdowns import is_going_off
+from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import is_going_off
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
+from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import require
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveKind
 from clusters.contract.backend import Refused
+from clusters.contract.ssh.errors import TransportError
 from clusters.domain.commands import Command, MoveRole, StopRole
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from vms.domain import commands
 from vms.domain.items import OfflineAction
 
-STOPS: Mapping[type, tuple[OfflineAction, ...]] = {
-    commands.SaveMachine: (OfflineAction.SAVE,),
-    commands.ShutDownMachine: (OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED),
-    commands.TurnOffMachine: (OfflineAction.TURN_OFF,),
+ABORT_SECONDS = 8.0
+STOPS: Mapping[type, OfflineAction] = {
+    commands.SaveMachine: OfflineAction.SAVE,
+    commands.TurnOffMachine: OfflineAction.TURN_OFF,
 }
-"""What each command does to the guest. `forced` in the command selects the second action."""
+"""What the agent does to the guest for each command. A shutdown needs no agent: see `stopping.guest_shutdown`."""
 
 
 def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
@@ -39,8 +43,9 @@ def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
         return cluster.against_moving(role, live=False) or offline.against(definition, OfflineAction.SAVE)
     if command is commands.TurnOffMachine and cluster.view and is_going_off(role, cluster.view):
         return cluster.why_untrusted()
-    if command in STOPS:
-        return cluster.refusal(StopRole, Key("role", role)) or offline.against(definition, *STOPS[command])
+    if command in (*STOPS, commands.ShutDownMachine):
+        of_agent = offline.against(definition, STOPS[command]) if command in STOPS else NOTHING
+        return cluster.refusal(StopRole, Key("role", role)) or of_agent
     if command is commands.CancelMigration:
         return cluster.against_cancelling(role)
     if command is commands.AddMachine:
@@ -72,7 +77,7 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
         stopping = offline.stop_attributes(definition, OfflineAction.SAVE)
         await cluster.move_role(key, role, command.target, MoveKind.QUICK, stopping)
     elif type(command) in STOPS:
-        action = _action(command)
+        action = STOPS[type(command)]
         require(offline.against(definition, action))
         await cluster.stop_role(key, role, offline.stop_attributes(definition, action))
     elif isinstance(command, commands.SetOfflineAction):
@@ -84,6 +89,15 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
         raise Refused(say("not-with-pacemaker", command=command.name))
 
 
+async def abort_migrations(subjects: Iterable[Subject], hosts: Mapping[str, Host], cluster: PacemakerPort) -> None:
+    """Abort cancelled migrations on their source host. If a migration has just ended, the cluster reports how."""
+    roles = set(cluster.migrations_to_abort().values())
+    for name in [subject.domain_name for subject in subjects if subject.role.id in roles]:
+        for node in [node for node, host in hosts.items() if name in host.jobs]:
+            with suppress(TransportError):
+                await cluster.transports[node].run((*VIRSH, "domjobabort", "--domain", name), ABORT_SECONDS)
+
+
 def as_cluster_command(command: Command) -> Command:
     """Return the command in the form that Pacemaker's scheduler can forecast."""
     if isinstance(command, commands.LiveMigrate):
@@ -92,12 +106,7 @@ def as_cluster_command(command: Command) -> Command:
         return MoveRole(command.role, command.target)
     if isinstance(command, commands.RemoveMachine):
         return Forget(command.role)
-    return StopRole(command.subject.id) if type(command) in STOPS else command
-
-
-def _action(command: Command) -> OfflineAction:
-    choices = STOPS[type(command)]
-    return choices[-1] if isinstance(command, commands.ShutDownMachine) and command.forced else choices[0]
+    return StopRole(command.subject.id) if type(command) in (*STOPS, commands.ShutDownMachine) else command
 
 
 def _is_set(role: str, action: OfflineAction, view: View) -> Task:

@@ -1,16 +1,21 @@
-"""Lets Pacemaker ignore a machine for a short time, in which libvirt stops and starts it."""
+"""Lets Pacemaker ignore a machine for a short time, in which libvirt stops or restarts it."""
 
 from types import TracebackType
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.cluster import wall_time
-from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
+from clustermgr.backends.pacemaker.libvirt.acting.jobs import PART, Job
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import overrides
 from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
 from clusters.domain.operations import Phase, Task
+
+
+def has_pause(key: str, view: View) -> bool:
+    """Return whether an earlier attempt of the job with this key has left a pause."""
+    return any(part.startswith(f"{key}{PART}pause") for part in overrides.labels(view.cib).values())
 
 
 class MonitoringPause:

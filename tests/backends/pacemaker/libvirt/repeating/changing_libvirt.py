@@ -44,6 +44,8 @@ class ChangingLibvirt:
     def __init__(self):
         self.running = {}  # definitions by name
         self.defined = {}
+        self.deaf = set()  # guests that ignore a shutdown
+        self.turned_off = []
         self.snapshots = {}  # descriptions by name
         self.copies = {}  # the new files of disks, by machine and disk
 
@@ -90,6 +92,16 @@ class ChangingLibvirt:
     def _domstats(self, name):
         self._machine(name)
         return f"Domain: '{name}'\n  state.state=1\n  state.reason=1\n"
+
+    def _shutdown(self, name):
+        self._machine(name)
+        if name not in self.deaf:
+            del self.running[name]
+
+    def _destroy(self, name):
+        self._machine(name)
+        self.turned_off.append(name)
+        del self.running[name]
 
     def _domblklist(self, name):
         disks = self._machine(name).iterfind("devices/disk")

@@ -16,6 +16,7 @@ from xml.etree.ElementTree import canonicalize
 from clustermgr.backends.pacemaker.libvirt.acting import adding, copying
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
+from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
 from clustermgr.backends.pacemaker.libvirt.definitions import machines_of
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Image
 from clustermgr.backends.pacemaker.libvirt.offered_items import with_hardware
@@ -31,10 +32,11 @@ from clusters.domain.messages import NOTHING
 from tests.backends.pacemaker.libvirt.libvirt_simulation import DONE, MAX_WAIT_SECONDS
 from tests.backends.pacemaker.libvirt.real_tools import RealTools
 from tests.backends.pacemaker.libvirt.repeating.changing_libvirt import ChangingLibvirt, text_of
-from vms.domain.commands import AddMachine
+from vms.domain.commands import AddMachine, ShutDownMachine, TurnOffMachine
 from vms.domain.items import Power, VirtualMachine
 
 MAX_OBSERVATIONS = 30
+MAX_UNANSWERED = 30
 MAIN_KEY = "op-1"  # other jobs only prepare the cluster
 CIB = """<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
 <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes><resources>{}</resources><constraints/>
@@ -122,6 +124,7 @@ class InterruptedCluster(RealTools):
         reaches the cluster, and a new console repeats the job.
         """
         self.history, self._lost, self._is_killed = [], lost, is_killed
+        self._unanswered = 0
         self._seen = self._fingerprint() if key == MAIN_KEY and not lost else None
         job = Job(key, self._follow, self._next_observation)
         try:
@@ -148,11 +151,15 @@ class InterruptedCluster(RealTools):
         if isinstance(command, AddMachine):  # the backend prepares it once for each job
             self._prepared[job] = self._prepared.get(job) or await adding.prepare(command, self.cluster)
             await self._prepared[job](job)
+        elif isinstance(command, ShutDownMachine | TurnOffMachine):
+            await guest_shutdown.stop(command, self.cluster, job)
         else:
             await WORK[type(command)](command, self.cluster, job)
 
     def carry_out(self, command, effect):
         if self._is_killed and len(self.history) >= self._lost:
+            self._unanswered += 1
+            assert self._unanswered < MAX_UNANSWERED, "ends a job that keeps asking, as the kill would"
             raise TimedOut("node1")
         answer = effect()
         before, self._seen = self._seen, self._seen and self._fingerprint()

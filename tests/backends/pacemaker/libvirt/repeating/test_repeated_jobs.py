@@ -8,6 +8,7 @@ from itertools import product
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
+from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform, new_definition
@@ -23,6 +24,11 @@ needs_pacemaker = pytest.mark.skipif(not shutil.which("cibadmin", path="/usr/sbi
 THOROUGH = (pytest.mark.thorough, pytest.mark.simulation)
 UUID = "0b3c1e9a-5d3f-4a53-9b57-6f8f9b1b7a11"
 ADAPTER = "<interface type='network'><source network='{}'/></interface>"
+
+
+@pytest.fixture(autouse=True)
+def quick_polling(monkeypatch):
+    monkeypatch.setattr(guest_shutdown, "POLL_SECONDS", 0.001)
 
 
 def web(cluster, is_running=False, dvd=""):
@@ -124,6 +130,7 @@ MORE_DEVICES = SetMachine(
 )
 MOVE = commands.MoveStorage("web", "two")
 JOBS = {
+    commands.ShutDownMachine: {"running": of_web(commands.ShutDownMachine("web"), is_running=True)},
     commands.AddMachine: {"running": machine_of_a_node},
     commands.CreateMachine: {"from a template": from_template, "empty": empty_machine},
     commands.CloneMachine: {"and start": of_web(commands.CloneMachine("web", "twin", "two", start=True))},
@@ -163,6 +170,7 @@ JOBS = {
     commands.EvacuateVolume: {"running": of_web(commands.EvacuateVolume("one", "two"), is_running=True)},
 }
 """By command and situation: the function that prepares a cluster, and returns the command."""
+NOT_IN_TABLE = (commands.AddMachine, commands.ShutDownMachine)
 IN_CI = {
     (SetMachine, "more devices, running"),
     (commands.ApplyCheckpoint, "with memory, running"),
@@ -203,8 +211,9 @@ async def run(folder, job, situation, **interruption):
 
 
 def test_every_job_is_interrupted():
-    assert {job for job, situations in JOBS.items() if situations} == {*WORK, commands.AddMachine}
-    assert inspect.getsource(Libvirt).count("_jobs.begin(") == 2  # for the table, and for AddMachine
+    assert {job for job, situations in JOBS.items() if situations} == {*WORK, *NOT_IN_TABLE}
+    starters = inspect.getsource(Libvirt) + inspect.getsource(guest_shutdown)
+    assert starters.count("_jobs.begin(") == 1 + len(NOT_IN_TABLE)
 
 
 @needs_tools

@@ -1,4 +1,4 @@
-"""Observes guests that are shutting down, and reports if a guest was turned off.
+"""Observes guests that Pacemaker is shutting down by their offline action, and reports if one was turned off.
 
 If a guest does not respond, its agent turns it off shortly before the timeout of the stop. The cluster reports a normal
 stop. Only the hypervisor reports that the guest was turned off.
@@ -25,7 +25,7 @@ from clusters.domain.items import Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
-from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine, TurnOffMachine
+from vms.domain.commands import QuickMigrate, SaveMachine, TurnOffMachine
 from vms.domain.items import OfflineAction, Power
 from vms.domain.offline import EFFECTS, move_step
 
@@ -148,8 +148,6 @@ async def destroy(role: str, name: str, cluster: PacemakerPort) -> None:
 
 
 def _stop_of(command: Command, view: View) -> tuple[str, OfflineAction] | None:
-    if isinstance(command, ShutDownMachine):
-        return command.role, OfflineAction.SHUT_DOWN_FORCED if command.forced else OfflineAction.SHUT_DOWN
     if isinstance(command, SaveMachine | QuickMigrate):
         return command.role, OfflineAction.SAVE
     if isinstance(command, TurnOffMachine):

@@ -1,0 +1,1 @@
+"""Shutdowns of guests: those that a user requests, and those by the offline action."""

@@ -1,0 +1,46 @@
+"""A requested shutdown never turns a guest off, and leaves the role to Pacemaker again."""
+
+import pytest
+
+from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
+from clusters.contract.backend import Refused
+from tests.backends.pacemaker.libvirt.real_tools import needs_tools
+from tests.backends.pacemaker.libvirt.repeating.interrupted_cluster import InterruptedCluster
+from tests.backends.pacemaker.libvirt.repeating.test_repeated_jobs import needs_pacemaker, web
+from vms.domain.commands import ShutDownMachine, TurnOffMachine
+
+pytestmark = [needs_tools, needs_pacemaker, pytest.mark.slow]
+
+
+@pytest.fixture
+def cluster(tmp_path, monkeypatch):
+    monkeypatch.setattr(guest_shutdown, "POLL_SECONDS", 0.001)
+    cluster = InterruptedCluster(tmp_path / "cluster")
+    web(cluster, is_running=True)
+    return cluster
+
+
+def target_role(cluster):
+    cluster.observe()
+    return cluster.view.cib.definitions["web"].meta.get("target-role")
+
+
+async def test_the_role_stops_after_its_guest(cluster):
+    await cluster.complete(ShutDownMachine("web"))
+    assert (cluster.libvirt.running, cluster.libvirt.turned_off, target_role(cluster)) == ({}, [], "Stopped")
+    assert cluster.is_watched("web")
+
+
+@pytest.mark.parametrize("forced", [False, True])
+async def test_a_guest_that_ignores_the_request_keeps_running(cluster, monkeypatch, forced):
+    monkeypatch.setattr(guest_shutdown, "WAIT_MINUTES", 0.001)
+    cluster.libvirt.deaf.add("web")
+    with pytest.raises(Refused, match="guest-keeps-running"):
+        await cluster.complete(ShutDownMachine("web", forced=forced))
+    assert (list(cluster.libvirt.running), target_role(cluster), cluster.is_watched("web")) == (["web"], None, True)
+
+
+async def test_such_a_guest_can_be_turned_off(cluster):
+    cluster.libvirt.deaf.add("web")
+    await cluster.complete(TurnOffMachine("web"))
+    assert (cluster.libvirt.turned_off, target_role(cluster), cluster.is_watched("web")) == (["web"], "Stopped", True)
