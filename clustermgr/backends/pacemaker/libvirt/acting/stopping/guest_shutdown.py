@@ -12,7 +12,6 @@ from clustermgr.backends.pacemaker.acting import start_stop
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.libvirt.acting import actions
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause, has_pause
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require
@@ -56,8 +55,8 @@ async def _require_possible(key: str, command: ShutDownMachine, cluster: Managed
     view = cluster.view()
     if has_pause(key, view):
         return
-    require(actions.refusal(ShutDownMachine, command.role, cluster.pacemaker))
     stop_role = StopRole(command.role)
+    require(cluster.pacemaker.refusal(StopRole, stop_role.subject))
     if can_have_side_effects(stop_role, view):
         now = cluster_time(view.monitor, wall_time())
         require(await cluster.pacemaker.harm_checks.against_command(stop_role, view, now))
