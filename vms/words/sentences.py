@@ -64,6 +64,14 @@ REFUSALS = {
     "guest-shutdown-not-awaited": lazy(
         "The console no longer waits for the guest. If the guest still shuts down, the cluster starts it again."
     ),
+    "role-has-several-machines": lazy(
+        "%(role)s has several virtual machines, so the console cannot wait for each guest. Choose Take offline, which "
+        "applies their offline actions."
+    ),
+    "maintenance-has-not-begun": lazy(
+        "Pacemaker has not put %(role)s into maintenance, so the machine was not changed. Check whether one of its "
+        "resources has its own attribute maintenance or is-managed."
+    ),
     "guest-keeps-running": lazy(
         "The guest has not shut down within %(minutes)s minutes, and was not turned off. If it shuts down later, the "
         "cluster starts it again. Try again, or save the virtual machine or turn it off."

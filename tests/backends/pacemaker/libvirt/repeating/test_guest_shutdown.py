@@ -1,9 +1,12 @@
 """A requested shutdown never turns a guest off, and leaves the role to Pacemaker again."""
 
+import asyncio
+
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
 from clusters.contract.backend import Refused
+from clusters.domain.messages import NOTHING, say
 from tests.backends.pacemaker.libvirt.real_tools import needs_tools
 from tests.backends.pacemaker.libvirt.repeating.interrupted_cluster import InterruptedCluster
 from tests.backends.pacemaker.libvirt.repeating.test_repeated_jobs import needs_pacemaker, web
@@ -44,3 +47,20 @@ async def test_such_a_guest_can_be_turned_off(cluster):
     cluster.libvirt.deaf.add("web")
     await cluster.complete(TurnOffMachine("web"))
     assert (cluster.libvirt.turned_off, target_role(cluster), cluster.is_watched("web")) == (["web"], "Stopped", True)
+
+
+async def test_a_console_that_stops_leaves_the_role_in_maintenance_for_the_next_one(cluster, monkeypatch):
+    asked = asyncio.Event()
+    monkeypatch.setattr(cluster.libvirt, "_shutdown", lambda name: asked.set())
+    job = asyncio.create_task(cluster.complete(ShutDownMachine("web")))
+    await asked.wait()
+    job.cancel()
+    await asyncio.gather(job, return_exceptions=True)
+    assert not cluster.is_watched("web")
+
+
+async def test_one_observation_that_cannot_be_trusted_leaves_no_maintenance(cluster, monkeypatch):
+    reasons = iter([NOTHING, say("no-quorum")])  # before and after the pause is written
+    monkeypatch.setattr(cluster, "why_untrusted", lambda: next(reasons, NOTHING))
+    await cluster.complete(ShutDownMachine("web"))
+    assert [key for key in cluster.tasks if "pause" in key] == ["op-1-part-pause-1"]

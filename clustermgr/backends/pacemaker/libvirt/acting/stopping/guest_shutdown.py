@@ -16,11 +16,13 @@ from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jo
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause, has_pause
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
+from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.commands import Command, StopRole
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import SUCCEEDED
 from vms.domain.commands import ShutDownMachine, TurnOffMachine
+from vms.domain.items import Power
 
 WAIT_MINUTES = 10  # Pacemaker does not restart or move the machine meanwhile
 ASK_EVERY_SECONDS = 30.0  # a guest that is still starting misses the request
@@ -57,6 +59,8 @@ async def _require_possible(key: str, command: ShutDownMachine, cluster: Managed
         return
     stop_role = StopRole(command.role)
     require(cluster.pacemaker.refusal(StopRole, stop_role.subject))
+    if sum(is_virtual_machine(member.agent) for member in start_stop.members(command.role, view)) > 1:
+        raise Refused(say("role-has-several-machines", role=command.role))  # Pacemaker would stop the others
     if can_have_side_effects(stop_role, view):
         now = cluster_time(view.monitor, wall_time())
         require(await cluster.pacemaker.harm_checks.against_command(stop_role, view, now))
@@ -68,7 +72,7 @@ async def stop(command: ShutDownMachine | TurnOffMachine, cluster: ManagedCluste
     libvirt cannot force a guest to shut down, so a forced shutdown is a normal one.
     """
     role = command.role
-    async with MonitoringPause(role, cluster, job):
+    async with MonitoringPause(role, cluster, job, outlasts_console=True):
         await _wait_until_off(role, "shutdown" if isinstance(command, ShutDownMachine) else "destroy", cluster, job)
         job.report()
         # Before the pause ends: otherwise Pacemaker would take the machine for failed, and start it again.
@@ -88,7 +92,9 @@ async def _wait_until_off(role: str, request: str, cluster: ManagedCluster, job:
         # If the pause ended because a node is slow to answer, Pacemaker would restart a guest that has just stopped.
         with contextlib.suppress(Unreachable):
             machine = cluster.machine(role)
-            if not await _is_running(machine):
+            if machine.vm.power in (Power.STARTING, Power.RESTORING):
+                job.report(cancellable=True)  # libvirt does not know it yet, but it is not off
+            elif not await _is_running(machine):
                 await job.next_observation()  # a migration may have been in progress when the pause began
                 if not await _is_running(cluster.machine(role)):
                     return
