@@ -11,6 +11,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.leaving_nodes import stops_cluster_together
 from clusters.domain.placement.other_machines import other_machines
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
 
@@ -21,7 +22,11 @@ def joint_effects(state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
     """Return that all roles stop if these nodes leave together, which the effects of no single one may say."""
     roles = (role for role in state.all(Role) if role.type not in INTERNAL_ROLES)
     stops = stops_cluster_together(state, [key.id for key in keys])
-    return (CLUSTER_STOPS,) if stops and any(role.state is not RoleState.OFFLINE for role in roles) else ()
+    return _losses(state) if stops and any(role.state is not RoleState.OFFLINE for role in roles) else ()
+
+
+def _losses(state: State) -> tuple[Message, ...]:
+    return (CLUSTER_STOPS, say("pool-stops-before-last-node")) if has_direct_storage(state) else (CLUSTER_STOPS,)
 
 
 def requested_together(state: State, commands: Sequence[Command]) -> list[Command]:
@@ -39,7 +44,7 @@ def is_cluster_stop(command: Command) -> bool:
 
 def stopped_cluster(command: StopNode | ShutDownNode, state: State) -> Iterator[CommandEffect]:
     if command.stops_cluster:
-        yield CommandEffect(Risk.INTERRUPTS, CLUSTER_STOPS)
+        yield from (CommandEffect(Risk.INTERRUPTS, loss) for loss in _losses(state))
 
 
 def stopped_other_machines(command: ShutDownNode, state: State) -> Iterator[CommandEffect]:

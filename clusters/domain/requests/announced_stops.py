@@ -117,7 +117,7 @@ def takes_turns(state: State, command: Command) -> bool:
 def against_leaving(state: State, command: Command, updating: Collection[str]) -> Message:
     """Return why a node must stay, or NOTHING. The `updating` ones can restart at any moment."""
     node = command.subject.id
-    if not takes_turns(state, command) or stops_cluster(state, node):
+    if not takes_turns(state, command) or is_cluster_stop(command) or stops_cluster(state, node):
         return NOTHING
     if (needed := _needed_by_pool(state, node)) or not updating:
         return needed

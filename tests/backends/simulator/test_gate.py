@@ -27,6 +27,7 @@ from vms.domain.hosted_machines import hosted_machines
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 HOUR_MS = 3_600_000
+POOL = "cluster profile=2022 nodes=4 witness=share\npool S2D\ncsv vol1 on=N1\nvm web on=N4 csv=vol1"
 DEPOT = """\
 cluster observed name=DEPOT profile=2022
 network lan
@@ -214,3 +215,11 @@ def test_a_disk_that_another_machine_has_is_not_deleted():
 def test_a_disk_that_another_machine_has_is_not_moved():
     engine, path = with_shared_disk()
     assert carry_out(engine, MoveStorage("web", "vol2")).message == say("hyperv-file-used-by", file=path, name="dc01")
+
+
+def test_all_nodes_of_a_pool_leave_after_a_warning():
+    engine = script_of(cluster=POOL).cluster
+    commands = requested_together(engine.state(), [ShutDownNode(node.id) for node in engine.facts.nodes()])
+    assert say("pool-stops-before-last-node") in effects_of(commands, engine.state())
+    _engine, tasks = at_once(engine, commands)
+    assert [task.phase for task in tasks] == [Phase.SUCCEEDED] * 4

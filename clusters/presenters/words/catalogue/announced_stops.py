@@ -10,6 +10,10 @@ ANNOUNCED_STOPS = {
         "The cluster has no quorum without these nodes, so all roles on all nodes stop. The nodes leave one after the "
         "other."
     ),
+    "pool-stops-before-last-node": lazy(
+        "The volumes of the storage pool can go offline while machines still run on other nodes. Shut the machines "
+        "down first, or choose Shut down cluster."
+    ),
     "other-machines-run": lazy(
         "Virtual machines outside the cluster run on %(node)s: %(machines)s. Shut them down first, or select “Stop "
         "machines outside the cluster” (in programs: stop_other_machines)."
