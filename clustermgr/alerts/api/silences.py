@@ -136,7 +136,7 @@ def _not_ended() -> QuerySet[Row]:
 def _require_right(caller: Caller, cluster: Cluster, node: str) -> None:
     """Raise Denied unless the caller may restart the node or, without a node, operate the whole cluster."""
     if node:
-        limits = frozenset(limit for limit in caller.audience.limits if limit[1].may_silence)
+        limits = frozenset(limit for limit in caller.audience.limits if not limit[1].is_from_1_2)
         audience = replace(caller.audience, limits=limits)
         permissions.require_action(audience, cluster, "restart-node", state_of(cluster), [Key("node", node)])
     else:

@@ -51,14 +51,14 @@ class Permit:
     """Actions within a limit. With `only_machines`, they are not for other roles that have the same actions.
 
     Without `may_destroy`, they are not permitted where their content or the state makes them destroy something.
-    With `may_silence`, the alerts of a node that may be restarted may also be silenced.
+    One that `is_from_1_2` cannot silence alerts, and is spared the conditions that later versions have added.
     """
 
     limit: Limit
     actions: frozenset[str]
     only_machines: bool = False
     may_destroy: bool = True
-    may_silence: bool = True
+    is_from_1_2: bool = False
 
     def covers(self, state: State, key: Key) -> bool:
         """Return whether the actions are permitted on the object now."""

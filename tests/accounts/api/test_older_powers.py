@@ -4,15 +4,19 @@ import pytest
 from django.urls import reverse
 
 from clusters.domain import codec
+from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.requests.rights import requests
+from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.requests.rights.releases import PRESENT, Release
 from clusters.domain.requests.scopes import Scope
 from clusters.models import ApiToken, ApprovalRule, Grant, LimitedPermission, Operation
+from clusters.presenters.current_state import state_of
 from tests.clusters.pages.limits.people import browser_of
 from tests.fixtures.api import user_with
 from tests.project.test_version import SECTIONS
 from tests.support.api_client import ApiClient
 from tests.support.responses import text
-from vms.domain.commands import CloneMachine
+from vms.domain.commands import CloneMachine, SetMachine
 
 ACTIONS = "clusters/ams/actions"
 CLONE = {"objects": ["DEV-03"], "clone_name": "DEV-04"}
@@ -89,3 +93,16 @@ def test_a_changed_right_keeps_its_version_unless_it_gets_another_role(superuser
     browser.post(reverse("access-change", args=["limited", old.pk]), sentence)
     changed = LimitedPermission.objects.get()
     assert (changed.release, changed.expires_at is None) == (release, False)
+
+
+@pytest.mark.parametrize(
+    ("release", "setting", "is_refused"),
+    [
+        (Release.V1_2, ("stop_action", "turn-off"), False),
+        (Release.V1_2, ("offline_action", "0"), True),
+        (Release.V1_3, ("stop_action", "turn-off"), True),
+    ],
+)
+def test_an_older_operator_of_machines_may_still_choose_the_stop_action(cluster, release, setting, is_refused):
+    rights = frozenset({permit_of(Limit(LimitKind.CLUSTER), ActionSet.OPERATE_MACHINES, release=release)})
+    assert bool(requests.refusal(rights, SetMachine("dc-01", (setting,)), state_of(cluster))) == is_refused

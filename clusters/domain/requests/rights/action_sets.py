@@ -78,7 +78,7 @@ def permit_of(limit: Limit, action_set: ActionSet, chosen: Iterable[str] = (), r
     only_machines = action_set in (ActionSet.USE, ActionSet.OPERATE_MACHINES)
     may_destroy = not only_machines or release is Release.V1_2
     actions = actions_of(action_set, limit.kind, chosen, release)
-    return Permit(limit, actions, only_machines, may_destroy, may_silence=release >= Release.V1_3)
+    return Permit(limit, actions, only_machines, may_destroy, is_from_1_2=release is Release.V1_2)
 
 
 def is_operator(kind: LimitKind, action_set: ActionSet) -> bool:

@@ -63,7 +63,8 @@ def _refusal_as(action: str, rights: frozenset[Permit], command: Command, state:
     destroying = frozenset(permit for permit in rights if permit.may_destroy)
     if permits.refusal(destroying, action, state, key) and immediate_risk(command, state) is Risk.DESTROYS:
         return say("destroying-not-permitted", why=to_parameter(immediate_effects([command], state)))
-    needs = reach.needs(command, state)
+    is_older = not permits.refusal(frozenset(permit for permit in rights if permit.is_from_1_2), action, state, key)
+    needs = (need for need in reach.needs(command, state) if not (is_older and need.spares_1_2))
     return next(
         (need.why for need in needs if permits.refusal(rights, need.action or action, state, need.key)), NOTHING
     )
