@@ -207,8 +207,7 @@ QUESTIONS: Table[str, QuestionText] = Table(
         "leaves_after": QuestionText(lazy("Failures on a node before the role moves")),
         "forgets_after_s": QuestionText(lazy("Clear failures after (seconds)")),
         "stop_other_machines": QuestionText(
-            lazy("Stop machines outside the cluster"),
-            none=lazy("Hyper-V saves them, shuts them down or turns them off, by their automatic stop action."),
+            lazy("Stop machines outside the cluster. Their automatic stop action may turn them off.")
         ),
         "assigned_vote": QuestionText(lazy("Assigned vote")),
         "site": QuestionText(lazy("Site, such as a building or a server room")),
