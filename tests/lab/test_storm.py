@@ -143,6 +143,16 @@ def test_a_machine_is_added_without_a_restart_while_its_former_node_has_no_pacem
     assert [operation["status"] for operation in pages.items("operations")[:2]] == ["succeeded"] * 2
 
 
+def test_a_new_offline_action_does_not_restart_a_machine_that_pacemaker_has_only_found(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    storm.take(lambda truth: steps.remove_and_add("db", truth))
+    storm.take(lambda _: steps.request("set-offline-action", "vm", "db", action="3"))
+    storm.take(lambda _: steps.request("live-migrate-best", "vm", "db"))
+    storm.take(lambda _: steps.request("set-offline-action", "vm", "db", action="2"))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert pages.items("operations")[0]["status"] == "succeeded"
+
+
 def test_a_machine_that_was_made_by_hand_is_tied_to_its_volume_by_a_repair(lab: Lab, pages: Pages) -> None:
     def warnings() -> list[str]:
         return [warning["code"] for warning in pages.call(f"machines/{world.FOREIGN}")["warnings"]]

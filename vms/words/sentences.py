@@ -72,6 +72,10 @@ REFUSALS = {
         "Pacemaker has not put %(role)s into maintenance, so the machine was not changed. Check whether one of its "
         "resources has its own attribute maintenance or is-managed."
     ),
+    "offline-action-would-restart": lazy(
+        "Pacemaker would restart %(role)s for this change, because it has not started the machine itself. Live migrate "
+        "the machine once, or change the offline action while it is off."
+    ),
     "guest-keeps-running": lazy(
         "The guest has not shut down within %(minutes)s minutes, and was not turned off. If it shuts down later, the "
         "cluster starts it again. Try again, or save the virtual machine or turn it off."

@@ -94,7 +94,7 @@ class Steps:
         text = f"again {first.text.rpartition(':')[0]}: {_outcome(results)}"
         return Step(text, first.may_stop, first.may_restart, first.may_delete)
 
-    def request(self, action: str, kind: str, name: str, **given: object) -> Step | None:
+    def request(self, action: str, kind: str, name: str, /, **given: object) -> Step | None:
         """Open the dialog of an action, and confirm it. Return None if it is not offered, or needs a typed answer."""
         offered = self._pages.offered(kind, name).get(action)
         answers = given or (self._answers(offered["questions"]) if offered else None)

@@ -117,7 +117,7 @@ def draft_commands(cib: str, commands: Iterable[Command], view: View, at: dateti
 
 
 def draft_programs(cib: str, programs: Iterable[Argv], view: View, at: datetime) -> Draft:
-    """Return the configuration after programs that change meta attributes or add constraints. Raises the same as
+    """Return the configuration after programs that change attributes or add constraints. Raises the same as
     `draft_commands`."""
     draft = draft_commands(cib, (), view, at)
     for argv in programs:
@@ -340,7 +340,11 @@ def _apply_program(argv: Argv, draft: Draft) -> None:
     if argv[0] == "crm_resource":
         options = {name: value for name, _, value in (argument.partition("=") for argument in argv)}
         name = options.get("--set-parameter") or options["--delete-parameter"]
-        _set_meta(options["--resource"], name, options.get("--parameter-value"), draft)
+        if "--meta" in options:
+            _set_meta(options["--resource"], name, options.get("--parameter-value"), draft)
+        else:
+            resource = _resource(options["--resource"], draft)
+            _set_pair(resource, "instance_attributes", name, options["--parameter-value"])
         return
     if "resources" in argv:
         return  # only display names of this console

@@ -64,7 +64,7 @@ def stop_attributes(definition: Definition | None, action: OfflineAction) -> dic
 
 
 def set_action(definition: Definition, action: OfflineAction) -> Argv:
-    """Return the command that changes the offline action. It restarts nothing."""
+    """Return the command that changes the offline action."""
     parameter = (f"--set-parameter={PARAMETER}", f"--parameter-value={WORDS[action]}")
     return ("crm_resource", f"--resource={definition.id}", *parameter)
 

@@ -3,20 +3,22 @@
 Pacemaker itself moves and stops the machines. If libvirt did, Pacemaker would start them a second time.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 
+from clustermgr.backends.pacemaker.acting import start_stop
 from clustermgr.backends.pacemaker.forecasting.drafts import Forget, MoveLive
 from clustermgr.backends.pacemaker.libvirt import offline
 from clustermgr.backends.pacemaker.libvirt.acting import membership
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import is_going_off
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import require
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import require, trusted_view
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveKind
+from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.errors import TransportError
 from clusters.domain.commands import Command, MoveRole, StopRole
@@ -84,6 +86,7 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
         require(refusal(commands.SetOfflineAction, role, cluster))
         assert definition is not None
         begin = (offline.set_action(definition, command.action),)
+        await _require_no_restart(role, begin, cluster)
         await cluster.start_operation(key, begin, partial(_is_set, role, command.action))
     else:
         raise Refused(say("not-with-pacemaker", command=command.name))
@@ -107,6 +110,17 @@ def as_cluster_command(command: Command) -> Command:
     if isinstance(command, commands.RemoveMachine):
         return Forget(command.role)
     return StopRole(command.subject.id) if type(command) in (*STOPS, commands.ShutDownMachine) else command
+
+
+async def _require_no_restart(role: str, programs: Sequence[Argv], cluster: PacemakerPort) -> None:
+    """Raise Refused if a new parameter would restart the machine.
+
+    Pacemaker may not know that the parameter can be reloaded, if it has found the machine running and never started it.
+    """
+    view = trusted_view(cluster)
+    if any(member.nodes for member in start_stop.members(role, view)):
+        reason = await cluster.harm_checks.against_programs(programs, view)
+        require(say("offline-action-would-restart", role=role) if reason.code == "would-restart-machines" else reason)
 
 
 def _is_set(role: str, action: OfflineAction, view: View) -> Task:
