@@ -3,6 +3,7 @@
 import json
 import re
 import tomllib
+from importlib import import_module
 
 from django.urls import get_resolver
 
@@ -17,7 +18,7 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.sheets import sheets
 from tests.released import test_names as names
-from tests.support.source_code import PRODUCT, ROOT
+from tests.support.source_code import PRODUCT, ROOT, modules
 
 OF = " | "
 """Between an address or a command, and one of its parts."""
@@ -60,7 +61,8 @@ def scenarios():
 
 
 def metrics():
-    for metric in vars(definitions).values():
+    declaring = (module.name for module in modules(*PRODUCT) if re.search(r"\bMetric\(", module.text))
+    for metric in (value for name in declaring for value in vars(import_module(name)).values()):
         if isinstance(metric, definitions.Metric):
             yield from (metric.name, *(f"{metric.name} {label}" for label in metric.labels))
 

@@ -45,7 +45,14 @@ REFUSALS = set(
     "needs-operator needs-whole-cluster action-not-permitted only-with-tag only-on-node only-for-machine "
     "only-for-machines outside-limits".split()
 )
-ANSWERS = {"priority": "1000", "action": "1", "tags": "", "volume": "csv-01", "memory_mb": "2048"}
+ANSWERS = {
+    "stop_other_machines": "off",
+    "priority": "1000",
+    "action": "1",
+    "tags": "",
+    "volume": "csv-01",
+    "memory_mb": "2048",
+}
 """Answers that affect no other objects. `tests/clusters/domain/actions/test_rights.py` has the others."""
 
 
