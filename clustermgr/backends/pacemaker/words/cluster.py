@@ -72,7 +72,7 @@ ROLES = {
     "resource-blocked": lazy("Blocked after a failure. %(cause)s Fix the cause, then clean up the failures."),
     "migration-blocked": lazy(
         "The live migration failed. The role still runs, but cannot move. %(cause)s Fix the cause, then clean up the "
-        "failures."
+        "failures. Until then, drain each node before you shut it down outside the console."
     ),
     "resource-blocked-now": lazy("%(role)s is blocked after a failure. Clean up its failures first."),
     "resource-failed-because": lazy("The resource failed. %(cause)s"),
