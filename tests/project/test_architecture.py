@@ -140,6 +140,16 @@ def test_packages_have_no_circular_imports() -> None:
     assert not _circular_imports(graph)
 
 
+def test_the_windows_backend_reads_the_time_in_one_place() -> None:
+    assert not [
+        f"{module.at(call)}: calls {name}"
+        for module in modules("clustermgr")
+        if within(module.name, "clustermgr.backends.windows") and not module.name.endswith(".clock")
+        for name, call in calls(module)
+        if name.startswith("time.") or name in ("monotonic", "datetime.now", "timezone.now")
+    ]
+
+
 def test_the_core_does_not_name_modules_of_other_apps() -> None:
     assert not [
         f"{module.at(node)}: names {node.value!r}"

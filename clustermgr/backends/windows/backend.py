@@ -1,11 +1,10 @@
 """The backend of Windows Server failover clusters."""
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable
-from datetime import UTC, datetime
 from typing import Protocol
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.executor import Acting, Executor
 from clustermgr.backends.windows.acting.limits import creates_program, limited, refusal
 from clustermgr.backends.windows.history.history import History
@@ -77,7 +76,7 @@ class Windows:
         self._limited = State(), State()  # the last state, and the same with its limits
         self._rights = KnownRights(account, self._renew_limits)
         self._refusing = RefusingNodes(account)
-        self._at = datetime.now(UTC)
+        self._at = clock.now()
 
     @property
     def node(self) -> str:
@@ -100,7 +99,7 @@ class Windows:
             tasks = await self._tasks(
                 executor
             )  # before the state, which must show the effects of those that have ended
-        self._has_state, self._at = True, max(self._at, datetime.now(UTC))
+        self._has_state, self._at = True, max(self._at, clock.now())
         sources = self._refusing.follow(observer.state, observer.sources(INTERVAL_SECONDS))
         snapshot, report = await observer.interpreter.report(cursor, self._at)
         transitions = executor.attribute(report.transitions, self._observed) if executor else report.transitions
@@ -199,7 +198,7 @@ class Windows:
             raise Unreachable(reason)
         if not observer.errors:  # the cluster has returned meanwhile, and tasks may have ended because of that
             return await self.observe(cursor)
-        self._has_state, self._at = True, max(self._at, datetime.now(UTC))
+        self._has_state, self._at = True, max(self._at, clock.now())
         state = during_outage(self._with_limits(observer.state), observer.errors, reason)
         sources = (Source(MAIN_SOURCE, None, reason),)
         return Observation(
@@ -255,11 +254,11 @@ class Windows:
 
     async def _wait_for_reads(self, observer: Observer) -> None:
         """Wait until all is read, for a limited time. A failure ends this only when the nodes were tried again."""
-        began = time.monotonic()
+        began = clock.monotonic()
         observing = self._observing
         end = began + self._timing.start_s
-        while observing and not observing.done() and not observer.is_idle and time.monotonic() < end:
+        while observing and not observing.done() and not observer.is_idle and clock.monotonic() < end:
             # Ever longer pauses: after a start of the console, all its clusters wait here at the same time.
-            await asyncio.wait([observing], timeout=min(0.02 + (time.monotonic() - began) / 10, 0.5))
+            await asyncio.wait([observing], timeout=min(0.02 + (clock.monotonic() - began) / 10, 0.5))
         if observing and observing.done() and not observing.cancelled():
             await self._started("")

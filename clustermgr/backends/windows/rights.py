@@ -1,10 +1,10 @@
 """Finds out what the console's account may do, with calls that change nothing."""
 
 import asyncio
-import time
 from collections.abc import Callable
 from enum import StrEnum
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.endpoint.roles import ACCOUNT_MARK, PROGRAMS_MARK
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.remoting.account import Account
@@ -81,7 +81,7 @@ class KnownRights:
 
     def refresh(self, address: Address | None) -> None:
         """Begin a test on this node if one is due."""
-        if address and time.monotonic() >= self._due and (self._testing is None or self._testing.done()):
+        if address and clock.monotonic() >= self._due and (self._testing is None or self._testing.done()):
             self._testing = asyncio.create_task(self._test(address))
 
     async def wait(self, seconds: float) -> None:
@@ -98,7 +98,7 @@ class KnownRights:
             await asyncio.gather(testing, return_exceptions=True)
 
     async def _test(self, address: Address) -> None:
-        self._due = time.monotonic() + RETRY_SECONDS
+        self._due = clock.monotonic() + RETRY_SECONDS
         try:
             async with short_session(address, self._account, defers_module=True) as session:
                 has_endpoint = bool(self._account.settings.endpoint)
@@ -108,7 +108,7 @@ class KnownRights:
             return  # the reads of the cluster report why a node cannot be used
         if found is Rights.READ_ACCESS and self._account.settings.assumes_full_access:
             found = Rights.UNKNOWN  # Windows decides about each action
-        self._due = time.monotonic() + REFRESH_SECONDS
+        self._due = clock.monotonic() + REFRESH_SECONDS
         if (found, against_hops) != (self.rights, self.against_hops):
             self.rights = found
             self.against_hops = against_hops

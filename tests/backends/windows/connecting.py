@@ -2,9 +2,8 @@
 
 import asyncio
 import threading
-import time
-from contextlib import suppress
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.remoting.account import Account
@@ -37,7 +36,7 @@ class StoredPassword:
         return self.password
 
     async def mark_refused(self, name, password):
-        self.change(password, lambda found: found.refused("", time.time()))
+        self.change(password, lambda found: found.refused("", clock.now().timestamp()))
 
     def refused_password(self):
         return self.password
@@ -62,7 +61,6 @@ class StoredPassword:
 async def until(condition):
     """Return the first true result of a condition that other threads fulfil."""
     async with asyncio.timeout(PATIENCE_SECONDS):
-        while not (result := condition()):
-            with suppress(TimeoutError):
-                await asyncio.wait_for(asyncio.Event().wait(), 0.01)
+        while not (result := condition()):  # noqa: ASYNC110 nothing announces it
+            await asyncio.sleep(0.01)
         return result

@@ -2,14 +2,13 @@
 
 import asyncio
 import logging
-import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from itertools import groupby
 
 from clustermgr.backends.answer_file import no_password
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.endings import Ended
 from clustermgr.backends.windows.acting.handlers import Handlers
 from clustermgr.backends.windows.acting.inspector import Inspector
@@ -67,13 +66,13 @@ class Executor:
         self._running: dict[str, asyncio.Task[None]] = {}
         self._loading = asyncio.Lock()
         self._is_loaded = False
-        self._cleaned_at = time.monotonic()
+        self._cleaned_at = clock.monotonic()
 
     def knows(self, key: str) -> bool:
         return key in self._jobs
 
     async def tasks(self) -> dict[str, Task]:
-        if self._jobs and time.monotonic() - self._cleaned_at > CLEAN_UP_SECONDS:
+        if self._jobs and clock.monotonic() - self._cleaned_at > CLEAN_UP_SECONDS:
             await self._forget_ended()
         return {key: job.task for key, job in self._jobs.items()}
 
@@ -136,7 +135,7 @@ class Executor:
         except (TypeError, ValueError):
             self._add(operation.key, operation.command, Journal()).end(Phase.UNKNOWN, say("outcome-unknown"))
             return
-        if operation.is_overdue or (operation.deadline is not None and operation.deadline <= datetime.now(UTC)):
+        if operation.is_overdue or (operation.deadline is not None and operation.deadline <= clock.now()):
             job.against_calls = say("windows-interrupted-too-long")
         job.against_calls = job.against_calls if self._may_send else say("windows-made-read-only")
         if job.journal.end:
@@ -174,7 +173,7 @@ class Executor:
 
     async def _forget_ended(self) -> None:
         """Forget the operations whose end the controller has stored, also those that it has given up."""
-        self._cleaned_at, known = time.monotonic(), set(self._jobs)
+        self._cleaned_at, known = clock.monotonic(), set(self._jobs)
         for key in known.difference(await self._store.delete_ended()):
             self._jobs.pop(key, None)
             if task := self._running.get(key):

@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.journal import Journal, Store, restored, storable
 from clusters.domain.commands import Command
@@ -37,7 +38,7 @@ class Job:
         self._before_turn: Task | None = None
         self._cancellable_blocks = 0
         self._sent_at = datetime.min.replace(tzinfo=UTC) if self.has_begun else NEVER  # of its first call
-        self._ended_at = datetime.now(UTC) if journal.end else NEVER
+        self._ended_at = clock.now() if journal.end else NEVER
         if journal.is_cancel_requested:
             self.cancel_requested.set()
 
@@ -73,7 +74,7 @@ class Job:
         if is_sent and self.against_calls and not self.journal.is_cancel_requested:
             raise Failed(self.against_calls)
         sent = self.journal.sent
-        self._sent_at = min(self._sent_at, datetime.now(UTC))
+        self._sent_at = min(self._sent_at, clock.now())
         sent[call] = sent.get(call, 0) + (1 if is_sent else -1)
         if not sent[call]:
             del sent[call]
@@ -97,7 +98,7 @@ class Job:
             self._cancellable_blocks -= 1
 
     def end(self, phase: Phase, message: Message) -> None:
-        self.journal.end, self._ended_at = storable((phase, message)), datetime.now(UTC)
+        self.journal.end, self._ended_at = storable((phase, message)), clock.now()
         self.has_looked.set()
         self._changed()
 

@@ -1,13 +1,12 @@
 """The steps that a procedure can take. Each has a name, which is unique within its command."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection
 from contextlib import asynccontextmanager, suppress
-from datetime import UTC, datetime
 from functools import partial
 from typing import Any, TypeVar, cast
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call
 from clustermgr.backends.windows.acting.checks import Check, Found, View, existing
 from clustermgr.backends.windows.acting.endings import Declined, Ended, Failed, Unknown, Unread
@@ -61,7 +60,7 @@ class Run:
         self._inspector = inspector
         self._sender = sender
         self._timing = timing
-        self._called_at = time.monotonic()
+        self._called_at = clock.monotonic()
 
     @property
     def state(self) -> State:
@@ -226,7 +225,7 @@ class Run:
             except _OldProof:
                 continue
             except Unanswered:
-                self._called_at = time.monotonic()
+                self._called_at = clock.monotonic()
             except Lost as error:
                 failures += 1
                 self._give_up_if_unreachable(error.message, failures, may_have_arrived=bool(tries))
@@ -244,7 +243,7 @@ class Run:
 
     async def _try(self, name: str, call: Call, begun_before: Check[Any] | None) -> tuple[str, Any]:
         async def note(is_sent: bool) -> None:
-            if is_sent and proven_at and datetime.now(UTC) - proven_at > FRESH_FOR:
+            if is_sent and proven_at and clock.now() - proven_at > FRESH_FOR:
                 raise _OldProof
             await self._job.note_sending(name, is_sent)
 
@@ -265,7 +264,7 @@ class Run:
             if error.win32 != QUEUED:
                 return "", (explain(error, self._job.command, self.state), error.error_id, error.win32)
         finally:
-            self._called_at = time.monotonic()
+            self._called_at = clock.monotonic()
         identity = str(_properties(output[0]).get("Id") or "") if output else ""
         return guid(identity) or identity, None
 
@@ -289,16 +288,16 @@ class Run:
 
     async def _until(self, check: Check[T], limit_s: float = float("inf")) -> T:
         """Return the first true result; after the limit any result. Changes of the state are checked immediately."""
-        end = time.monotonic() + limit_s
+        end = clock.monotonic() + limit_s
         pause_s = self._timing.check_s
         while True:
-            began = time.monotonic()
+            began = clock.monotonic()
             view = await self._look(check)
-            took_s = time.monotonic() - began
-            next_read = time.monotonic() + max(pause_s, took_s)
+            took_s = clock.monotonic() - began
+            next_read = clock.monotonic() + max(pause_s, took_s)
             pace = self._inspector.pace(view.state, took_s) if check.without_cluster and view.is_late else None
             while not (result := check.result(view)) and began < end:
-                left_s = next_read - time.monotonic()
+                left_s = next_read - clock.monotonic()
                 if left_s <= 0 and not (pace and pace.may_rest()):
                     break
                 self._job.has_looked.set()
@@ -309,7 +308,7 @@ class Run:
             pause_s = min(1.5 * pause_s, self._timing.longest_check_s)
 
     async def _look(self, check: Check[Any]) -> View:
-        waited_s = time.monotonic() - self._called_at
+        waited_s = clock.monotonic() - self._called_at
         is_late = waited_s >= self._timing.begin_s
         is_overdue = is_late and waited_s >= self._timing.no_effect_s
         if check.without_cluster:

@@ -1,7 +1,6 @@
 """When a procedure that waits for a node reads the whole cluster again."""
 
-from time import monotonic
-
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
 from clusters.domain.state import State
@@ -15,10 +14,12 @@ class SearchPace:
     def __init__(self, observer: Observer, timing: Timing, seen: State, took_s: float) -> None:
         self._observer = observer
         self._nodes = _nodes(seen)
-        self._end = monotonic() + min(took_s / timing.share_of_time, MAX_CHECKS * timing.longest_check_s)
+        self._end = clock.monotonic() + min(took_s / timing.share_of_time, MAX_CHECKS * timing.longest_check_s)
 
     def may_rest(self) -> bool:
-        return monotonic() < self._end and self._observer.is_notified and _nodes(self._observer.state) == self._nodes
+        return (
+            clock.monotonic() < self._end and self._observer.is_notified and _nodes(self._observer.state) == self._nodes
+        )
 
 
 def _nodes(state: State) -> list[object]:

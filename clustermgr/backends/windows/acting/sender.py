@@ -1,12 +1,12 @@
 """Brings a call to the right node, and says whether it may have been carried out."""
 
 import asyncio
-import time
 from collections import defaultdict
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from typing import Any
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import SHORT_SECONDS, Call
 from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Failed
@@ -109,7 +109,7 @@ class Sender:
     @asynccontextmanager
     async def _session(self, address: Address, *, is_long: bool) -> AsyncIterator[Session]:
         """Wait for a free session. If the node fails meanwhile, the calls in its queue do not each wait for it."""
-        queued_at = time.monotonic()
+        queued_at = clock.monotonic()
         is_open = False
         async with (self._long if is_long else self._short)[address]:
             if (failure := self._failures.get(address)) and failure[0] > queued_at:
@@ -120,7 +120,7 @@ class Sender:
                     yield session
             except RemotingError as error:
                 if not is_open:
-                    self._failures[address] = time.monotonic(), error
+                    self._failures[address] = clock.monotonic(), error
                 raise
 
     def _addresses(self, call: Call, state: State) -> list[Address]:

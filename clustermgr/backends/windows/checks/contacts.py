@@ -5,8 +5,8 @@ import re
 import socket
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from datetime import UTC, datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.remoting import certificates
 from clustermgr.backends.windows.remoting.causes import failure, shortened
@@ -64,7 +64,7 @@ def _described(shown: certificates.Certificate, address: Address) -> NodeContact
         _name(shown.subject), _name(shown.issuer), shown.valid_until, shown.thumbprint.lower(), shown.fingerprint,
         is_signed=not shown.objection,
     )  # fmt: skip
-    now = datetime.now(UTC)
+    now = clock.now()
     node = address.name
     if shown.fingerprint == address.fingerprint or shown.valid_from <= now <= shown.valid_until:
         return NodeContact(certificate)

@@ -1,8 +1,9 @@
 """The tests of a node in their order, and the test to which a failure belongs."""
 
 from collections.abc import Iterable
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
+from clustermgr.backends.windows import clock
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.member_checks import Certificate
 from clusters.domain.messages import Message, say
@@ -51,7 +52,7 @@ def of_certificate(certificate: Certificate | None, node: str) -> AccessFinding:
     """Return the result for a trusted certificate, or for HTTP."""
     if certificate is None:
         return AccessFinding(CERTIFICATE, AccessVerdict.SKIPPED, say("check-http"))
-    left = certificate.expires - datetime.now(UTC)
+    left = certificate.expires - clock.now()
     day = certificate.expires.date()
     if left < timedelta(0):
         return AccessFinding(CERTIFICATE, AccessVerdict.WARNING, say("check-certificate-expired", node=node, day=day))

@@ -2,8 +2,9 @@
 
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.limits import OF_READERS
 from clustermgr.backends.windows.checks.completeness import LIMIT_SECONDS, Completeness
 from clustermgr.backends.windows.checks.environment import environment
@@ -40,7 +41,7 @@ class Reading:
     async def findings(self, session: Session) -> AsyncIterator[AccessFinding]:
         """Yield the results. They end early if the cluster cannot be read, or the session is lost."""
         node = session.address.name
-        began = datetime.now(UTC)
+        began = clock.now()
         try:
             tables = await self._read_cluster(session)
         except RemotingError as error:
@@ -51,7 +52,7 @@ class Reading:
             return
         if self.snapshot:
             yield AccessFinding(CLUSTER, AccessVerdict.WELL)
-        yield _clock(tables, node, began, datetime.now(UTC))
+        yield _clock(tables, node, began, clock.now())
         yield (identity := self._identity(tables, session))
         if identity.verdict is AccessVerdict.WELL:
             self.snapshot = self.snapshot or tables

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 from math import inf
-from time import monotonic
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.notifications import NODE
 from clustermgr.backends.windows.reads import Part, Reply
 from clustermgr.backends.windows.tables import Row, rows_of
@@ -28,13 +28,13 @@ class Delivery:
 
     def begin(self) -> None:
         """Note a new subscription. Earlier changes need no notification."""
-        self._since = monotonic()
+        self._since = clock.monotonic()
         self._positions, self._heard_at, self._awaited = {}, {}, {}
 
     def hear(self, events: Iterable[Row]) -> None:
         for event in events:
             for name in filter(None, (event.get("EventObjectName"), event.get("EventGroup"))):
-                self._heard_at[str(name).casefold()] = monotonic()
+                self._heard_at[str(name).casefold()] = clock.monotonic()
                 self._awaited.pop(str(name).casefold(), None)
 
     def is_unread(self, difference: Row) -> bool:

@@ -1,8 +1,8 @@
 """The age of the data of a Windows cluster. A heartbeat proves that it is current only if no change is unread."""
 
-from datetime import UTC, datetime, timedelta
-from time import monotonic
+from datetime import datetime, timedelta
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.reads import Part
 
 
@@ -11,19 +11,19 @@ class Freshness:
 
     def __init__(self) -> None:
         self.known_until: float | None = None
-        self.sign_of_life = monotonic()
+        self.sign_of_life = clock.monotonic()
         self._unread: dict[Part, tuple[float, float]] = {}  # the first and the last announcement
 
     @property
     def seen_at(self) -> datetime | None:
         if self.known_until is None:
             return None
-        return datetime.now(UTC) - timedelta(seconds=monotonic() - self.known_until)
+        return clock.now() - timedelta(seconds=clock.monotonic() - self.known_until)
 
     def announce(self, part: Part) -> None:
         """Note a change that only a read of this part shows."""
         if part in (Part.CLUSTER, Part.GROUPS):
-            now = monotonic()
+            now = clock.monotonic()
             self._unread[part] = self._unread.get(part, (now,))[0], now
 
     def give_up_groups(self) -> None:
@@ -34,7 +34,7 @@ class Freshness:
 
     def confirm(self, part: Part, began: float) -> None:
         """Note a read that began at this time."""
-        self.sign_of_life = monotonic()
+        self.sign_of_life = clock.monotonic()
         for covered in self._unread.keys() & {part, Part.GROUPS if part is Part.CLUSTER else part}:
             first, last = self._unread.pop(covered)
             if last > began:
@@ -44,7 +44,7 @@ class Freshness:
 
     def beat(self) -> None:
         """Note a heartbeat of the watch: all changes until now were announced."""
-        self.sign_of_life = now = monotonic()
+        self.sign_of_life = now = clock.monotonic()
         if self.known_until is not None:
             oldest_unread = min((first for first, _ in self._unread.values()), default=now)
             self.known_until = max(self.known_until, oldest_unread)

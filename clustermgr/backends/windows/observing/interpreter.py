@@ -3,8 +3,9 @@
 import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
+from datetime import datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.history.history import History
 from clustermgr.backends.windows.history.journal import HistoryReport
 from clustermgr.backends.windows.mirror import Mirror, Snapshot
@@ -130,7 +131,7 @@ class Interpreter:
         before = self.snapshot
         read = self._mirror.snapshot()
         state = self._history.complete(self._checked.added_to(self._moving.added_to(read.state)))
-        planned += self._history.see(state, datetime.now(UTC))
+        planned += self._history.see(state, clock.now())
         self.snapshot = replace(read, state=state)
         has_events = any(isinstance(news, Reply) and rows_of(news.tables, "log") for news in batch)
         has_cluster = any(isinstance(news, Reply) and news.read.part is Part.CLUSTER for news in batch)

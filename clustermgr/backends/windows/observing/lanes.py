@@ -2,10 +2,10 @@
 
 import asyncio
 import math
-import time
 from collections.abc import Awaitable, Callable, Collection, Iterator
 from contextlib import suppress
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.timetable import Lane, Timetable, lane_of
 from clustermgr.backends.windows.reads import Part, Read
 
@@ -28,11 +28,11 @@ class Lanes:
         self._changed = asyncio.Event()
 
     def plan(self, read: Read, after_s: float = 0.0) -> None:
-        self.timetable.add(read, time.monotonic() + after_s)
+        self.timetable.add(read, clock.monotonic() + after_s)
         self._changed.set()
 
     def pause(self, lane: Lane, seconds: float) -> None:
-        self.timetable.pause(lane, time.monotonic() + seconds)
+        self.timetable.pause(lane, clock.monotonic() + seconds)
 
     def resume(self, read: Read) -> None:
         """Plan a read for now, also if its lane is paused."""
@@ -41,7 +41,7 @@ class Lanes:
 
     def is_idle(self, for_s: float) -> bool:
         """Return whether no read runs, and none begins within this time."""
-        now = time.monotonic()
+        now = clock.monotonic()
         awaited = any(lane != POOL_DISKS or now - self._began[lane] < SLOW_SECONDS for lane in self._running)
         return not awaited and all(at > now + for_s for _, at in self._waiting())
 
@@ -62,8 +62,8 @@ class Lanes:
             while True:
                 self._changed.clear()
                 lane, at = min(self._waiting(), key=lambda entry: entry[1], default=(CLUSTER, math.inf))
-                if (wait_s := at - time.monotonic()) <= 0:
-                    self._began[lane] = time.monotonic()
+                if (wait_s := at - clock.monotonic()) <= 0:
+                    self._began[lane] = clock.monotonic()
                     self._running[lane] = tasks.create_task(self._work(lane))
                     self._running[lane].add_done_callback(self._release)
                     continue
@@ -80,7 +80,7 @@ class Lanes:
 
     async def _work(self, lane: Lane) -> None:
         for _ in range(MAX_IN_A_ROW if lane.node else 1):
-            if read := self.timetable.take(lane, time.monotonic()):
+            if read := self.timetable.take(lane, clock.monotonic()):
                 await self._carry_out(read)
 
     def _release(self, ended: asyncio.Task[None]) -> None:

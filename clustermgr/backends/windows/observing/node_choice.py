@@ -2,9 +2,9 @@
 
 import asyncio
 import math
-import time
 from collections.abc import Collection
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.timing import LIMITS_SECONDS
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Part, Read
@@ -34,7 +34,7 @@ class NodeChoice:
 
     def candidates(self) -> list[Address]:
         """Return all nodes, the best first."""
-        recently = time.monotonic() - AVOID_SECONDS
+        recently = clock.monotonic() - AVOID_SECONDS
 
         def rank(address: Address) -> tuple[float, bool, bool]:
             failed_at = max(self._failed_at.get(address, -math.inf), recently)
@@ -43,7 +43,7 @@ class NodeChoice:
         return sorted(self._nodes, key=rank)
 
     def avoid(self, address: Address) -> None:
-        self._failed_at[address] = time.monotonic()
+        self._failed_at[address] = clock.monotonic()
 
     def reason(self) -> Message:
         """Return why no node has returned a read."""
@@ -71,7 +71,7 @@ class NodeChoice:
             while waiting or tries:
                 if waiting and len(tries) < MAX_TRIES and self._are_slow(tries.values()):
                     address = waiting.pop(0)
-                    tries[asyncio.create_task(self._read(address))] = address, time.monotonic()
+                    tries[asyncio.create_task(self._read(address))] = address, clock.monotonic()
                 done, _ = await asyncio.wait(tries, timeout=0.1, return_when=asyncio.FIRST_COMPLETED)
                 for task in done:
                     address, began = tries.pop(task)
@@ -103,11 +103,11 @@ class NodeChoice:
         slow on every node: each further try waits longer."""
         responding = [began for address, began in tries if not self._pool.is_late(address)]
         expected_s = self._pool.patience_s + 2 * self.took_s * 3 ** (len(responding) - 1)
-        return all(time.monotonic() - began > expected_s for began in responding)
+        return all(clock.monotonic() - began > expected_s for began in responding)
 
     def _choose(self, address: Address, began: float, slower: list[Address]) -> None:
         self.current = self._pool.kept = address
-        self.took_s = time.monotonic() - began
+        self.took_s = clock.monotonic() - began
         self.errors.clear()
         self._failed_at.pop(address, None)
         for other in slower:

@@ -2,10 +2,10 @@
 
 import asyncio
 import math
-import time
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.history.history import History
 from clustermgr.backends.windows.mirror import Mirror
 from clustermgr.backends.windows.observing.interpreter import Interpreter, Missed, Result, Stopped
@@ -84,7 +84,7 @@ class Observer:
     @property
     def failure(self) -> Message:
         """Why the cluster cannot be read, or NOTHING."""
-        silence_s = time.monotonic() - max(self._reader.freshness.sign_of_life, self._reading_since)
+        silence_s = clock.monotonic() - max(self._reader.freshness.sign_of_life, self._reading_since)
         expected_s = self._timing.unreachable_s + (self._poll_s() if self.node and not self.is_notified else 0)
         is_gone = silence_s > expected_s and not self._is_stopped and not self._pool.is_receiving()
         return self._failure or self._unreadable or (self._reader.choice.reason() if is_gone else NOTHING)
@@ -130,7 +130,7 @@ class Observer:
 
     async def search(self) -> Errors:
         """Read the cluster now. Return no errors when the state contains the reply, or else those of all nodes."""
-        asked = time.monotonic()
+        asked = clock.monotonic()
         self._reader.lanes.plan(Read(Part.CLUSTER))
         while self._search_began < asked:
             await self._search_ended.wait()
@@ -143,7 +143,7 @@ class Observer:
         return self._reader.choice.candidates()
 
     def _begin_reading(self) -> None:
-        self._reading_since = time.monotonic()
+        self._reading_since = clock.monotonic()
         self._begin(self._reader.lanes.run())
         self._begin(self.updating.run())
 
@@ -198,9 +198,9 @@ class Observer:
     async def _follow(self, watch: Watch) -> None:
         if self._short_watches > 1:  # each new watch costs complete reads
             await asyncio.sleep(self._timing.retry_after_s(self._short_watches))
-        began = time.monotonic()
+        began = clock.monotonic()
         await watch.run()
-        self._short_watches = self._short_watches + 1 if time.monotonic() - began < SHORT_WATCH_SECONDS else 0
+        self._short_watches = self._short_watches + 1 if clock.monotonic() - began < SHORT_WATCH_SECONDS else 0
         self._watch = self._watching = None
         self._reader.choice.avoid(watch.address)
         self._reader.lanes.cancel_cluster_reads()

@@ -1,9 +1,9 @@
 """Whether the storage pools are read, and on which node."""
 
 import math
-import time
 from collections.abc import Iterable
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.node_choice import NodeChoice
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
@@ -27,10 +27,10 @@ class PoolNodeChoice:
         self._avoided_at: dict[str, float] = {}
 
     def avoid(self, nodes: Iterable[str]) -> None:
-        self._avoided_at |= dict.fromkeys(map(str.casefold, nodes), time.monotonic())
+        self._avoided_at |= dict.fromkeys(map(str.casefold, nodes), clock.monotonic())
 
     def best(self) -> Address | None:
-        recently = time.monotonic() - AVOID_SECONDS
+        recently = clock.monotonic() - AVOID_SECONDS
 
         def avoided_at(address: Address) -> float:
             return max(self._avoided_at.get(address.name.casefold(), -math.inf), recently)

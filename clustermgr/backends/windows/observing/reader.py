@@ -1,13 +1,12 @@
 """Carries out the reads of one cluster, passes their replies on, and plans each regular read again."""
 
 import asyncio
-import time
 from collections import Counter
 from collections.abc import Callable, Iterable
 from contextlib import nullcontext, suppress
-from datetime import UTC, datetime
 from itertools import count
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.delivery import Delivery
 from clustermgr.backends.windows.observing.first_reads import first_read_turn
 from clustermgr.backends.windows.observing.freshness import Freshness
@@ -87,7 +86,7 @@ class Reader:
         """Use no reads of single roles until the next complete read: they would fail over before their node is down."""
         if self._node_changed_at is None:
             self.lanes.pause(CLUSTER, 0)
-        self._node_changed_at = time.monotonic()
+        self._node_changed_at = clock.monotonic()
 
     async def prepare_for_changes(self, address: Address) -> None:
         """Open the session for changed roles before the first notification, because that takes a second."""
@@ -115,10 +114,10 @@ class Reader:
     async def _read_cluster(self) -> None:
         read = Read(Part.CLUSTER)
         order = next(self._order)
-        began = time.monotonic()
+        began = clock.monotonic()
         tables = await self.choice.read_cluster()
         if tables is not None and self.choice.current:
-            self._accept(Reply(read, tables, order, datetime.now(UTC)), self.choice.current.name, began)
+            self._accept(Reply(read, tables, order, clock.now()), self.choice.current.name, began)
             if self._node_changed_at is not None and self._node_changed_at < began:
                 self._node_changed_at = None
                 self.lanes.plan(CHANGED_GROUPS)
@@ -159,7 +158,7 @@ class Reader:
             limit_s = LIMITS_SECONDS.get(read.part, DEFAULT_LIMIT_SECONDS)
             is_first = read.node and read.part in self._timing.intervals_s and _source(read) not in self._took_s
             async with first_read_turn() if is_first else nullcontext():
-                began = time.monotonic()
+                began = clock.monotonic()
                 tables = await self._pool.read(address, read, limit_s, line)
         except RemotingError as error:
             if address and read.part in OF_POOLS:
@@ -176,11 +175,11 @@ class Reader:
             if read.part is Part.GROUPS and self._node_changed_at is not None:
                 self._groups.update(read.groups)
                 return
-            self._accept(Reply(read, tables, order, datetime.now(UTC)), address.name, began)
+            self._accept(Reply(read, tables, order, clock.now()), address.name, began)
 
     def _accept(self, reply: Reply, node: str, began: float) -> None:
         read = reply.read
-        took_s = time.monotonic() - began
+        took_s = clock.monotonic() - began
         self._interpreter.add(reply)
         self.delivery.compare(reply, began)
         self.requests.answer(read, reply.order, reply)

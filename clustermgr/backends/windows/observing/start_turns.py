@@ -5,9 +5,10 @@ opened and reads repeated in vain, and no cluster is stored until nearly all are
 """
 
 import asyncio
-import time
 from collections.abc import Callable
 from weakref import WeakValueDictionary
+
+from clustermgr.backends.windows import clock
 
 MAX_CLUSTERS = 2
 TURN_SECONDS = 3.0  # a large cluster holds up the next one no longer
@@ -21,14 +22,14 @@ async def start_in_turn(begin: Callable[[], None], is_read: Callable[[], bool]) 
     """Call `begin` when it is the turn of this cluster, and return when the next one may begin."""
     async with _turns.setdefault(asyncio.get_running_loop(), asyncio.Semaphore(MAX_CLUSTERS)):
         begin()
-        end = time.monotonic() + TURN_SECONDS
-        while not is_read() and time.monotonic() < end:
+        end = clock.monotonic() + TURN_SECONDS
+        while not is_read() and clock.monotonic() < end:
             if await _processor_share() < BUSY_SHARE:
                 return
 
 
 async def _processor_share() -> float:
-    began = time.monotonic()
-    used_s = time.process_time()
+    began = clock.monotonic()
+    used_s = clock.processor_time()
     await asyncio.sleep(LOOK_SECONDS)
-    return (time.process_time() - used_s) / (time.monotonic() - began)
+    return (clock.processor_time() - used_s) / (clock.monotonic() - began)

@@ -4,9 +4,10 @@ import asyncio
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing.interpreter import Interpreter
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.options import Address
@@ -109,9 +110,9 @@ class UpdatingReader:
     async def _read_run(self) -> Updating:
         try:
             output = await self._call(RUN)
-            return run_in(output, datetime.now(UTC))
+            return run_in(output, clock.now())
         except (RemotingError, ValueError) as error:
-            return self._failed(_reason(error), datetime.now(UTC))
+            return self._failed(_reason(error), clock.now())
 
     def _failed(self, reason: Message, now: datetime) -> Updating:
         known = self._known or Updating(now)

@@ -3,9 +3,9 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
 from typing import TypeVar
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.endings import Cancelled, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.observing.timing import DEFAULT_LIMIT_SECONDS
@@ -34,8 +34,8 @@ async def wait_for_backups(run: Run, read: Callable[[], Awaitable[T]], find: Fin
     """
     result = await read()
     while roles := find(run.state):
-        since = run.remember(SINCE, lambda: datetime.now(UTC))
-        if datetime.now(UTC) - since >= backups.MAX_WAIT:
+        since = run.remember(SINCE, clock.now)
+        if clock.now() - since >= backups.MAX_WAIT:
             run.forget(SINCE)
             raise Failed(backups.waited_in_vain(roles))
         await run.save()

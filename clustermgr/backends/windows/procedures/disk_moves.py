@@ -1,8 +1,9 @@
 """Changes the coordinator of a shared volume, or the owner node of the group that has a disk."""
 
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Failed
@@ -70,7 +71,7 @@ async def _refuse_backups(run: Run, volume: str) -> datetime:
     if unread:
         raise Failed(say("volume-backups-unread", nodes=",".join(unread)))
     refuse(unread_state)
-    return datetime.now(UTC)
+    return clock.now()
 
 
 def _target(state: State, disk: Disk, chosen: str) -> Node:

@@ -4,8 +4,9 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call
 from clustermgr.backends.windows.acting.checks import read_on
 from clustermgr.backends.windows.acting.endings import Declined, Unread
@@ -45,7 +46,7 @@ async def inventories(run: Run, nodes: Collection[str], *, are_outside: bool = F
     for _ in range(TRIES):
         responding = await _ask_all(run, nodes, Part.LOCAL_MACHINES, _query)
         settings = await _ask_all(run, responding, Part.HOST, way)
-        asked_at = datetime.now(UTC)
+        asked_at = clock.now()
         states = await _ask_all(run, responding, Part.LOCAL_MACHINES, way)
         parts = {node: _inventory(run, settings.get(node), answer, asked_at) for node, answer in states.items()}
         found = {node: inventory for node, inventory in parts.items() if inventory}
@@ -79,7 +80,7 @@ async def _query(run: Run, node: str, part: Part, machine: str = "") -> TableAns
     with suppress(Declined, Unread, Malformed):
         outputs = await run.query(Call((read.step,), node=node))
         tables = parse_tables(str(output.get("Value")) for output in outputs)
-        return TableAnswer(Reply(read, tables, 0, datetime.now(UTC)))
+        return TableAnswer(Reply(read, tables, 0, clock.now()))
     return None
 
 

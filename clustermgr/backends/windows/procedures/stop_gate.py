@@ -1,12 +1,12 @@
 """The gate before calls that can stop a machine as a side effect."""
 
-import time
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, found, step
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
@@ -62,12 +62,12 @@ async def _wait_for_turn(run: Run, node: str, announced: frozenset[str]) -> list
     Hyper-V does not show a machine that is about to start, so this also waits for roles that are arriving.
     """
     until = 0.0
-    while (earlier := run.steps_of_others(TURN, until=LEFT)) or (time.monotonic() < until and _is_changing(run, node)):
+    while (earlier := run.steps_of_others(TURN, until=LEFT)) or (clock.monotonic() < until and _is_changing(run, node)):
         if earlier:
             announced = announced_stops.after_waiting(announced, earlier)
             if not until:
                 await run.save()
-            until = time.monotonic() + run.timing.join_s
+            until = clock.monotonic() + run.timing.join_s
         run.report(say("another-node-is-leaving"), is_waiting=True)
         await run.pause(run.timing.longest_check_s)
     run.report()
@@ -104,7 +104,7 @@ async def _pass(run: Run, command: Command, announced: frozenset[str]) -> dateti
         await require_proof(run, command.subject.id)
     elif isinstance(command, LEAVING) and not view.errors:
         await read_pools(run, with_drives=False)  # a person may stop a node whose storage cannot be read
-    refuse(against_late_start(command, datetime.now(UTC)))
+    refuse(against_late_start(command, clock.now()))
     refuse(announced_stops.against_leaving(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
     state = await _with_possible_owners(run, command, announced)
     return await _require(run, command, announced_stops.still_announced(state, command, announced))
@@ -121,7 +121,7 @@ def _judge(state: State, loss: AnnouncedLoss, answers: Mapping[str, Inventory], 
         announced_stops.proof_of(node, _machines(state, node, answer, roles), answer.asked_at, loss, announced)
         for node, answer in answers.items()
     ]
-    now = datetime.now(UTC)
+    now = clock.now()
     refuse(announced_stops.refusal(loss, proofs, now))
     return min((proof.asked_at for proof in proofs), default=now)
 

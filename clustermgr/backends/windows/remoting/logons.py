@@ -6,13 +6,13 @@ that is responding in an open session. If that one accepts it, only the first no
 
 import math
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.remoting.errors import LogonRefused, RemotingError, WrongPassword
 from clustermgr.backends.windows.remoting.refusal_record import RefusalRecord, RefusalStore
@@ -78,7 +78,7 @@ class Logons:
         return _place(address) in self._known.nodes
 
     def note_response(self, address: Address, settings: Settings, log_on: LogOn) -> None:
-        self._responding[address] = time.monotonic(), settings, log_on
+        self._responding[address] = clock.monotonic(), settings, log_on
 
     @contextmanager
     def attempt(self, address: Address, settings: Settings) -> Iterator[Logon]:
@@ -107,7 +107,7 @@ class Logons:
                 refusals = self._record.read()
                 own = refusals.within(scope)
                 is_in_doubt = own.is_in_doubt(_place(address))
-                if refusals.awaits_answer(time.time()):
+                if refusals.awaits_answer(clock.now().timestamp()):
                     self._changed.wait(0.2)
                     continue
                 self._known = refusals
@@ -116,7 +116,7 @@ class Logons:
                         raise self.error(address.name)
                     if not is_in_doubt or self._count_in_advance(refusals, _place(address), scope):
                         self._refused_together = 0
-                        self._begun.append(Logon(settings, scope, time.monotonic(), refusals if is_in_doubt else None))
+                        self._begun.append(Logon(settings, scope, clock.monotonic(), refusals if is_in_doubt else None))
                         return self._begun[-1]
                     continue
             asked_about = own.last_at
@@ -124,16 +124,16 @@ class Logons:
 
     def _count_in_advance(self, expected: RefusedLogons, node: str, scope: str) -> bool:
         """Return whether this process has got the try. It stays counted if the process ends before the answer."""
-        counted = replace(expected.refused(node, time.time(), scope), is_trial=True)
+        counted = replace(expected.refused(node, clock.now().timestamp(), scope), is_trial=True)
         return self._record.change(lambda found: counted if found == expected else found) == expected
 
     def _end(self, logon: Logon, node: str) -> None:
         with self._changed:
             if logon.answer is LogonAnswer.ACCEPTED:
-                self._accepted_at = time.monotonic()
+                self._accepted_at = clock.monotonic()
             elif logon.answer is not LogonAnswer.NONE:
                 self._refused_together += 1
-            change = partial(self._after, logon, node, time.time())
+            change = partial(self._after, logon, node, clock.now().timestamp())
             if change(self._record.latest) != self._record.latest:
                 self._record.change(change)
                 self._known = self._record.latest
@@ -161,7 +161,7 @@ class Logons:
             refusals = self._record.latest
             if self._is_asking or not refusals.within(scope).in_a_row:  # that logon passes here, too
                 return
-            recently = time.monotonic() - RESPONDING_SECONDS
+            recently = clock.monotonic() - RESPONDING_SECONDS
             ranked = {
                 (_scope(address, settings) == scope, at): partial(log_on, address, settings, self)
                 for address, (at, settings, log_on) in self._responding.copy().items()
@@ -179,7 +179,7 @@ class Logons:
         """While the password is known to be right, a cluster whose logons hang does not hold up the others."""
         if self._record.latest.in_a_row:
             return not self._begun
-        now = time.monotonic()
+        now = clock.monotonic()
         if sum(now - logon.began <= OVERDUE_SECONDS for logon in self._begun) >= MAX_LOGONS:
             return False
         is_trusted = now - self._accepted_at < TRUSTED_SECONDS
@@ -190,7 +190,7 @@ class Logons:
 
 
 def _is_due(refusals: RefusedLogons, address: Address, settings: Settings) -> bool:
-    return time.time() >= refusals.within(_scope(address, settings)).due_at(_place(address))
+    return clock.now().timestamp() >= refusals.within(_scope(address, settings)).due_at(_place(address))
 
 
 def _scope(address: Address, settings: Settings) -> str:

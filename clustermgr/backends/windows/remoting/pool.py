@@ -1,13 +1,13 @@
 """The open sessions of one cluster. A session serves one call at a time, and stays open for the next one."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator, Collection
 from concurrent.futures import Future
 from contextlib import asynccontextmanager, suppress
 from typing import ClassVar
 from weakref import WeakSet
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.remoting.account import Account
@@ -37,7 +37,7 @@ class SessionPool:
         self._idle: dict[Session, Use] = {}
         self._busy: dict[Session, str] = {}  # with the line of each
         self._keep_s = keep_s
-        self._password_read_at = time.monotonic()
+        self._password_read_at = clock.monotonic()
         self._returned = asyncio.Event()
         self._next_end: asyncio.TimerHandle | None = None
         self._ending: list[Future[None]] = []
@@ -61,12 +61,12 @@ class SessionPool:
         if read.node:  # the cluster itself is also read while the database is slow
             await self._follow_password()
         await self._wait_for_busy(address, line, WAIT_SECONDS if read.part in REGULAR else URGENT_WAIT_SECONDS)
-        began = time.monotonic()
+        began = clock.monotonic()
         while self._find_idle(address, line):
             try:
                 return await self._read(address, read, limit_s, line)
             except (Lost, Unexpected) as error:
-                if isinstance(error, ServiceStopped) or time.monotonic() - began > self.patience_s:
+                if isinstance(error, ServiceStopped) or clock.monotonic() - began > self.patience_s:
                     raise  # otherwise Windows may have ended the session while it was idle
         return await self._read(address, read, limit_s, line)
 
@@ -76,7 +76,7 @@ class SessionPool:
 
         Raises RemotingError.
         """
-        while (idle := self._find_idle(address, line)) and time.monotonic() - self._idle[idle].since > CERTAIN_SECONDS:
+        while (idle := self._find_idle(address, line)) and clock.monotonic() - self._idle[idle].since > CERTAIN_SECONDS:
             async with self._lend(address, line) as session:
                 if await session.responds(self.patience_s):
                     yield session
@@ -86,7 +86,7 @@ class SessionPool:
 
     def end_unused(self) -> None:
         """End the sessions that are lost, or not needed soon."""
-        now = time.monotonic()
+        now = clock.monotonic()
         room = max_kept_sessions() - (len(self._idle_in_process) - len(self._idle))
         ends = end_times(self._idle, self.kept, self._keep_s, room)
         self._end([session for session in self._idle if ends.get(session, now) <= now])
@@ -124,7 +124,7 @@ class SessionPool:
             raise
         finally:
             del self._busy[session]
-            self._idle[session] = Use(line, time.monotonic())
+            self._idle[session] = Use(line, clock.monotonic())
             self._idle_in_process.add(session)
             self.end_unused()
             self._returned.set()
@@ -132,8 +132,8 @@ class SessionPool:
 
     async def _follow_password(self) -> None:
         """Give kept sessions a newly saved password: the old one would count towards a lockout."""
-        if time.monotonic() - self._password_read_at >= PASSWORD_SECONDS:
-            self._password_read_at = time.monotonic()
+        if clock.monotonic() - self._password_read_at >= PASSWORD_SECONDS:
+            self._password_read_at = clock.monotonic()
             with suppress(RemotingError):  # a new session reports it
                 logons = await self._account.logons()
                 for session in (*self._idle, *self._busy):

@@ -1,6 +1,5 @@
 """A PowerShell runspace on one node. Its methods block, and only one thread may use it."""
 
-import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any
@@ -8,6 +7,7 @@ from typing import Any
 from pypsrp.complex_objects import PSInvocationState
 from pypsrp.powershell import PowerShell, RunspacePool
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.module_code import EXTRA_CODE, module_text
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Step
@@ -67,15 +67,15 @@ class Runspace:
         for name, parameters in steps:
             is_script = name is LOADER or name is EXTRA_LOADER
             (pipeline.add_script if is_script else pipeline.add_cmdlet)(name).add_parameters(sendable(parameters))
-        end = time.monotonic() + limit_s
+        end = clock.monotonic() + limit_s
         self._streaming = pipeline if received else None
         pipeline.begin_invoke(remote_stream_options=0)  # otherwise each warning carries the text of its function
-        while pipeline.state == PSInvocationState.RUNNING and not self.is_closing and time.monotonic() < end:
+        while pipeline.state == PSInvocationState.RUNNING and not self.is_closing and clock.monotonic() < end:
             self._poll(pipeline)
             if received:
                 has_output = bool(pipeline.output)
                 _pass_on(pipeline, received)
-                end = time.monotonic() + limit_s if has_output else end
+                end = clock.monotonic() + limit_s if has_output else end
         if pipeline.state == PSInvocationState.RUNNING:
             pipeline.stop()
             raise Unexpected(say("windows-call-too-slow", node=self._node, seconds=round(limit_s)))
@@ -90,7 +90,7 @@ class Runspace:
     def keep_open(self, every_s: float) -> None:
         """Fetch a little more output while `received` waits, because Windows ends a session without requests."""
         pipeline = self._streaming
-        if pipeline and pipeline.state == PSInvocationState.RUNNING and time.monotonic() - self._polled_at > every_s:
+        if pipeline and pipeline.state == PSInvocationState.RUNNING and clock.monotonic() - self._polled_at > every_s:
             self._poll(pipeline)
 
     def close(self) -> None:
@@ -102,7 +102,7 @@ class Runspace:
 
     def _poll(self, pipeline: PowerShell) -> None:
         pipeline.poll_invoke()
-        self._polled_at = time.monotonic()
+        self._polled_at = clock.monotonic()
 
     def _load_extra_code(self, steps: Sequence[Step]) -> None:
         """A refusal ends only the call that needs the code."""

@@ -2,13 +2,13 @@
 
 import asyncio
 import threading
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from concurrent.futures import Future
 from contextlib import asynccontextmanager, suppress
 from functools import partial
 from typing import Any
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Read, Step
 from clustermgr.backends.windows.remoting.account import Account
@@ -35,7 +35,7 @@ class Session:
 
     def __init__(self, address: Address, account: Account, logons: Logons) -> None:
         self.address = address
-        self.created_at = time.monotonic()
+        self.created_at = clock.monotonic()
         self.is_lost = False
         self.may_lack_right = False  # a call was denied, or a table has failed
         self.finishes_calls = False  # stopping a call that changes something is like Ctrl+C, and may undo it
@@ -60,7 +60,7 @@ class Session:
     @property
     def waiting_s(self) -> float:
         """For how long the node has not responded to the present request."""
-        return max(0.0, time.monotonic() - self._runspace.transport.owed_since)
+        return max(0.0, clock.monotonic() - self._runspace.transport.owed_since)
 
     @property
     def last_response_s(self) -> float:

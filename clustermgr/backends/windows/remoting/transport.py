@@ -4,7 +4,6 @@ This is all that the console uses of the inner parts of pypsrp. They are checked
 """
 
 import math
-import time
 from typing import Any, cast
 from uuid import uuid4
 
@@ -14,6 +13,7 @@ from pypsrp.wsman import WSMan, WSManAction
 from requests.adapters import HTTPAdapter
 from urllib3 import HTTPSConnectionPool
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address, Authentication, Settings
 from clustermgr.backends.windows.remoting.account import kerberos_name
 from clustermgr.backends.windows.remoting.causes import is_kerberos_refusal
@@ -110,7 +110,7 @@ class Transport(WSMan):
     def invoke(self, action: str, *arguments: Any, retries_on_read_timeout: int = 0, **options: Any) -> Any:
         """Send a request once. pypsrp would repeat those for output: five minutes for a node without power."""
         is_poll = action == WSManAction.RECEIVE
-        began = time.monotonic()
+        began = clock.monotonic()
         self.operation_timeout = RESPONSE_SECONDS
         if is_poll and self.is_open:
             self.operation_timeout = self.poll_s  # type: ignore[assignment]  # WS-Management allows fractions
@@ -120,7 +120,7 @@ class Transport(WSMan):
         try:
             return super().invoke(action, *arguments, **options)
         finally:
-            self.owed_since, self.took_s = math.inf, time.monotonic() - began
+            self.owed_since, self.took_s = math.inf, clock.monotonic() - began
 
 
 class DelegatingLogon(HTTPNegotiateAuth):

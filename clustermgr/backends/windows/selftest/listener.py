@@ -1,10 +1,10 @@
 """Subscribes to the notifications of one node, and counts them."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Step
 from clustermgr.backends.windows.remoting.account import Account
@@ -26,7 +26,7 @@ class Listener:
     def __init__(self, address: Address, account: Account) -> None:
         self.subscription = Subscription()
         self._address = address
-        self._began = time.monotonic()
+        self._began = clock.monotonic()
         self._beat = asyncio.Event()
         self._task = asyncio.create_task(self._follow(account))
 
@@ -38,17 +38,17 @@ class Listener:
 
     def has_listened(self, seconds: float) -> bool:
         """Return whether the subscription is this old, or has ended."""
-        return self._task.done() or time.monotonic() - self._began >= seconds
+        return self._task.done() or clock.monotonic() - self._began >= seconds
 
     async def stop(self) -> None:
-        self.subscription.listened_s = time.monotonic() - self._began
+        self.subscription.listened_s = clock.monotonic() - self._began
         self._task.cancel()
         await asyncio.wait([self._task])
 
     async def _follow(self, account: Account) -> None:
         try:
             async with short_session(self._address, account) as session:
-                self._began = time.monotonic()
+                self._began = clock.monotonic()
                 await session.follow(WATCH, received=self._receive, silence_s=SILENCE_SECONDS)
             self.subscription.error = Unexpected(say("self-test-subscription-ended", node=self._address.name))
         except RemotingError as error:
@@ -70,7 +70,7 @@ class Listener:
             self._count(table)
         elif table.name == "beat":
             if self.subscription.first_beat_s is None:
-                self.subscription.first_beat_s = time.monotonic() - self._began
+                self.subscription.first_beat_s = clock.monotonic() - self._began
             self._beat.set()
 
     def _count(self, events: Table) -> None:

@@ -1,11 +1,10 @@
 """Reads from one node, and measures how long each read takes."""
 
-import time
 from collections.abc import Iterable
 from contextlib import AsyncExitStack
 from dataclasses import replace
-from datetime import UTC, datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Read
 from clustermgr.backends.windows.remoting.account import Account
@@ -32,13 +31,13 @@ class NodeReader:
         if self.visit.error or (self._session and not self._session.is_lost):
             return self._session
         await self.close()
-        began = time.monotonic()
+        began = clock.monotonic()
         try:
             self._session = await self._stack.enter_async_context(short_session(self.address, self._account))
         except RemotingError as error:
             self.visit.error = error
             return None
-        self.visit.open_s, self.visit.powershell = time.monotonic() - began, self._session.powershell
+        self.visit.open_s, self.visit.powershell = clock.monotonic() - began, self._session.powershell
         return self._session
 
     async def read(self, reads: Iterable[Read]) -> None:
@@ -50,12 +49,12 @@ class NodeReader:
         """Return the result of a read without keeping it; None without a session."""
         if (session := await self.open()) is None:
             return None
-        began = time.monotonic()
+        began = clock.monotonic()
         try:
             tables = await session.read(read, LIMIT_SECONDS)
         except RemotingError as error:
-            return Call(read, datetime.now(UTC), time.monotonic() - began, error=error)
-        return _with_short_log(Call(read, datetime.now(UTC), time.monotonic() - began, tables))
+            return Call(read, clock.now(), clock.monotonic() - began, error=error)
+        return _with_short_log(Call(read, clock.now(), clock.monotonic() - began, tables))
 
     async def close(self) -> None:
         self._session = None

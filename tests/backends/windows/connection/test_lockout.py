@@ -1,12 +1,12 @@
 """How often a password reaches a domain that counts wrong ones as Active Directory does."""
 
-import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
-from types import SimpleNamespace
+from datetime import UTC, datetime
 
 import pytest
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.remoting import logons as module
 from clustermgr.backends.windows.remoting.errors import RemotingError
@@ -53,7 +53,7 @@ class Site:
 @pytest.fixture
 def site(monkeypatch):
     site = Site()
-    monkeypatch.setattr(module, "time", SimpleNamespace(time=lambda: site.now, monotonic=time.monotonic))
+    monkeypatch.setattr(clock, "now", lambda: datetime.fromtimestamp(site.now, UTC))
     return site
 
 
@@ -131,7 +131,7 @@ def test_any_refusal_of_a_local_account_ends_a_test(site):
 
 
 def test_many_clusters_that_log_on_together_send_a_changed_password_at_most_four_times(site, monkeypatch):
-    monkeypatch.setattr(module.time, "monotonic", lambda: site.now)
+    monkeypatch.setattr(clock, "monotonic", lambda: site.now)
     logons, sent = site.process(), []
     site.log_on(site.settings.nodes[0], site.settings, logons)
 

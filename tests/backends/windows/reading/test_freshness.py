@@ -4,6 +4,7 @@ from itertools import count
 
 import pytest
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.observing import freshness
 from clustermgr.backends.windows.reads import Part
 
@@ -12,8 +13,8 @@ from clustermgr.backends.windows.reads import Part
 def now(monkeypatch):
     """A clock that advances by a millisecond whenever it is read."""
     ticks = count(1)
-    monkeypatch.setattr(freshness, "monotonic", lambda: next(ticks) / 1000)
-    return freshness.monotonic
+    monkeypatch.setattr(clock, "monotonic", lambda: next(ticks) / 1000)
+    return clock.monotonic
 
 
 @pytest.fixture

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting import search_pace
 from clustermgr.backends.windows.observing.timing import Timing
 from clusters.domain.items import Node, Role
@@ -15,7 +16,7 @@ from tests.winlab.lab import Lab
 from tests.winlab.server.session import Session
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_the_watch_finds_changes_that_nothing_announces(winlab):
     async with observed(lab := winlab(nodes=2)) as console:
         lab.set(raises_events=False)
@@ -61,6 +62,6 @@ def test_a_slow_search_rests_until_a_node_changes(monkeypatch, took_s, after_s, 
     lab = Lab.sized(nodes=2, machines=2)
     seen = lab.database.state
     lab.run(f"{change}\nsettle")
-    monkeypatch.setattr(search_pace, "monotonic", iter([0, after_s]).__next__)
+    monkeypatch.setattr(clock, "monotonic", iter([0, after_s]).__next__)
     observer = SimpleNamespace(state=lab.database.state, is_notified=is_notified)
     assert search_pace.SearchPace(observer, Timing(), seen, took_s).may_rest() is may_rest

@@ -1,7 +1,8 @@
 """The gate before calls that change the checkpoints or files of a machine: no backup or replica may need them."""
 
-from datetime import UTC, datetime
+from datetime import datetime
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Gate
 from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Failed
@@ -24,7 +25,7 @@ def backup_gate(run: Run, role: str, command: Command | None = None, after: Gate
     """Return the gate for this machine. It also checks the checkpoints of `command`. A slower gate is passed before."""
 
     async def gate() -> datetime:
-        proven_at = await after() if after else datetime.now(UTC)
+        proven_at = await after() if after else clock.now()
         if not await read_backup(run, role):
             await run.read(roles=(role,))  # it may have moved
             if not await read_backup(run, role):

@@ -1,9 +1,9 @@
 """Creates, applies, renames and deletes checkpoints. Windows chooses their ids."""
 
 from collections.abc import Callable
-from datetime import UTC, datetime
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline, step
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
@@ -111,7 +111,7 @@ async def _read(run: Run, command: OfRole, checkpoint: str | None = None) -> Fou
 
 async def _create(run: Run, before: Found, label: str, *, with_memory: bool) -> None:
     machine = before.machine
-    label = label or run.remember("label", lambda: f"{machine.name[:70]} {datetime.now(UTC):%Y-%m-%d %H:%M} UTC")
+    label = label or run.remember("label", lambda: f"{machine.name[:70]} {clock.now():%Y-%m-%d %H:%M} UTC")
 
     def exists(now: Found) -> bool:
         return bool(_ids(now, label) - _ids(before))

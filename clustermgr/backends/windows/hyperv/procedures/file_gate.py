@@ -3,10 +3,11 @@
 import asyncio
 from collections.abc import Collection, Iterable
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import partial
 from itertools import product
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, Gate, step
 from clustermgr.backends.windows.acting.checks import existing
 from clustermgr.backends.windows.acting.endings import Declined, Failed
@@ -85,7 +86,7 @@ async def _pass(run: Run, files: Collection[str], own: VirtualMachine | None, pa
         asked, present, absent = await _read_others(run, nodes, own)  # the first answers may be old by now
     _refuse_used(files, [replace(m, disks=(*m.disks, *parents.get(m.uuid, ()))) for m in present + absent])
     proofs = [harm_gate.Proof(node, frozenset(), at) for node, at in asked.items()]
-    if closed := harm_gate.check(nodes, proofs, datetime.now(UTC)):
+    if closed := harm_gate.check(nodes, proofs, clock.now()):
         raise Unproven(say("hyperv-machines-unread", nodes=",".join(closed.unanswered)))
     if names := [machine.name for machine in unread(present + absent)]:
         raise Unproven(say("hyperv-disks-of-machine-unread", name=min(names)))

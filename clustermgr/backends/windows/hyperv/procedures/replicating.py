@@ -2,10 +2,11 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import partial
 from typing import NamedTuple, TypeVar
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, step
 from clustermgr.backends.windows.acting.checks import Check, View, existing, read_on
 from clustermgr.backends.windows.acting.endings import Failed, NoEffect, Unknown, Unread
@@ -85,7 +86,7 @@ async def stop_test_failover(run: Run, command: StopTestFailover) -> None:
 
     async def gate() -> datetime:
         refuse(rules.refusal(StopTestFailover, (await run.watch(_check(role, lambda side: side))).role))
-        return datetime.now(UTC)
+        return clock.now()
 
     refuse(rules.refusal(StopTestFailover, before.role))
     call = replace(_call(run, role, "Stop-WsfcTestFailover", TestId=test), gate=gate)

@@ -3,10 +3,10 @@
 import asyncio
 import logging
 import math
-import time
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.refusals import BY_ID
 from clustermgr.backends.windows.hyperv.screens.inputs import Inputs
 from clustermgr.backends.windows.hyperv.screens.pictures import NO_PICTURE, Pictures
@@ -40,7 +40,7 @@ class Screen:
         self._inputs = Inputs(uuid, server)
         self._pause_s = SHORTEST_PAUSE_SECONDS
         self._missed = 0
-        self._called_at = self._checked_at = time.monotonic()
+        self._called_at = self._checked_at = clock.monotonic()
         self._first_input_at = math.inf  # since the last picture
 
     async def run(self, account: Account) -> None:
@@ -48,8 +48,8 @@ class Screen:
         try:
             while not self._server.is_ended:
                 await self._step()
-            end = time.monotonic() + LAST_KEYS_SECONDS
-            while self._server.events and time.monotonic() < end:
+            end = clock.monotonic() + LAST_KEYS_SECONDS
+            while self._server.events and clock.monotonic() < end:
                 await self._inputs.send(self._session, self._pictures.screen)
         except BackendError as error:
             self._server.close(self._reason(error))
@@ -63,21 +63,21 @@ class Screen:
 
     async def _step(self) -> None:
         server = self._server
-        left_s = self._picture_due() - time.monotonic()
+        left_s = self._picture_due() - clock.monotonic()
         with suppress(TimeoutError):
             async with asyncio.timeout(left_s if 0 < left_s < LONGEST_PAUSE_SECONDS else LONGEST_PAUSE_SECONDS):
                 await server.until(lambda: server.events or (left_s <= 0 and server.wants_picture))
-        if time.monotonic() - self._checked_at >= SHORTEST_PAUSE_SECONDS:
-            self._checked_at = time.monotonic()
+        if clock.monotonic() - self._checked_at >= SHORTEST_PAUSE_SECONDS:
+            self._checked_at = clock.monotonic()
             await self._check()
         if server.is_ended:
             return
-        if server.wants_picture and time.monotonic() >= self._picture_due():
+        if server.wants_picture and clock.monotonic() >= self._picture_due():
             await self._read_picture()
         elif server.events:
-            self._first_input_at = min(self._first_input_at, time.monotonic())
+            self._first_input_at = min(self._first_input_at, clock.monotonic())
             await self._inputs.send(self._session, self._pictures.screen)
-            self._called_at = time.monotonic()
+            self._called_at = clock.monotonic()
             self._pause_s = SHORTEST_PAUSE_SECONDS
 
     def _picture_due(self) -> float:
@@ -91,7 +91,7 @@ class Screen:
         return say("screen-input-lost", why=to_parameter([reason])) if has_input else reason
 
     async def _read_picture(self) -> None:
-        began = time.monotonic()
+        began = clock.monotonic()
         has_changed = False
         try:
             has_changed = self._server.show(await self._pictures.read())
@@ -100,7 +100,7 @@ class Screen:
             self._missed += 1
             if error.error_id not in NO_PICTURE or self._missed > MAX_MISSED:
                 raise
-        self._called_at = time.monotonic()
+        self._called_at = clock.monotonic()
         self._first_input_at = math.inf
         pause_s = max(SHORTEST_PAUSE_SECONDS, self._called_at - began, 0 if has_changed else 1.5 * self._pause_s)
         self._pause_s = min(pause_s, LONGEST_PAUSE_SECONDS)

@@ -1,9 +1,9 @@
 """Pauses a node, and follows the drain with which Windows moves its roles away."""
 
 from collections.abc import Sequence
-from datetime import UTC, datetime
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
@@ -57,7 +57,7 @@ async def pause(run: Run, command: PauseNode) -> None:
             await _pause(run, command.node)
         return
     if not run.has_sent("drain"):
-        refuse(against_late_start(command, datetime.now(UTC)))
+        refuse(against_late_start(command, clock.now()))
     await _begin_drain(run, command, before)
     async with run.cancellable():
         reads = partial(_needed_reads, command.node)

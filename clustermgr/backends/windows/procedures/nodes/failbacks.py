@@ -1,9 +1,9 @@
 """Resumes a node, and follows the roles that return to it."""
 
-import time
 from collections.abc import Sequence
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
@@ -81,7 +81,7 @@ class _Return:
         self._node = node
         self._roles = roles
         self._has_begun = False
-        self._moved_at = time.monotonic()
+        self._moved_at = clock.monotonic()
 
     def needed_reads(self, state: State) -> Sequence[Read]:
         """The observer follows roles that move."""
@@ -94,12 +94,12 @@ class _Return:
         missing = [role.id for role in roles if role.owner != self._node]
         if status == RETURNING or any(map(is_moving, roles)):
             self._has_begun = True
-            self._moved_at = time.monotonic()
+            self._moved_at = clock.monotonic()
             self._report(len(roles), len(roles) - len(missing))
             return False
         if roles and not missing:
             return True
-        is_quiet = time.monotonic() - self._moved_at >= self._run.timing.unanswered_s
+        is_quiet = clock.monotonic() - self._moved_at >= self._run.timing.unanswered_s
         if not (view.is_late and view.answers) or (missing and status is None and not is_quiet):
             return False
         if self.excuse(view.state):

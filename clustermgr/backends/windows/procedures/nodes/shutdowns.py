@@ -1,11 +1,11 @@
 """Shuts down or restarts the operating system of a node. The connection ends, so the result is that the node leaves."""
 
-import time
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed, Unknown
@@ -49,7 +49,7 @@ async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
     if not command.restart:
         return NOTHING
     run.report(say("node-restarts"))
-    left_at = time.monotonic()
+    left_at = clock.monotonic()
     await run.wait("returned", searching(lambda view: _has_returned(run, view, node, left_at)))
     await _wait_for_logon(run, node)
     return NOTHING
@@ -57,10 +57,10 @@ async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
 
 async def _wait_for_logon(run: Run, node: Node) -> None:
     """Wait while the node refuses logons. Raises Failed if that lasts, which pauses a patching run."""
-    end = time.monotonic() + run.timing.join_s
+    end = clock.monotonic() + run.timing.join_s
     other_failures = 0  # the first may be that of a session from before the restart
     refusal = NOTHING
-    while other_failures < 2 and time.monotonic() < end:
+    while other_failures < 2 and clock.monotonic() < end:
         try:
             await run.query(Call((Read(Part.LOG, log=OPERATIONAL).step,), node=node.id))
         except Declined:  # after a logon
@@ -141,7 +141,7 @@ async def _wait_until_gone(
     The time limits begin again when the node has drained its roles, which can take hours.
     """
     drained_s = 0.0
-    read_at = time.monotonic()
+    read_at = clock.monotonic()
     while not _is_gone(view := await run.search(), node, others):
         newer = await read_joins(run, node, position[0]) if position and is_running(view) else None
         if newer and newer[1]:
@@ -160,8 +160,8 @@ async def _wait_until_gone(
             raise Unknown(say("windows-node-still-running", node=node.id))
         else:
             run.report(say("node-shuts-down"))
-        await run.pause_after_search(view, time.monotonic() - read_at)
-        read_at = time.monotonic()
+        await run.pause_after_search(view, clock.monotonic() - read_at)
+        read_at = clock.monotonic()
 
 
 def _is_gone(view: View, node: Node, others: Sequence[Node]) -> bool:
@@ -170,7 +170,7 @@ def _is_gone(view: View, node: Node, others: Sequence[Node]) -> bool:
 
 
 def _has_returned(run: Run, view: View, node: Node, left_at: float) -> bool:
-    if not is_member(view, node) and time.monotonic() - left_at >= run.timing.restart_s:
+    if not is_member(view, node) and clock.monotonic() - left_at >= run.timing.restart_s:
         raise Failed(say("node-not-returned", node=node.id, minutes=round(run.timing.restart_s / 60)))
     return is_member(view, node)
 

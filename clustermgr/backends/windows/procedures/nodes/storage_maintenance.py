@@ -1,8 +1,8 @@
 """Starts and ends storage maintenance mode for the drives of a node."""
 
-import time
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, step
 from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
@@ -82,11 +82,11 @@ async def _change(run: Run, name: str, node: str, *, on: bool) -> Message:
     except (Failed, Unknown) as ended:
         failure = ended.message
     is_reached = _has_started if on else _has_ended
-    end = time.monotonic() + run.timing.unanswered_s
+    end = clock.monotonic() + run.timing.unanswered_s
     while not (unread := await read_pools(run)):
         if is_reached(run.state, node) and (not failure or _is_understood(run.state, node)):
             return NOTHING
-        if failure or time.monotonic() >= end:
+        if failure or clock.monotonic() >= end:
             break
         await run.pause(run.timing.longest_check_s)
     return failure or unread or say("windows-call-without-effect")

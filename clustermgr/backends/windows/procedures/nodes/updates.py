@@ -1,10 +1,10 @@
 """Installs the updates of a drained node: runs its scheduled task in rounds, until Windows finds no more."""
 
-import time
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Gate
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Ended, Failed, Unknown, Unread
 from clustermgr.backends.windows.acting.handlers import handles
@@ -140,9 +140,9 @@ class _Rounds:
         Times only tell runs apart: clocks differ, and some versions of Windows omit the seconds of the last run.
         """
         last_run, started, has_begun = before
-        began = time.monotonic()
+        began = clock.monotonic()
         while True:
-            is_late = time.monotonic() - began >= self._run.timing.unanswered_s
+            is_late = clock.monotonic() - began >= self._run.timing.unanswered_s
             found = await self._read()
             report = found.report if found.report.started not in ("", started) else Report()
             has_begun |= found.is_running or found.last_run != last_run or bool(report.started)
@@ -161,9 +161,9 @@ class _Rounds:
 
     async def _read(self) -> TaskState:
         """Wait for a node that restarts. WinRM can start minutes after the Cluster service."""
-        began = time.monotonic()
+        began = clock.monotonic()
         while True:
-            is_late = time.monotonic() - began >= self._limit_s
+            is_late = clock.monotonic() - began >= self._limit_s
             try:
                 return await task.read_task(self._run, self._node.id)
             except (Declined, Unread) as error:
@@ -180,7 +180,7 @@ class _Rounds:
             await self._pause()
 
     async def _restart(self, position: Position | None, *, is_accepted: bool) -> None:
-        at = self._run.remember(self._name("restarts at"), lambda: datetime.now(UTC))
+        at = self._run.remember(self._name("restarts at"), clock.now)
         self.installation = replace(self.installation, restarts=(*self.installation.restarts, at))
         await self._run.save()  # a node that restarts cannot tell its result again
         await self._run.step(self._name("returned"), partial(self._wait_for_return, position, is_accepted=is_accepted))
@@ -190,11 +190,11 @@ class _Rounds:
         """Wait until the node has left, and is back. If the console has missed that, the node's log shows it."""
         run = self._run
         node = self._node
-        began = time.monotonic()
+        began = clock.monotonic()
         was_gone = self._was_down
         while True:
             self._show(UpdateStep.RESTARTING)
-            read_at = time.monotonic()
+            read_at = clock.monotonic()
             view = await run.search()
             was_gone |= has_left(view, node)
             if is_member(view, node) and position and not was_gone:
@@ -209,7 +209,7 @@ class _Rounds:
             if read_at - began >= self._limit_s:
                 still_running = Unknown(say("windows-node-still-running", node=node.id))
                 raise still_running if is_member(view, node) else self._not_returned()
-            await run.pause_after_search(view, time.monotonic() - read_at)
+            await run.pause_after_search(view, clock.monotonic() - read_at)
 
     def _failure(self, result: int, text: str) -> Message:
         node = self._node.id

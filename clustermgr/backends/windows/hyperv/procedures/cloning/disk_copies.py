@@ -1,10 +1,10 @@
 """Copies the disks of a machine. A copy gets its name only when it is complete."""
 
-import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, step
 from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
@@ -85,14 +85,14 @@ class DiskCopies:
         """After a lost connection, the node may still be writing. Until that ends, nothing can delete the file."""
         if not self.run.has_sent(name) and not self.run.remembers(f"{name}: is busy"):
             self._end_if_useless()
-        end = time.monotonic() + call.limit_s
+        end = clock.monotonic() + call.limit_s
         while True:
             try:
                 await self.run.send(name, call)
             except Declined as declined:
                 if declined.error_id == "WsfcFileExists":  # an earlier try has completed it
                     return
-                if declined.error_id != BUSY or time.monotonic() > end:
+                if declined.error_id != BUSY or clock.monotonic() > end:
                     raise
                 self.run.forget(name)
                 self.run.remember(f"{name}: is busy", lambda: True)
