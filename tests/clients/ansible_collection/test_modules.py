@@ -73,6 +73,7 @@ def test_a_windows_guest_gets_its_settings(converge, cluster):
     assert {"SHOP", "192.0.2.2, 192.0.2.3"} <= {change["text"] for change in created["changes"]}
     assert _states(created) == [("state: absent\n", "state: running\n")]
     assert guest["password"] not in json.dumps(created)
+    assert converge("machine", name="Web shop", state="absent", force=True)["machine"] is None
 
 
 def test_a_node_is_drained_and_resumed(converge, cluster):
