@@ -1,11 +1,11 @@
-"""`Watch-WsfcCluster`: notifications as they happen, and beats in real time."""
+"""`Watch-WsfcCluster`: notifications as they happen, and beats by the clock of the console."""
 
-import time
 from collections import deque
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from clustermgr.backends.simulator.engine.records import Service
+from clustermgr.backends.windows import clock
 from tests.winlab import errors
 from tests.winlab.reads import obstacles
 from tests.winlab.server.output import Pause
@@ -34,16 +34,16 @@ def watch(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
         known, beats = _states(node), 0
     try:
         while True:
-            if time.monotonic() >= next_beat:
+            if clock.monotonic() >= next_beat:
                 yield from obstacles(node, "beat")
                 _require_service(node, starts)
-                next_beat = time.monotonic() + int(parameters.get("HeartbeatSeconds", 10))
+                next_beat = clock.monotonic() + int(parameters.get("HeartbeatSeconds", 10))
                 yield from texts_of("beat", [ROW["beat"](time_text(node.now()))])
                 beats += 1
                 if beats % 2 and node.is_member and not node.loses_events:
                     before, known = known, _states(node)
                     yield from _differences(before, known)
-            yield Pause(next_beat - time.monotonic(), lambda: bool(waiting))
+            yield Pause(next_beat - clock.monotonic(), lambda: bool(waiting))
             if waiting:
                 yield from texts_of("events", [waiting.popleft() for _ in range(len(waiting))])
     finally:

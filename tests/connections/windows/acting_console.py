@@ -1,15 +1,15 @@
 """A console with its database, controller and workers, which runs action tests on a lab."""
 
 import asyncio
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from functools import partial
-from threading import Event, Thread
-from time import monotonic
+from unittest.mock import patch
 
 from django.contrib.auth.models import User
 from django.test import Client
 from django.utils import timezone
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.executor import Acting
 from clustermgr.backends.windows.backend import Windows
 from clustermgr.backends.windows.hyperv.mirror import HyperVMirror
@@ -66,15 +66,14 @@ class ActingConsole:
 
     def until(self, condition, *, continues=True):
         """Run the lab and the console. Without `continues`, the test takes no further step."""
-        deadline = monotonic() + PATIENCE_SECONDS
+        deadline = self._loop.time() + PATIENCE_SECONDS
         while not condition():
-            assert monotonic() < deadline, self.test
+            assert self._loop.time() < deadline, self.test
             if continues and self._worker.step():
                 continue
             self._await(self._controller.step())
             self._incidents.evaluate(timezone.now())
-            self._changed.wait(2 * TICK_SECONDS)
-            self._changed.clear()
+            self._await(asyncio.sleep(2 * TICK_SECONDS))
             self.lab.advance(30)
 
     def finish(self):
@@ -114,29 +113,22 @@ class ActingConsole:
         mirror = partial(HyperVMirror, lists_files=True)
         windows = Windows(account, mirror, last_seen, QUICK, acting, find_unused=unused_files)
         self._backend = with_access(windows, self.cluster, has_tags=False, acts=self.acts)
-        self._changed = Event()
-        self._backend.watch(self._changed.set)
         lease.revoke(self.cluster.pk)
         term = lease.acquire(self.cluster.pk, PROCESS, timezone.now())
-        self._controller = Controller(self.cluster.pk, self._backend, term)
+        self._controller = Controller(self.cluster.pk, self._backend, term, clock=clock.now)
         self._await(self._controller.step())
         self.read_everything()
 
     def _await(self, work):
-        return asyncio.run_coroutine_threadsafe(work, self._loop).result()
+        return self._loop.run_until_complete(work)
 
 
 @contextmanager
 def acting_console(lab):
-    loop = asyncio.new_event_loop()
-    thread = Thread(target=loop.run_forever, daemon=True)
-    thread.start()
-    with direct_sessions(lab, lambda *call: None):
-        console = ActingConsole(lab, loop)
-        try:
-            yield console
-        finally:
-            console.close()
-            loop.call_soon_threadsafe(loop.stop)
-            thread.join()
-            loop.close()
+    with (
+        asyncio.Runner() as runner,
+        direct_sessions(lab, lambda *call: None, runner.get_loop()),
+        patch.object(timezone, "now", clock.now),
+        closing(ActingConsole(lab, runner.get_loop())) as console,
+    ):
+        yield console

@@ -5,7 +5,7 @@ async with controlled(Lab.sized()) as console:
 """
 
 import asyncio
-from contextlib import asynccontextmanager, nullcontext, suppress
+from contextlib import asynccontextmanager, nullcontext
 from dataclasses import replace
 from functools import partial
 from itertools import count
@@ -30,8 +30,8 @@ QUICK = replace(
     PATIENT, intervals_s=NEVER, share_of_time=1, retry_s=0.02, poll_s=0.1, begin_s=0.05, unanswered_s=0.3, check_s=0.02,
     longest_check_s=0.05, no_effect_s=0.05,
 )  # fmt: skip
-"""The lab begins each call before it answers, so short waits are right also on a busy computer."""
-TICK_SECONDS = 0.01  # real time
+"""Short waits, because the lab's clock usually runs 200 times as fast as that of the event loop."""
+TICK_SECONDS = 0.01  # of the event loop, between two observations
 
 
 class ControlledLab:
@@ -101,8 +101,7 @@ class ControlledLab:
             async with asyncio.timeout(PATIENCE_SECONDS):
                 await self.look()
                 while not (result := condition()):
-                    with suppress(TimeoutError):
-                        await asyncio.wait_for(asyncio.Event().wait(), TICK_SECONDS)
+                    await asyncio.sleep(TICK_SECONDS)
                     await self.between_observations()
                     if step_s:
                         self.lab.advance(step_s)
@@ -151,7 +150,8 @@ async def controlled(lab, *, over_network=False, options=None, account=None, **t
         nodes = {} if over_network else {"nodes": {name: {"host": "127.0.0.1"} for name in lab.nodes}}
         all_options = (lab.options() if over_network else {"user": USER, "endpoint": "WsfcConsole"}) | nodes
         console = ControlledLab(lab, all_options | (options or {}), replace(QUICK, **timing), account)
-        with nullcontext() if over_network else direct_sessions(lab, lambda *call: console.wire(*call)):
+        loop = asyncio.get_running_loop()
+        with nullcontext() if over_network else direct_sessions(lab, lambda *call: console.wire(*call), loop):
             try:
                 await console.until(lambda: console.observations or console.error)
                 await console.read_everything()

@@ -1,14 +1,13 @@
 """Connects sessions to the nodes of a lab without the network, which takes most of the time of a test.
 
-Only `Runspace` is replaced. The lab checks and answers each pipeline as it does over the network, and pypsrp reads the
-objects and errors. The contract tests and the kill tests use real connections.
+`Runspace` is replaced, and so are the threads and the clock. The lab checks and answers each pipeline as it does over
+the network, and pypsrp reads the objects and errors. The contract tests and the kill tests use real connections.
 """
 
 import math
-import threading
-import time
 from collections.abc import Mapping
 from contextlib import closing, contextmanager
+from datetime import timedelta
 from functools import cache, partial
 from types import SimpleNamespace
 from unittest.mock import patch
@@ -18,32 +17,43 @@ from psrpcore import types
 from pypsrp.complex_objects import ErrorRecord, ObjectMeta
 from pypsrp.serializer import Serializer
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.remoting import session
 from clustermgr.backends.windows.remoting.causes import refusal
 from clustermgr.backends.windows.remoting.errors import Lost, Unexpected
 from clusters.domain.messages import say
+from tests.backends.windows.acting.loop_workers import POLL_SECONDS, hold, workers_in
+from tests.support.jumping_time import jumping_time
 from tests.winlab.server.job import UNCHECKED
 from tests.winlab.server.output import Error, Pause, binding_error
 from tests.winlab.server.session import ORDINARY
 
-POLL_SECONDS = 0.004
-
 
 @contextmanager
-def direct_sessions(lab, wire):
+def direct_sessions(lab, wire, loop):
     """`wire(moment, node, steps)` is called "before" a pipeline arrives, and "after" it has arrived and ends or begins
-    to wait. It may raise ConnectionError."""
-    ended = threading.Event()
-    with patch.object(session, "Runspace", partial(DirectRunspace, lab, wire, ended)):
-        try:
-            yield
-        finally:
-            ended.set()  # a call that waits for the lab's clock would wait for ever
+    to wait. It may raise ConnectionError, and wait with `hold_until`."""
+    with (
+        jumping_time(loop),
+        _clock_of(loop),
+        workers_in(loop) as worker,
+        patch.multiple(session, Runspace=partial(DirectRunspace, lab, wire), Worker=worker),
+    ):
+        yield
+
+
+def _clock_of(loop):
+    began, began_at = loop.time(), clock.now()
+    return patch.multiple(
+        clock,
+        monotonic=loop.time,
+        now=lambda: began_at + timedelta(seconds=loop.time() - began),
+        processor_time=lambda: 0.0,
+    )
 
 
 class DirectRunspace:
-    def __init__(self, lab, wire, ended, address, settings, logons):
-        self._ended = ended
+    def __init__(self, lab, wire, address, settings, logons):
         self.transport = SimpleNamespace(is_open=False, owed_since=math.inf, took_s=0.0)
         self.is_closing, self.powershell = False, "5.1"
         self._node, self._address, self._wire = lab.nodes[address.name], address, wire
@@ -71,6 +81,9 @@ class DirectRunspace:
             self._has_arrived()
         return output
 
+    def keep_open(self, every_s):
+        hold(POLL_SECONDS)
+
     def close(self):
         pass
 
@@ -80,7 +93,7 @@ class DirectRunspace:
         yield from self._node.respond(self._session, steps) or ()
 
     def _follow(self, items, limit_s, received):
-        end = time.monotonic() + limit_s
+        end = clock.monotonic() + limit_s
         for item in items:
             if isinstance(item, Error):
                 raise item
@@ -93,12 +106,12 @@ class DirectRunspace:
 
     def _pause(self, pause, end):
         self._has_arrived()
-        until = time.monotonic() + pause.seconds
-        while time.monotonic() < until and not pause.until():
+        until = clock.monotonic() + pause.seconds
+        while clock.monotonic() < until and not pause.until():
             self._require_node()
-            if self.is_closing or self._ended.is_set() or time.monotonic() > end:
+            if self.is_closing or clock.monotonic() > end:
                 raise Unexpected(say("windows-call-too-slow", node=self._node.name, seconds=0))
-            self._ended.wait(POLL_SECONDS)
+            hold(POLL_SECONDS)
 
     def _require_node(self):
         if not self._node.is_answering():
