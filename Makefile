@@ -5,13 +5,14 @@ HOST ?= 127.0.0.1
 PORT ?= 8000
 VERB ?= up
 PART :=
+OPTIONS :=
 PARTS = $(sort $(shell find tests -name 'test_*.py' | cut -d / -f 2) $(patsubst tests/%/__init__.py,%,$(wildcard tests/backends/*/__init__.py)))
 BIN := .venv/bin
 NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
 unexport PYTHONDONTWRITEBYTECODE  # each of the many programs would compile all modules again
 
-.PHONY: help run install test check bench full libraries pictures recorder lab winlab
+.PHONY: help run install test lint check bench full libraries pictures recorder lab winlab
 
 help: ## list what can be made
 	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -24,39 +25,24 @@ install: .venv/.development $(NOVNC) ## make .venv with everything that running,
 test: .venv/.development $(NOVNC) ## quick tests: no browser, no server, no root; PART=walls runs one folder of tests/, also its slow ones
 	@find "tests/$(PART)" -name 'test_*.py' 2>/dev/null | grep -q . || \
 		{ echo "There is no part '$(PART)'. Choose one of these, or a folder in one: $(PARTS)" >&2; exit 2; }
-	$(BIN)/pytest -q -n auto --dist worksteal $(if $(PART),tests/$(PART),--pace quick)
+	$(BIN)/pytest -q -n auto --dist worksteal $(OPTIONS) $(if $(PART),tests/$(PART),--level=quick --needs=nothing)
 
-check: .venv/.development ## lint, format, types, layers, style, documents, PowerShell syntax, migrations
+lint: .venv/.development ## lint, format, types, migrations
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/python .ci/templates --check
 	$(BIN)/oxfmt --check static
 	$(BIN)/mypy
-	$(BIN)/pytest -q tests/project tests/powershell/test_syntax.py
 	$(BIN)/python manage.py makemigrations --check --dry-run
+
+check: lint ## the same, and the tests of layers, style, documents and PowerShell syntax
+	$(BIN)/pytest -q tests/project tests/powershell/test_syntax.py
 
 bench: .venv/.development ## measure: every benchmark prints its figures as JSON
 	@for bench in benchmarks/bench_*.py; do $(BIN)/python $$bench --json || exit 1; done
 
 full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
-	$(BIN)/pytest -q -n auto --dist worksteal --pace slow
-	$(BIN)/pytest -q -n auto -m "simulation or storm"
-	$(BIN)/pytest -q -n auto --ignore tests/released -m "thorough and not (simulation or storm or kill or servers or clients or browser or lab)"
-	KILLS=50 $(BIN)/pytest -q -m kill
-	$(BIN)/pytest -q -rs -m servers tests/powershell
-	EXAMPLES=30 .ci/powershell $(BIN)/pytest -q -rs -m clients tests/clients
-	.ci/powershell $(BIN)/pytest -q -rs -m thorough tests/released
-	.ci/servers $(BIN)/pytest -q -m servers --ignore tests/powershell
-	.ci/servers $(BIN)/pytest -q -n auto --dist worksteal tests/*/pages tests/*/api tests/*/live tests/clusters/admin \
-		tests/clusters/ledger tests/clusters/operations tests/server/backups tests/auditlog tests/approvals \
-		tests/accounts/factors tests/accounts/openid
-	$(BIN)/python .ci/quickstart.py git
-	.ci/powershell $(BIN)/python .ci/quickstart.py clients
-	$(BIN)/pytest -q -n auto --dist worksteal -m browser tests/*/browser tests/backends/*/browser tests/clusters/live
-	$(BIN)/pytest -q -m lab tests/lab tests/contract tests/servers
-	$(BIN)/pytest -q -s -rs -m processes tests/processes
-	$(BIN)/pytest -q -rs -m container tests/container
-	$(BIN)/pytest -q -s -m soak
+	@.ci/full
 
 libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne and Twisted, the releases before, and on the plain way
 	$(BIN)/python .ci/libraries
@@ -85,9 +71,10 @@ winlab: .venv/.development ## start a simulated cluster that answers like Window
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check -r requirements.txt -r requirements-dev.txt
 	@touch .venv/.runtime $@
 
-# The extra `ldap`, which is compiled (.ci/packages installs what it needs), and an OpenID provider for the tests.
+# The extras `ldap` and `kerberos`, which are compiled (.ci/packages installs what they need), and an OpenID provider.
 .venv/.sign-in: .venv/.development tests/accounts/openid/provider/package-lock.json
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check django-auth-ldap==5.4.0 python-ldap==3.4.8
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check django-auth-ldap==5.4.0 python-ldap==3.4.8 \
+		gssapi==1.12.0 krb5==0.10.0
 	@.ci/openid
 	@touch $@
 

@@ -9,7 +9,14 @@ from django.utils import translation
 from hypothesis import HealthCheck, settings
 from pytest_django import DjangoDbBlocker
 
-pytest_plugins = ["tests.support.chromium", "tests.fixtures.browser", "tests.lab.lab_cluster"]
+pytest_plugins = [
+    "tests.support.levels",
+    "tests.support.skips",
+    "tests.support.times",
+    "tests.support.chromium",
+    "tests.fixtures.browser",
+    "tests.lab.lab_cluster",
+]
 
 # Each run tries the same examples, and a busy computer fails no test.
 settings.register_profile("repeatable", derandomize=True, deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -18,25 +25,6 @@ settings.load_profile("repeatable")
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--seed", type=int, help="run only this one of the seeded storms (tests/simulation/test_storm.py)")
-    parser.addoption("--pace", choices=("quick", "slow"), help="run only the quick tests, or only the slow ones")
-
-
-@pytest.hookimpl(trylast=True)  # after the selection by markers
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if pace := config.getoption("--pace"):
-        slow = set(_slow_tests(items))
-        unwanted = slow if pace == "quick" else set(items) - slow
-        config.hook.pytest_deselected(items=list(unwanted))
-        items[:] = [item for item in items if item not in unwanted]
-
-
-def _slow_tests(items: list[pytest.Item]) -> Iterator[pytest.Item]:
-    seen = set()
-    for item in items:
-        function = item.nodeid.partition("[")[0]
-        if item.get_closest_marker("slow") or (item.get_closest_marker("slow_variants") and function in seen):
-            yield item
-        seen.add(function)
 
 
 def pytest_configure() -> None:

@@ -51,7 +51,9 @@ def test_a_build_gets_all_that_the_package_needs_and_no_private_files():
 def test_the_extras_have_one_version_in_the_image_and_in_the_tests():
     extras = pins("container/requirements.txt")
     assert not extras.keys() & pins("requirements.txt").keys()
-    assert all(f"{name}=={extras[name]}" in text("Makefile") for name in ("django-auth-ldap", "python-ldap"))
+    assert all(
+        f"{name}=={extras[name]}" in text("Makefile") for name in ("django-auth-ldap", "python-ldap", "gssapi", "krb5")
+    )
 
 
 def test_the_proxy_passes_the_largest_requests_of_the_console():

@@ -13,7 +13,7 @@ from clusters.presenters.words.sentences import CATALOGUE
 from tests.contract.cluster_under_test import ClusterUnderTest
 
 LAB = pytest.param("lab", marks=pytest.mark.lab)
-WINDOWS = pytest.param("windows", marks=pytest.mark.simulation)  # each test opens and closes real sessions
+WINDOWS = pytest.param("windows", marks=pytest.mark.slow)  # each test opens and closes real sessions
 RESPONSE_TIMEOUT_SECONDS = 5.0  # real time; longer than any test needs
 
 for_every_cluster = pytest.mark.parametrize("cluster", ["simulated", "replayed", WINDOWS, LAB], indirect=True)
@@ -30,7 +30,7 @@ for_every_failure = pytest.mark.parametrize(
     [
         *_failures("simulated", ("damaged", "another version")),
         *_failures("replayed", CONNECTION_FAILURES),
-        *_failures("windows", CONNECTION_FAILURES, pytest.mark.simulation),
+        *_failures("windows", CONNECTION_FAILURES, pytest.mark.slow),
         *_failures("lab", CONNECTION_FAILURES, pytest.mark.lab),
     ],
     indirect=["cluster"],

@@ -74,7 +74,7 @@ def test_pages_of_a_short_storm_equal_what_was_shown(monkeypatch: pytest.MonkeyP
     check_storm(3, 8, 2, monkeypatch)
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(6))
 def test_pages_of_a_storm_equal_what_was_shown(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
     check_storm(seed, 14, 3, monkeypatch)

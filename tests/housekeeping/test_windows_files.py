@@ -13,7 +13,7 @@ from tests.backends.windows.acting.lab_with_files import TEMPLATE, VOLUME, lab_w
 from tests.connections.windows.acting_console import acting_console
 from vms.domain.items import FileType, StoredFile
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 LEFT, BASE = f"{VOLUME}\\left.vhdx", f"{VOLUME}\\base.vhdx"
 
 

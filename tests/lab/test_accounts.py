@@ -52,6 +52,7 @@ def accounts(lab: Lab, machines: dict[str, str]) -> Iterator[Callable[[str], dic
 
 
 @pytest.mark.parametrize(("name", "code"), [("outsider", "program-forbidden"), ("roleless", "acl-hides-configuration")])
+@pytest.mark.essential
 async def test_an_account_without_permissions_gets_the_missing_ones(
     accounts: Callable[[str], dict[str, Any]], closing: Closing, name: str, code: str
 ) -> None:
@@ -62,6 +63,7 @@ async def test_an_account_without_permissions_gets_the_missing_ones(
     assert caught.value.message.code == code
 
 
+@pytest.mark.essential
 async def test_a_read_only_account_sees_the_cluster_and_its_actions_are_refused(
     accounts: Callable[[str], dict[str, Any]], closing: Closing, reset_machines: dict[str, str]
 ) -> None:

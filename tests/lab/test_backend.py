@@ -41,6 +41,7 @@ def ended(key: str) -> Callable[[Observation], bool]:
     return lambda seen: key in seen.tasks and seen.tasks[key].phase in phases
 
 
+@pytest.mark.essential
 async def test_nodes_and_machines_are_observed(backend: Libvirt, reset_machines: dict[str, str]) -> None:
     seen = await backend.observe("")
     assert [(node.name, node.state) for node in seen.state.nodes()] == [
@@ -53,6 +54,7 @@ async def test_nodes_and_machines_are_observed(backend: Libvirt, reset_machines:
     assert all(machines[name].memory_mb and machines[name].uuid for name in reset_machines)
 
 
+@pytest.mark.essential
 async def test_processor_and_memory_use_is_read(backend: Libvirt, reset_machines: dict[str, str]) -> None:
     nodes = (await backend.observe("")).state.nodes()
     wanted = [Key("role", name) for name in reset_machines] + [Key("node", node.id) for node in nodes]
@@ -63,6 +65,7 @@ async def test_processor_and_memory_use_is_read(backend: Libvirt, reset_machines
     assert all((observations[-1].readings[key].memory_mb or 0) > 0 for key in wanted)
 
 
+@pytest.mark.essential
 async def test_a_live_migration_succeeds_and_its_constraint_is_removed(
     lab: Lab, backend: Libvirt, reset_machines: dict[str, str]
 ) -> None:
@@ -95,6 +98,7 @@ async def test_a_migration_to_the_best_node_changes_the_owner_node(
     await until(backend, lambda _: not lab.temporary_settings())
 
 
+@pytest.mark.essential
 async def test_a_restarted_console_continues_its_migration(
     lab: Lab, connect: Callable[[], Libvirt], reset_machines: dict[str, str]
 ) -> None:
@@ -113,6 +117,7 @@ async def test_every_node_can_be_reached(backend: Libvirt) -> None:
     assert [message.code for message in (await backend.ask(Question("reach"))).messages] == ["all-nodes-answer"]
 
 
+@pytest.mark.essential
 async def test_a_wrong_host_key_is_reported(lab: Lab, closing: Closing, tmp_path: Path) -> None:
     options = lab.options()
     forged = asyncssh.generate_private_key("ssh-ed25519").export_public_key().decode()

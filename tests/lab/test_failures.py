@@ -43,6 +43,7 @@ async def observe_until(backend: Libvirt, reached: Reached) -> list[Observation]
     return observations
 
 
+@pytest.mark.essential
 async def test_a_host_that_crashes_is_fenced_and_its_machine_starts_elsewhere(
     lab: Lab, backend: Libvirt, reset_machines: dict[str, str], repaired: None
 ) -> None:

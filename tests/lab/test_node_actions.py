@@ -42,6 +42,7 @@ def owner(seen: Observation, role: str) -> str:
     return found.owner
 
 
+@pytest.mark.essential
 async def test_a_drained_node_gets_its_machines_back_without_a_stop(
     lab: Lab, backend: Libvirt, reset_machines: dict[str, str]
 ) -> None:

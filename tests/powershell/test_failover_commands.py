@@ -11,7 +11,7 @@ from clustermgr.replication.presenters.failover_commands import COMMANDS, machin
 from clustermgr.replication.presenters.failover_steps import ON_PRIMARY, PLANNED, UNPLANNED
 from tests.clients.powershell.programs import needs_powershell
 
-pytestmark = [pytest.mark.servers, needs_powershell]
+pytestmark = [pytest.mark.powershell, needs_powershell]
 MACHINES = [
     machine_line(name, number, node, starts=True)
     for name, number, node in (("db", "1", "DR-N1"), ("app", "2", "DR-N2"), ("web", "3", ""))

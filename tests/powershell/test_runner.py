@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 pytestmark = [
-    pytest.mark.servers,
+    pytest.mark.powershell,
     pytest.mark.skipif(not shutil.which("pwsh"), reason="PowerShell 7 (pwsh) is not on PATH; see .ci/powershell"),
 ]
 FOLDER = Path(__file__).parent

@@ -13,8 +13,8 @@ from tests.winlab.server.server import Server
 
 pytestmark = [
     pytest.mark.servers,
-    pytest.mark.skipif(not is_kerberos_installed(), reason="optional: pip install 'pypsrp[kerberos]'"),
-    pytest.mark.skipif(not all(PROGRAMS.values()), reason="optional: apt-get install krb5-kdc krb5-admin-server"),
+    pytest.mark.skipif(not is_kerberos_installed(), reason="needs pip install 'pypsrp[kerberos]'"),
+    pytest.mark.skipif(not all(PROGRAMS.values()), reason="needs apt-get install krb5-kdc krb5-admin-server"),
 ]
 TRANSPORTS = pytest.mark.parametrize("transport", ["https", "http"])
 USER, PASSWORD = f"console@{REALM}", "S3cret! ü"

@@ -107,7 +107,7 @@ def administrator(db: None) -> User:
     return User.objects.create_superuser("alice")
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [*range(6), 1064])  # 1064: a browser returns while its list is behind
 def test_every_browser_ends_with_the_content_of_a_new_page(
     seed: int, administrator: User, monkeypatch: pytest.MonkeyPatch
@@ -121,7 +121,7 @@ def test_a_browser_that_ignores_updates_is_detected(administrator: User, monkeyp
     assert run_seed(0, administrator, monkeypatch)
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(1000, 1200))
 def test_every_browser_ends_with_the_content_of_a_new_page_in_many_runs(
     seed: int, administrator: User, monkeypatch: pytest.MonkeyPatch

@@ -41,7 +41,7 @@ def _change(scenario: RandomScenario, chance: Random) -> str:
     ))  # fmt: skip
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("first", SEEDS[::BATCH_SIZE])
 def test_no_rule_is_broken_when_disks_change(first: int) -> None:
     found = []

@@ -63,7 +63,7 @@ def test_machines_come_and_go_during_failures(seed: int) -> None:
 @pytest.mark.thorough
 @pytest.mark.parametrize(
     "seed",
-    [pytest.param(seed, marks=pytest.mark.storm if seed else pytest.mark.simulation) for seed in range(3)],
+    [pytest.param(seed, marks=pytest.mark.thorough if seed else pytest.mark.slow) for seed in range(3)],
 )
 def test_a_restart_of_the_console_changes_nothing(seed: int) -> None:
     scenario, chance = with_machines(seed), Random(seed)

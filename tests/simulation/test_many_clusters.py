@@ -169,12 +169,11 @@ def short_history(db: None, settings: Settings) -> None:
 
 
 @pytest.mark.thorough
-@pytest.mark.simulation
 def test_pages_of_many_clusters_show_what_new_pages_show(monkeypatch: pytest.MonkeyPatch) -> None:
     assert not run_seed(0, monkeypatch)
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(1000, 1100))
 def test_pages_of_many_clusters_show_what_new_pages_show_in_many_runs(
     seed: int, monkeypatch: pytest.MonkeyPatch

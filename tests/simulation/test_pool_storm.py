@@ -95,8 +95,8 @@ def check(seed):
 @pytest.mark.parametrize(
     "first",
     [
-        *(pytest.param(first, marks=pytest.mark.simulation) for first in range(6_000, 6_040, 10)),
-        *(pytest.param(first, marks=pytest.mark.storm) for first in range(6_040, 6_400, 10)),
+        *(pytest.param(first, marks=pytest.mark.slow) for first in range(6_000, 6_040, 10)),
+        *(pytest.param(first, marks=pytest.mark.thorough) for first in range(6_040, 6_400, 10)),
     ],
 )
 def test_no_rule_is_broken_on_a_pool(first):

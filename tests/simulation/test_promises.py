@@ -47,13 +47,12 @@ from vms.domain.commands import LiveMigrate
 IN_CI = (*range(1, 6), 52, 54)  # 52 drains a machine that is off; 54 preempts one with No Auto Start
 SEEDS = [
     0,
-    *(pytest.param(seed, marks=pytest.mark.simulation) for seed in IN_CI),
-    *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(1, 120) if seed not in IN_CI),
+    *(pytest.param(seed, marks=pytest.mark.slow) for seed in IN_CI),
+    *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(1, 120) if seed not in IN_CI),
 ]
 FIRST_POOL = 1000
 SEEDS += [
-    pytest.param(FIRST_POOL + seed, marks=pytest.mark.simulation if seed < 4 else pytest.mark.storm)
-    for seed in range(60)
+    pytest.param(FIRST_POOL + seed, marks=pytest.mark.slow if seed < 4 else pytest.mark.thorough) for seed in range(60)
 ]
 ACTIONS = {Manner.DRAIN: "pause-drain", Manner.STOP: "stop-node", Manner.RESTART: "shut-down-node"}
 WORDS = {"yes": True, "no": False, "unknown": None}

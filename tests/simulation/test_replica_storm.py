@@ -55,8 +55,8 @@ def _healthy(engine):
 @pytest.mark.parametrize(
     "seed",
     [
-        *(pytest.param(seed, marks=pytest.mark.simulation) for seed in range(7_000, 7_008)),
-        *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(7_008, 7_070)),
+        *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(7_000, 7_008)),
+        *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(7_008, 7_070)),
     ],
 )
 def test_no_rule_is_broken_with_replicas(seed, monkeypatch):

@@ -1,6 +1,6 @@
 """Random commands, faults and repairs in simulated clusters; all rules are checked after every timer.
 
-`make test` runs a few seeds, the marker `simulation` more, `storm` thousands, and `--seed N` exactly one.
+CI runs a hundred seeds, `make full` thousands, and `--seed N` exactly one.
 """
 
 from random import Random
@@ -24,7 +24,7 @@ EARLIER_FAILURES = (
     range(920_193, 920_194),  # freed memory that others took
     range(930_028, 930_029),  # a quarantined node that was shut down
 )
-REPLAYED = [*range(3), *(pytest.param(seed, marks=pytest.mark.simulation) for seed in range(3, 6))]
+REPLAYED = [*range(3), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 6))]
 
 
 def batches(seeds: range) -> list[range]:
@@ -59,13 +59,13 @@ def test_a_machine_that_runs_on_two_nodes_is_detected(monkeypatch: pytest.Monkey
     assert any("runs on" in breach for breach in breaches(range(3)))
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", batches(FEW), ids=lambda seeds: f"from-{seeds[0]}")
 def test_no_rule_is_broken_in_a_hundred_runs(seeds: range) -> None:
     assert not breaches(seeds)
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("seeds", batches(MANY), ids=lambda seeds: f"from-{seeds[0]}")
 def test_no_rule_is_broken_in_three_thousand_runs(seeds: range) -> None:
     assert not breaches(seeds)

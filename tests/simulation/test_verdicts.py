@@ -12,8 +12,8 @@ from tests.simulation.weak_clusters import nodes_in_service, suffer, weak_cluste
 
 SEEDS = [
     *range(3),
-    *(pytest.param(seed, marks=pytest.mark.simulation) for seed in range(3, 40)),
-    *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(40, 600)),
+    *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 40)),
+    *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(40, 600)),
 ]
 
 

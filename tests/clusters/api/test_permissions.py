@@ -79,7 +79,7 @@ def filled(path, slug="ams"):
 
 @pytest.mark.parametrize("scope", Scope)
 @pytest.mark.parametrize("role", HIGHEST)
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_each_address_needs_its_scope_and_permission(cluster, role, scope):
     client, wrong = client_of(role, scope, cluster), {}
     for method, path, _ in addresses():
@@ -106,7 +106,7 @@ def test_only_a_superusers_token_for_all_clusters_administers(cluster, role):
     assert {client.send(method, path).json()["code"] for method, path in asked} == {"api-needs-superuser"}
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_limited_right_reaches_only_addresses_that_check_each_object(cluster):
     user = User.objects.create_user("anna")
     LimitedPermission.objects.create(

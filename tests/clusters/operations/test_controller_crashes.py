@@ -157,7 +157,7 @@ def test_no_operation_is_lost_or_started_twice(monkeypatch: pytest.MonkeyPatch) 
     assert sum(run_seed(seed, user, monkeypatch) for seed in range(8)) > 8
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.timeout(1800)
 @pytest.mark.parametrize("batch", range(5))
 def test_no_operation_is_lost_in_hundreds_of_runs(batch: int, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -38,13 +38,13 @@ def error_of(run, *arguments, **options):
     return str(caught.value)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_actions_are_allowed_only_with_their_option(add):
     assert "read-only access" not in add("--http", "--acts")
     assert Cluster.objects.get().options["acts"] is True
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_thumbprints_are_confirmed_before_the_password_is_sent(add, windows):
     first = re.findall(r"--thumbprint \w+", error_of(add))
     assert (first, windows.total("logons")) == ([f"--thumbprint {thumbprint(windows.nodes['N1'])}"], 0)
@@ -59,7 +59,7 @@ def test_thumbprints_are_confirmed_before_the_password_is_sent(add, windows):
     assert windows.password not in output
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_authority_endpoint_and_a_password_file_from_powershell(add, windows, tmp_path):
     windows.password = " pässword 1 "
     (tmp_path / "ca.pem").write_text(windows.sign_certificates())
@@ -81,7 +81,7 @@ def test_http_with_another_address_and_a_prompt(add, windows, dns, monkeypatch):
     assert cluster.options["nodes"]["N2"] == {"host": address, "port": 5985}
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_script_that_repeats_a_wrong_password_sends_it_once(add, windows):
     assert "Windows refused the account" in error_of(add, "--http", password=piped("wrong"))
     assert "--retry-password" in error_of(add, "--http", password=piped("wrong"))
@@ -90,7 +90,7 @@ def test_a_script_that_repeats_a_wrong_password_sends_it_once(add, windows):
     assert "LAB was added." in add("--http", "--retry-password")
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_failed_tests_add_nothing_without_unseen(add, windows):
     windows.nodes["N2"].denied = {"hyperv"}
     assert "Some tests failed" in error_of(add, "--http")
@@ -106,7 +106,7 @@ def test_a_cluster_that_does_not_respond_is_added_with_unseen_and_named_nodes(ad
     assert Cluster.objects.get().options["nodes"] == {"N1": {"host": "n1.contoso.test", "port": 5985}}
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_check_stores_nothing(add):
     assert "Read the event logs: passed on 3 of 3 nodes" in add("--http", "--check")
     assert not Cluster.objects.exists()

@@ -32,14 +32,14 @@ def problems(lab, options=None):
 
 
 @pytest.mark.parametrize(("version", "german"), [("2012R2", False), ("2025", True)])
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_healthy_cluster_passes_and_keeps_no_session(winlab, version, german):
     lab = winlab(version, nodes=2, machines=1, german=german)
     assert problems(lab) == {}
     assert lab.total("sessions") == 0
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "has_programs", "result"),
     [
@@ -102,7 +102,7 @@ def test_faults_of_the_endpoint_are_found(windows):
     }
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_confirmed_certificates_warn_before_and_after_they_expire(windows):
     windows.nodes["N1"].renew_certificate(valid_days=-1)
     windows.nodes["N2"].renew_certificate(valid_days=10)

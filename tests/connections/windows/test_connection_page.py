@@ -89,7 +89,7 @@ def test_a_mistyped_new_password_leaves_the_stored_one_in_use(wizard, stored):
     assert not credentials.first_error(stored)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_another_account_needs_its_password(wizard, windows):
     wizard.change("access")
     assert "Enter the password again" in text(wizard.access(user=READER, password=""))
@@ -98,7 +98,7 @@ def test_another_account_needs_its_password(wizard, windows):
     assert save(wizard).options["user"] == "contoso\\Reader"
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_changed_certificate_is_confirmed(wizard, superuser, windows):
     windows.nodes["N2"].renew_certificate()
     assert "The certificate of N2 has changed" in text(superuser.post(f"{PAGE}tests/"))
@@ -120,7 +120,7 @@ def test_the_stored_password_does_not_go_to_a_new_address(wizard, windows, store
     assert windows.total("logons") == 0
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_the_stored_password_does_not_follow_a_change_to_http(wizard, windows):
     wizard.change("protocol")
     wizard.answer("protocol", transport="http")
@@ -130,7 +130,7 @@ def test_the_stored_password_does_not_follow_a_change_to_http(wizard, windows):
     assert save(wizard).options["nodes"] == windows.options(transport="http")["nodes"]
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_the_stored_password_is_kept_for_the_same_nodes(wizard, windows):
     wizard.change("access")
     assert next_step(wizard.access(session="ordinary", password="")) == "tests"
@@ -138,7 +138,7 @@ def test_the_stored_password_is_kept_for_the_same_nodes(wizard, windows):
     assert (cluster.options["endpoint"], credentials.decrypt(cluster, "password")) == ("", windows.password)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_node_that_joined_later_gets_an_address(wizard, superuser, windows, stored):
     options = windows.options()
     del options["nodes"]["N3"]

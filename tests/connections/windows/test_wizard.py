@@ -84,7 +84,7 @@ def test_no_password_goes_to_a_node_whose_certificate_changes_after_the_check(wi
     assert windows.total("logons") == 0
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_members_with_unconfirmed_certificates_get_no_password(wizard, windows):
     wizard.to_access()
     wizard.access()
@@ -93,7 +93,7 @@ def test_members_with_unconfirmed_certificates_get_no_password(wizard, windows):
     assert windows.nodes["N2"].logons == windows.nodes["N3"].logons == 0
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_member_whose_name_is_not_known_gets_another_address(wizard, windows, dns):
     del dns["n3.contoso.test"]
     wizard.to_access()
@@ -105,7 +105,7 @@ def test_a_member_whose_name_is_not_known_gets_another_address(wizard, windows, 
     assert finish(wizard).options["nodes"]["N3"]["host"] == address
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_members_that_are_down_or_left_out_are_warnings(wizard, windows):
     windows.run("fail power N3\nsettle")
     windows.nodes["N3"].stop_service()  # without power it would not answer, which takes long
@@ -156,7 +156,7 @@ def test_the_password_is_in_no_error_report(wizard, windows, monkeypatch):
     assert windows.password not in report
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_another_first_node_needs_the_password_again(wizard, windows):
     wizard.to_tests()
     wizard.first = windows.nodes["N2"]

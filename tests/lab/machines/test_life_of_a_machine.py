@@ -90,7 +90,13 @@ async def do(connect: Console, command: Command, patience: int) -> VirtualMachin
 
 
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("patience", [1000, 1], ids=["undisturbed", "console stopped again and again"])
+@pytest.mark.parametrize(
+    "patience",
+    [
+        pytest.param(1000, id="undisturbed", marks=pytest.mark.essential),
+        pytest.param(1, id="console stopped again and again"),
+    ],
+)
 async def test_a_machine_is_created_changed_moved_and_deleted_and_leaves_nothing(
     lab: Lab, connect: Console, volumes: None, patience: int
 ) -> None:

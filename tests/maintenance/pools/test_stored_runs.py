@@ -78,7 +78,7 @@ class Console:
 @pytest.mark.parametrize(
     ("version", "count"),
     [
-        pytest.param("2019", 1, marks=pytest.mark.simulation),
+        pytest.param("2019", 1, marks=pytest.mark.slow),
         *(pytest.param(version, 4, marks=pytest.mark.thorough) for version in VERSIONS),
     ],
 )

@@ -11,7 +11,7 @@ from tests.backends.windows.acting.lab_with_files import SECOND_VOLUME, VOLUME, 
 from vms.domain.commands import DeleteMachine, RemoveAnswerFile, SetMachine
 from vms.domain.items import VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 MEDIUM = f"{VOLUME}\\db1\\console-answers.iso"
 
 

@@ -118,7 +118,7 @@ def check_result(command, before, after):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(seed, marks=(pytest.mark.thorough, pytest.mark.simulation)) for seed in range(1, 20))]
+    "seed", [0, *(pytest.param(seed, marks=(pytest.mark.thorough, pytest.mark.slow)) for seed in range(1, 20))]
 )
 async def test_a_definition_with_any_parts_survives_every_change(tools, seed):
     random = Random(seed)

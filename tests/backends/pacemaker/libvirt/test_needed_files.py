@@ -33,7 +33,7 @@ from vms.domain.commands import (
 from vms.domain.items import Power
 
 pytestmark = needs_tools
-THOROUGH = (pytest.mark.thorough, pytest.mark.simulation)
+THOROUGH = (pytest.mark.thorough, pytest.mark.slow)
 
 
 @pytest.fixture

@@ -33,7 +33,7 @@ from tests.backends.pacemaker.reading.test_quorum_device import CONFIGURED, QUOR
 from tests.backends.pacemaker.recordings import chosen_view, text
 from vms.domain.items import Power
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 NAMES = ("healthy", "migrating", "partitioned-unclean-majority", "rules-and-tickets", "bundles-and-remotes",
          "groups-and-clones", "vm-start-failed-everywhere")  # fmt: skip

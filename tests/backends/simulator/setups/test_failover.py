@@ -13,7 +13,7 @@ from tests.simulation.random_scenario import create_scenario
 from tests.simulation.storm import commands, create_cluster
 
 FAST, ALL = 5, 200
-SEEDS = [pytest.param(seed, marks=() if seed < FAST else pytest.mark.storm) for seed in range(ALL)]
+SEEDS = [pytest.param(seed, marks=() if seed < FAST else pytest.mark.thorough) for seed in range(ALL)]
 FAILOVER_MS = 600_000
 
 

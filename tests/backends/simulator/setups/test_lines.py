@@ -79,7 +79,7 @@ def test_the_time_zone_is_that_of_the_original():
     assert engine.local_time().hour == 12
 
 
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.storm) for seed in range(1, 20))])
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(1, 20))])
 def test_a_damaged_file_is_refused_or_runs(seed):
     chance, text = Random(seed), text_of(ORIGINALS["utrecht"]())
     values = ("none", "?gone", "0", "unknown", "failed", "offline", "", "%00", "role", "99999999999")

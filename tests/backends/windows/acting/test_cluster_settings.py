@@ -9,7 +9,7 @@ from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 async def test_what_cannot_be_carried_out_is_refused_before_any_call():

@@ -14,7 +14,7 @@ from tests.winlab.commands.call import TRANSLATIONS
 from tests.winlab.commands.refusals import win32_error
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 TOO_SMALL = """cluster nodes=2 witness=share memory=16g
 csv data

@@ -35,7 +35,7 @@ def test_a_journal_returns_its_values_after_it_was_stored():
     assert Journal.parse(journal.to_bytes()).get("names from a cluster") == values
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 class TestWithTheLab:
     async def test_a_command_that_must_run_once_and_was_never_sent_says_so(self):
         async with controlled(small_lab()) as console:

@@ -12,7 +12,7 @@ from tests.backends.windows.acting.two_machines import VM, accepted, codes, comm
 from vms.domain.commands import AddMachine, LiveMigrate, QuickMigrate, RefreshConfiguration, SetMachine
 from vms.domain.items import GuestService, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 MIGRATE, MOVE = "Move-ClusterVirtualMachineRole", "Move-ClusterGroup"
 REFRESH = "Update-ClusterVirtualMachineConfiguration"

@@ -2,16 +2,16 @@
 ends with its real result."""
 
 import asyncio
-import threading
 
 import pytest
 
 from clustermgr.backends.windows.acting.sender import Sender
 from clusters.domain.operations import Phase
 from tests.backends.windows.acting.case import all_cases
+from tests.backends.windows.acting.loop_workers import hold_until
 
 CASES = [
-    pytest.param(case, id=case.name, marks=pytest.mark.simulation if case.is_typical else pytest.mark.storm)
+    pytest.param(case, id=case.name, marks=pytest.mark.slow if case.is_typical else pytest.mark.thorough)
     for case in all_cases()
 ]
 NO_WAITING = {"join_s": 2, "restart_s": 2}
@@ -27,7 +27,7 @@ class Interruption:
     def __init__(self, console, number, moment, lost):
         self.console, self.number, self.moment, self.lost = console, number, moment, lost
         self.node, self._calls, self._is_pending = "", 0, False
-        self._released = threading.Event()
+        self._released = asyncio.Event()
         console.wire, console.between_observations = self._wire, self._fail
 
     def _wire(self, moment, node, steps):
@@ -35,7 +35,7 @@ class Interruption:
             self._calls += 1
             if self._calls == self.number:
                 self.node, self._is_pending = node.name, True
-                self._released.wait(60)
+                hold_until(self._released.is_set)
                 raise ConnectionResetError
 
     async def _fail(self):

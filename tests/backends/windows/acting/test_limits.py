@@ -40,7 +40,7 @@ def test_every_command_without_a_procedure_has_its_own_reason():
     assert {command.name for command in COMMANDS if command not in WINDOWS_HANDLERS} == WITHOUT_PROCEDURE.keys()
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_every_menu_shows_the_limits_and_they_do_not_grow_with_the_cluster():
     async with controlled(Lab.sized(machines=30)) as console:
         state, role = console.state, console.id(Role, "VM-0001")
@@ -64,7 +64,7 @@ def too_new(console):
     )  # fmt: skip
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_what_an_old_version_cannot_do_is_refused_before_anything_is_changed():
     async with controlled(Lab.sized("2012R2", machines=1)) as console:
         codes = {command.name: await refusal(console, command) for command in too_new(console)}
@@ -73,7 +73,7 @@ async def test_what_an_old_version_cannot_do_is_refused_before_anything_is_chang
     assert others == {"windows-no-quarantine", "checkpoint-needs-memory", "no-storage-pool"}
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("endpoint", "code"), [("WsfcConsole", "windows-account-is-reader"), ("", "windows-account-only-reads")]
 )
@@ -86,7 +86,7 @@ async def test_the_account_of_a_reader_is_a_limit_until_it_becomes_an_operator(m
         await console.until(lambda: not stopping(console))
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_the_guess_that_an_account_only_reads_can_be_overridden(monkeypatch):
     monkeypatch.setattr(rights, "_access", AsyncMock(return_value=rights.Rights.READ_ACCESS))
     async with controlled(
@@ -97,7 +97,7 @@ async def test_the_guess_that_an_account_only_reads_can_be_overridden(monkeypatc
     assert (task.phase, bool(stopping(console))) == ("succeeded", False)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("has_programs", [False, True])
 async def test_programs_are_refused_unless_the_endpoint_allows_them(monkeypatch, has_programs):
     monkeypatch.setattr(backend, "RIGHTS_SECONDS", PATIENCE_SECONDS)

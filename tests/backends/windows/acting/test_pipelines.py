@@ -65,7 +65,7 @@ def calls(monkeypatch):
     return sent
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("case", all_cases(), ids=lambda case: case.name)
 async def test_a_command_has_its_effect_with_the_pipelines_of_the_table(case, calls):
     async with case.console() as console:
@@ -79,7 +79,7 @@ async def test_a_command_has_its_effect_with_the_pipelines_of_the_table(case, ca
     assert [(form(call.steps), found) for call in calls for found in differences_of(command, call)] == []
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 async def test_every_pipeline_of_the_table_is_sent_or_has_a_reason(calls):
     for case in all_cases():
         async with case.console() as console:

@@ -154,7 +154,7 @@ def test_the_original_text_is_kept_inside_other_messages_and_is_limited():
     assert original_message(say("windows-result-unread", why="not a list")) == ""
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("omits_codes", [False, True])
 async def test_a_german_cluster_refuses_with_or_without_the_code(omits_codes):
     async with controlled(Lab.sized(machines=1, german=True), over_network=True) as console:
@@ -170,7 +170,7 @@ async def test_a_german_cluster_refuses_with_or_without_the_code(omits_codes):
         assert "FailoverPeriod: Windows reported no error" in sentence(task.message)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_refusal_stays_one_if_the_node_does_not_list_its_texts():
     async with controlled(Lab.sized(machines=1, german=True)) as console:
         console.lab.commands.omits_codes, console.lab.commands.refused = True, {"Stop-ClusterGroup": 5960}

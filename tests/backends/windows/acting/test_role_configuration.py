@@ -21,7 +21,7 @@ from tests.backends.windows.acting.configured_lab import FREE, NAME, SERVER, has
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.lab.example_calls import example_lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 @asynccontextmanager

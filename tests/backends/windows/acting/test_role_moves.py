@@ -16,7 +16,7 @@ from tests.backends.windows.acting.two_machines import VM, accepted, codes, comm
 from vms.domain import commands
 from vms.domain.items import Power
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("kind", [MoveRole, commands.LiveMigrate, commands.QuickMigrate])

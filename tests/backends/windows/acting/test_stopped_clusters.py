@@ -1,7 +1,6 @@
 """Nodes are stopped and started also when no node returns the cluster, and when the console cannot reach all."""
 
 import asyncio
-import threading
 from dataclasses import replace
 from types import SimpleNamespace
 
@@ -17,9 +16,10 @@ from clusters.domain.items import Node, key_of
 from clusters.domain.operations import Phase
 from clusters.domain.states import DrainState, NodeState
 from tests.backends.windows.acting.controlled_lab import QUICK, controlled
+from tests.backends.windows.acting.loop_workers import hold_until
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 WITHOUT_N3 = {"nodes": {"N1": {"host": "127.0.0.1"}, "N2": {"host": "127.0.0.1"}}}
 
@@ -73,12 +73,12 @@ async def test_quorum_is_not_forced_beside_a_running_cluster():
 async def test_quorum_is_not_forced_if_the_cluster_has_formed_while_the_console_was_off(cmdlet, moment):
     async with controlled(small(), join_s=0.2) as console:
         await console.carry_out(StopCluster())
-        reached, released = threading.Event(), threading.Event()
+        reached, released = asyncio.Event(), asyncio.Event()
 
         def wire(now, node, steps):
             if (steps[0][0], now) == (cmdlet, moment) and not reached.is_set():
                 reached.set()
-                released.wait(60)
+                hold_until(released.is_set)
                 raise ConnectionResetError
 
         console.wire = wire
@@ -201,12 +201,12 @@ async def test_a_stop_succeeds_although_its_answer_is_lost(cmdlet):
 @pytest.mark.parametrize(("cmdlet", "start"), [("Stop-Cluster", "start-cluster"), ("Stop-Service", "start-node N2")])
 async def test_a_service_that_somebody_has_started_again_is_not_stopped_twice(cmdlet, start):
     async with controlled(small()) as console:
-        reached, released = threading.Event(), threading.Event()
+        reached, released = asyncio.Event(), asyncio.Event()
 
         def wire(now, node, steps):
             if now == "after" and cmdlet in dict(steps) and not reached.is_set():
                 reached.set()
-                released.wait(60)
+                hold_until(released.is_set)
                 console.lab.run(f"settle\n{start}\nsettle")
                 raise ConnectionResetError
 

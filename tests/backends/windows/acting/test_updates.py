@@ -2,10 +2,11 @@
 
 from contextlib import asynccontextmanager
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.procedures import stop_gate
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, separated
@@ -21,7 +22,6 @@ from tests.winlab.lab import Lab
 from tests.winlab.updates import CUMULATIVE, DEFENDER, RUNNING, Round
 
 STEP_SECONDS = 20
-simulation, storm = pytest.mark.simulation, pytest.mark.storm
 
 
 @asynccontextmanager
@@ -61,14 +61,14 @@ async def reach(console, key, step):
 
 
 @pytest.mark.parametrize(("rounds", "code", "calls"), [
-    pytest.param("none", "windows-no-updates", 1, marks=storm),
-    pytest.param("install", "windows-updates-installed", 2, marks=storm),
-    pytest.param("install install install install", "windows-updates-installed", 5, marks=storm),
-    pytest.param("install install install install install", "windows-updates-remain", 5, marks=simulation),
-    pytest.param("error", "windows-update-task-error", 1, marks=simulation),
-    pytest.param("stop", "windows-update-task-stopped", 1, marks=simulation),
-    pytest.param("missing", "windows-update-task-missing", 0, marks=simulation),
-    pytest.param("disabled", "windows-update-task-disabled", 1, marks=simulation),
+    pytest.param("none", "windows-no-updates", 1, marks=pytest.mark.thorough),
+    pytest.param("install", "windows-updates-installed", 2, marks=pytest.mark.thorough),
+    pytest.param("install install install install", "windows-updates-installed", 5, marks=pytest.mark.thorough),
+    pytest.param("install install install install install", "windows-updates-remain", 5, marks=pytest.mark.slow),
+    pytest.param("error", "windows-update-task-error", 1, marks=pytest.mark.slow),
+    pytest.param("stop", "windows-update-task-stopped", 1, marks=pytest.mark.slow),
+    pytest.param("missing", "windows-update-task-missing", 0, marks=pytest.mark.slow),
+    pytest.param("disabled", "windows-update-task-disabled", 1, marks=pytest.mark.slow),
 ])  # fmt: skip
 async def test_the_operation_ends_with_the_result_of_the_task(rounds, code, calls):
     async with drained(rounds) as console:
@@ -77,7 +77,7 @@ async def test_the_operation_ends_with_the_result_of_the_task(rounds, code, call
     assert (task.phase is Phase.SUCCEEDED) == (code in ("windows-no-updates", "windows-updates-installed"))
 
 
-@simulation
+@pytest.mark.slow
 async def test_each_step_is_reported_and_an_update_has_no_result_while_it_is_installed():
     async with drained("fail") as console:
         console.task.rounds[0] = replace(console.task.rounds[0], not_downloaded=["Driver"])
@@ -93,7 +93,7 @@ async def test_each_step_is_reported_and_an_update_has_no_result_while_it_is_ins
     }  # fmt: skip
 
 
-@storm
+@pytest.mark.thorough
 async def test_an_update_that_failed_before_a_restart_is_tried_again():
     async with drained("none") as console:
         console.task.rounds = [Round(["A"], fails=["B"], restarts=True), Round(["B"])]
@@ -101,7 +101,7 @@ async def test_an_update_that_failed_before_a_restart_is_tried_again():
     assert (task.phase, outcomes(task)) == (Phase.SUCCEEDED, dict.fromkeys("AB", (UpdateOutcome.INSTALLED, "")))
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_planned():
     async with drained("restart") as console:
         console.task.start(console.lab.engine, console.lab.engine.moment())
@@ -117,7 +117,9 @@ async def test_a_task_that_is_running_already_is_followed_and_its_restart_is_pla
     assert {(change.cause, change.operation) for change in changes if change.after == "down"} == {(Cause.USER, key)}
 
 
-@pytest.mark.parametrize("missed_s", [pytest.param(0, marks=storm), pytest.param(600, marks=simulation)])
+@pytest.mark.parametrize(
+    "missed_s", [pytest.param(0, marks=pytest.mark.thorough), pytest.param(600, marks=pytest.mark.slow)]
+)
 @pytest.mark.parametrize("step", [UpdateStep.INSTALLING, UpdateStep.RESTARTING])
 async def test_a_restarted_console_continues_the_round(step, missed_s):
     async with drained("restart") as console:
@@ -130,7 +132,7 @@ async def test_a_restarted_console_continues_the_round(step, missed_s):
     assert outcomes(task)[CUMULATIVE] == (UpdateOutcome.INSTALLED, "")
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_cancelled_operation_ends_its_round_and_begins_no_other():
     async with drained("restart install") as console:
         key = await console.begin(console.command)
@@ -142,7 +144,7 @@ async def test_a_cancelled_operation_ends_its_round_and_begins_no_other():
     assert outcomes(task)[CUMULATIVE] == (UpdateOutcome.INSTALLED, "")
 
 
-@storm
+@pytest.mark.thorough
 async def test_a_task_that_a_power_failure_has_ended_is_no_success():
     async with drained("install") as console:
         key = await console.begin(console.command)
@@ -154,7 +156,7 @@ async def test_a_task_that_a_power_failure_has_ended_is_no_success():
     assert (task.message.code, outcomes(task)) == ("windows-update-task-stopped", {DEFENDER: (UpdateOutcome.OPEN, "")})
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_task_that_has_ended_before_its_first_report_is_no_success():
     async with drained("install") as console:
         key = await console.begin(console.command)
@@ -166,7 +168,7 @@ async def test_a_task_that_has_ended_before_its_first_report_is_no_success():
     assert (task.phase, task.message.code) == (Phase.FAILED, "windows-update-task-stopped")
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_node_that_was_resumed_meanwhile_is_not_restarted():
     async with drained("restart") as console:
         key = await console.begin(console.command)
@@ -177,8 +179,8 @@ async def test_a_node_that_was_resumed_meanwhile_is_not_restarted():
 
 
 @pytest.mark.parametrize(("before", "code"), [
-    pytest.param("pause N2", "windows-updates-need-drain", marks=simulation),
-    pytest.param("stop-node N2\nsettle", "windows-updates-node-down", marks=storm),
+    pytest.param("pause N2", "windows-updates-need-drain", marks=pytest.mark.slow),
+    pytest.param("stop-node N2\nsettle", "windows-updates-node-down", marks=pytest.mark.thorough),
 ])  # fmt: skip
 async def test_the_task_starts_only_on_a_drained_node(before, code):
     async with drained("restart", before) as console:
@@ -186,7 +188,7 @@ async def test_the_task_starts_only_on_a_drained_node(before, code):
     assert (task.phase, task.message.code, starts(console)) == (Phase.FAILED, code, 0)
 
 
-@storm
+@pytest.mark.thorough
 async def test_the_result_of_an_earlier_run_does_not_count():
     async with drained("none") as console:
         assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
@@ -195,7 +197,7 @@ async def test_the_result_of_an_earlier_run_does_not_count():
     assert task.message.code == "windows-update-task-not-started"
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["missing", "disabled"])
 async def test_a_node_that_cannot_install_updates_is_not_drained_for_them(fault):
     async with drained(fault, before="settle") as console:
@@ -203,7 +205,7 @@ async def test_a_node_that_cannot_install_updates_is_not_drained_for_them(fault)
     assert (task.message.code, console.find(Node, "N2").paused) == (f"windows-update-task-{fault}", False)
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_crashed_task_is_not_awaited_and_can_be_started_again():
     async with drained("install") as console:
         await reach(console, key := await console.begin(console.command), UpdateStep.DOWNLOADING)
@@ -214,7 +216,7 @@ async def test_a_crashed_task_is_not_awaited_and_can_be_started_again():
         assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
 
 
-@simulation
+@pytest.mark.slow
 async def test_no_further_round_begins_during_cluster_aware_updating():
     async with drained("install install") as console:
         await reach(console, key := await console.begin(console.command), UpdateStep.DOWNLOADING)
@@ -234,7 +236,7 @@ def test_the_lab_refuses_other_rounds(line):
         Control([Lab.sized(machines=1)]).carry_out(line)
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("rounds", ["install install", "restart"])
 async def test_no_round_or_restart_begins_after_the_maintenance_window(monkeypatch, rounds):
     hour = timedelta(hours=1)
@@ -244,15 +246,15 @@ async def test_no_round_or_restart_begins_after_the_maintenance_window(monkeypat
             return against_late_start(command, now + 2 * hour * starts(console))
 
         monkeypatch.setattr(stop_gate, "against_late_start", with_slow_rounds)
-        task = await console.carry_out(replace(console.command, not_after=datetime.now(UTC) + hour), STEP_SECONDS)
+        task = await console.carry_out(replace(console.command, not_after=clock.now() + hour), STEP_SECONDS)
     assert (task.phase, task.message.code, starts(console)) == (Phase.FAILED, "window-has-run-out", 1)
     assert installation(task).updates
     assert not console.lab.nodes["N2"].service_starts
 
 
-@simulation
+@pytest.mark.slow
 async def test_an_older_task_runs_only_without_a_maintenance_window():
-    latest = datetime.now(UTC) + timedelta(hours=1)
+    latest = clock.now() + timedelta(hours=1)
     async with drained("install") as console:
         console.lab.set(missing_functions={"Disable-WsfcUpdateRestart"})
         drain = PauseNode(console.id(Node, "N1"), before_updates=True)
@@ -263,10 +265,10 @@ async def test_an_older_task_runs_only_without_a_maintenance_window():
         assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(("hours", "phase"), [(-1, Phase.FAILED), (1, Phase.SUCCEEDED)])
 async def test_a_drain_begins_only_in_its_maintenance_window(hours, phase):
-    latest = datetime.now(UTC) + timedelta(hours=hours)
+    latest = clock.now() + timedelta(hours=hours)
     async with drained("install", before="settle") as console:
         task = await console.carry_out(PauseNode(console.command.node, before_updates=True, not_after=latest))
     assert (task.phase, console.find(Node, "N2").paused) == (phase, hours > 0)

@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.state.updating import report_in, run_in
 from clusters.contract.backend import Question
 from clusters.domain.commands import StartUpdating
@@ -25,7 +26,7 @@ class Received:
 
 async def checked(console, condition=lambda found: True):
     """Request a check, and return its result."""
-    asked_at = datetime.now(UTC)
+    asked_at = clock.now()
     await console.backend.ask(Question("updating"))
     await console.until(
         lambda: (found := console.state.cluster.updating) and found.checked_at >= asked_at and condition(found)
@@ -52,7 +53,7 @@ def test_a_report_has_its_time_in_utc_and_unknown_numbers_stay_unknown():
     assert report_in([summary]) == UpdatingReport("Succeeded", NOW, None, 0, None)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_started_run_restarts_each_node_and_leaves_a_report():
     lab = lab_with_role()
     lab.run("fail patch-fails N2")
@@ -70,7 +71,7 @@ async def test_a_started_run_restarts_each_node_and_leaves_a_report():
         assert not any(node.paused for node in lab.engine.facts.nodes())
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_reader_sees_a_run_that_another_computer_leads_without_the_role():
     lab = Lab.sized(machines=1)
     async with controlled(lab, over_network=True, options={"user": READER}) as console:
@@ -80,7 +81,7 @@ async def test_a_reader_sees_a_run_that_another_computer_leads_without_the_role(
         assert (await checked(console, lambda found: found.is_running)).coordinator == "ADMIN-PC"
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_failed_check_is_an_error_and_keeps_a_run_that_was_seen():
     lab = lab_with_role()
     Control([lab]).carry_out("cau start")
@@ -93,7 +94,7 @@ async def test_a_failed_check_is_an_error_and_keeps_a_run_that_was_seen():
         assert found.is_running
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("faults", "ignored", "ending"),
     [
@@ -110,7 +111,7 @@ async def test_a_start_whose_run_is_not_seen_says_so(faults, ignored, ending):
         assert (task.phase, task.message) == ending
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_without_the_role_nothing_is_started():
     async with controlled(Lab.sized(machines=1)) as console:
         assert (await console.carry_out(StartUpdating())).message == say("updating-needs-role")

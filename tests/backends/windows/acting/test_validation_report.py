@@ -16,7 +16,7 @@ from tests.backends.windows.connecting import PATIENCE_SECONDS
 from tests.winlab import binding
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 FUNCTION, COMMAND, ACTS = "Test-WsfcCluster", CreateWindowsReport(), {"acts": True}
 
 

@@ -70,7 +70,7 @@ def test_each_switch_is_tested():
 @pytest.mark.parametrize(
     "switches",
     [
-        pytest.param(names, marks=pytest.mark.thorough if names in NEED_THE_NETWORK else pytest.mark.simulation)
+        pytest.param(names, marks=pytest.mark.thorough if names in NEED_THE_NETWORK else pytest.mark.slow)
         for names in EXPECTED
     ],
 )
@@ -85,7 +85,7 @@ async def test_the_console_works_or_says_why_not(switches):
     assert not hour.late
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_queued_migrations_succeed_although_no_resource_reports_them():
     names = ("web01", "web03", "web04")
     lab = lab_with("", *(f"vm {name} on=N1 memory=8g" for name in names[1:]))
@@ -103,7 +103,7 @@ def combination(seed):
 @pytest.mark.parametrize(
     "switches",
     [
-        pytest.param(combination(0), marks=pytest.mark.simulation),
+        pytest.param(combination(0), marks=pytest.mark.slow),
         *(pytest.param(names, marks=pytest.mark.thorough) for names in (*map(combination, range(1, 13)), *COMBINED)),
     ],
 )
@@ -114,7 +114,7 @@ async def test_no_step_of_the_first_hour_misleads(switches):
     assert not hour.late, hour.said
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_after_a_change_without_notification_the_cluster_is_read_at_intervals():
     async with first_hour("notifications") as hour:
         console = hour.console
@@ -127,7 +127,7 @@ async def test_after_a_change_without_notification_the_cluster_is_read_at_interv
         await console.until(lambda: console.find(Role, "web02").state is RoleState.OFFLINE)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("switches", [(), ("counters",)])
 async def test_counters_with_other_names_are_unknown_and_not_zero(switches):
     lab = Lab.sized(nodes=2, machines=2)
@@ -140,13 +140,13 @@ async def test_counters_with_other_names_are_unknown_and_not_zero(switches):
             assert (readings[key_of(item)].received_mb_s is None) == bool(switches)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_no_answer_of_cluster_aware_updating_is_an_error():
     async with first_hour("updating") as hour:
         assert (await checked(hour.console, lambda found: found.error)).error
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("switches", [(), ("memory-demand",)])
 async def test_a_demand_that_is_not_reported_is_unknown(switches):
     lab = Lab.sized(nodes=2, machines=2)

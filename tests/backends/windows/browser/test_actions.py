@@ -120,23 +120,32 @@ def test_a_refused_migration_names_reason_and_remedy(admin, lab, sign_in):
     shows(phone, "refused-phone", "erp01")
 
 
-@pytest.mark.thorough
-def test_a_move_uses_each_offline_action(admin, lab):
-    facts = lab.engine.facts
-    for action in (OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED, OfflineAction.TURN_OFF, OfflineAction.SAVE):
-        before = facts.find(VirtualMachine, "erp01")
-        request_for(admin, "erp01", "set-offline-action")
-        admin.clicks_on(f"#ask [name=action][value='{action.value}']")
-        admin.confirms()
-        wait_for_success(admin, "ffline action")
-        request_for(admin, "erp01", "move-machine")
-        expect(admin.page.locator("#ask")).to_be_visible()
-        shows(admin.page, f"move-{action.name.lower()}")
-        admin.confirms()
-        wait_for_success(admin, "Move")
-        after = facts.find(VirtualMachine, "erp01")
-        assert (after.offline_action, after.owner != before.owner) == (action, True)
-        assert (after.started_at == before.started_at) == (action is OfflineAction.SAVE)
+def test_a_quick_migration_keeps_the_memory(admin, lab):
+    before = lab.engine.facts.find(VirtualMachine, "erp01")
+    request_for(admin, "erp01", "quick-migrate")
+    admin.confirms()
+    wait_for_success(admin, "uick migrat")
+    after = lab.engine.facts.find(VirtualMachine, "erp01")
+    assert (after.owner != before.owner, after.started_at) == (True, before.started_at)
+
+
+@pytest.mark.thorough_variants
+@pytest.mark.parametrize("name", ["SHUT_DOWN", "SHUT_DOWN_FORCED", "TURN_OFF", "SAVE"])
+def test_a_move_uses_the_offline_action(admin, lab, name):
+    facts, action = lab.engine.facts, OfflineAction[name]
+    before = facts.find(VirtualMachine, "erp01")
+    request_for(admin, "erp01", "set-offline-action")
+    admin.clicks_on(f"#ask [name=action][value='{action.value}']")
+    admin.confirms()
+    wait_for_success(admin, "ffline action")
+    request_for(admin, "erp01", "move-machine")
+    expect(admin.page.locator("#ask")).to_be_visible()
+    shows(admin.page, f"move-{action.name.lower()}")
+    admin.confirms()
+    wait_for_success(admin, "Move")
+    after = facts.find(VirtualMachine, "erp01")
+    assert (after.offline_action, after.owner != before.owner) == (action, True)
+    assert (after.started_at == before.started_at) == (action is OfflineAction.SAVE)
 
 
 def test_a_drain_follows_its_forecast(admin, lab):

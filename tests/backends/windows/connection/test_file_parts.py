@@ -52,7 +52,7 @@ async def test_several_files_are_put_together():
     assert await files_of(outputs) == {"a": b"123", "b": b"456"}
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "outputs",
     [
@@ -72,7 +72,7 @@ async def test_an_answer_that_is_not_whole_fails(outputs):
         await files_of(outputs)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_log_of_the_lab_arrives_whole(winlab):
     lab = winlab(nodes=2, machines=1)
     node = lab.nodes["N1"]
@@ -81,7 +81,7 @@ async def test_a_log_of_the_lab_arrives_whole(winlab):
     await until(lambda: not node.sessions and not node.temporary_folders)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_cancellation_stops_the_function_on_the_node(winlab):
     lab = winlab(nodes=2, machines=1)
     node, parts = lab.nodes["N1"], []
@@ -98,14 +98,14 @@ async def test_a_cancellation_stops_the_function_on_the_node(winlab):
     await until(lambda: not node.sessions and not node.temporary_folders)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_an_account_that_may_only_read_gets_no_files(winlab):
     lab = winlab(nodes=2, machines=1)
     with pytest.raises(CallRefused):
         await files_from(lab.options(user=next(iter(lab.readers))), lab.password)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_node_that_hangs_after_a_part_is_given_up(winlab, monkeypatch):
     monkeypatch.setattr(file_parts, "PAUSE_SECONDS", 0)
     lab = winlab(nodes=2, machines=1)

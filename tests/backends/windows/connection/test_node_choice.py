@@ -9,7 +9,7 @@ from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import until
 from tests.backends.windows.observed_lab import observed
 
-longer = pytest.mark.simulation
+longer = pytest.mark.slow
 
 
 async def notices_a_change(console):

@@ -57,9 +57,9 @@ async def test_a_node_that_refuses_is_named_and_tried_again(monkeypatch):
 @pytest.mark.parametrize(
     ("boot_s", "how"),
     [
-        pytest.param(0.5, "restarts", marks=pytest.mark.simulation),
+        pytest.param(0.5, "restarts", marks=pytest.mark.slow),
         pytest.param(0.5, "runs_command", marks=pytest.mark.thorough),
-        pytest.param(60, "restarts", marks=[pytest.mark.storm, pytest.mark.timeout(1200)]),
+        pytest.param(60, "restarts", marks=[pytest.mark.thorough, pytest.mark.timeout(1200)]),
     ],
 )
 async def test_a_patching_run_ends_although_each_node_refuses_after_its_restart(monkeypatch, boot_s, how):

@@ -20,7 +20,7 @@ from tests.support.vnc_viewer import Viewer, key, pointer, strokes
 from tests.winlab.lab import READER, USER, Lab
 from vms.domain.items import Power, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 CLUSTER = "cluster profile=2022 nodes=2 witness=share\ncsv v size=900g\nvm web on=N1 csv=v\nvm db on=N1 csv=v\n----\nok"
 CTRL, ALT, SHIFT, DELETE, A, B = 0x1D, 0x38, 0x2A, 0xD3, 0x1E, 0x30
 CTRL_ALT_DEL = key(CTRL, True) + key(ALT, True) + strokes(DELETE) + key(ALT, False) + key(CTRL, False)

@@ -71,7 +71,7 @@ def codes(forecast):
     return [finding.code for finding in forecast.findings]
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "situation"), CASES)
 def test_drains_moves_and_failures_end_as_predicted(version, situation):
     lab, state = followed(version, SITUATIONS[situation])
@@ -81,7 +81,7 @@ def test_drains_moves_and_failures_end_as_predicted(version, situation):
         assert predicted == actual, question
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make", "name", "kind"),
     [
@@ -106,7 +106,7 @@ def test_a_drain_names_each_method_and_need_not_assume_possible_owners():
     assert "forecast-assumes-owners" not in codes(forecast)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_dialogs_count_the_same_roles_as_their_forecasts():
     """Windows also reports the groups of the cluster itself."""
     _lab, state = followed()
@@ -116,7 +116,7 @@ def test_dialogs_count_the_same_roles_as_their_forecasts():
     assert stop_cluster_effects(state, node)[0] == say("all-roles-stop", count=9)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_the_move_of_a_role_whose_possible_owners_are_read_assumes_nothing():
     lab, state = followed()
     forecast = forecast_of(state, MoveRole(id_of(state, "files", Role)), lab.engine.moment())
@@ -124,7 +124,7 @@ def test_the_move_of_a_role_whose_possible_owners_are_read_assumes_nothing():
     assert not [code for code in codes(forecast) if "assumes" in code]
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_a_drain_in_progress_is_no_effect_of_another_command():
     lab, state = followed(lines="pause N2 drain\nrun 3s")
     forecast = forecast_of(state, MoveRole(id_of(state, "manual", Role)), lab.engine.moment())
@@ -132,7 +132,7 @@ def test_a_drain_in_progress_is_no_effect_of_another_command():
     assert {"forecast-in-progress", "forecast-assumes-targets"} <= set(codes(forecast))
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_forced_quorum_starts_the_roles_of_a_stopped_cluster():
     lab = Lab.scenario(CLUSTER.format(version="2025"))
     reader = LabReader(lab)
@@ -160,7 +160,7 @@ def test_there_is_no_forecast_of_a_drain_until_memory_is_read():
     assert reason() is None
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_the_simulator_continues_from_every_state_of_a_scenario(path):
     lab = lab_of(path, "2025")

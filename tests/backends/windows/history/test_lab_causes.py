@@ -38,7 +38,7 @@ def compare(name, *, german=False, **faults):
     return Comparison(lab)
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_a_change_has_the_cause_of_the_simulator_or_none(name):
     comparison = compare(name)

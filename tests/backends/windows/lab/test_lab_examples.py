@@ -46,7 +46,7 @@ def test_every_example_is_tested():
 @pytest.mark.parametrize(
     ("name", "version"),
     [(name, "2025") for name in EFFECTS]
-    + [pytest.param(name, "2012R2", marks=pytest.mark.simulation) for name in EFFECTS if works_in_2012_r2(name)],
+    + [pytest.param(name, "2012R2", marks=pytest.mark.slow) for name in EFFECTS if works_in_2012_r2(name)],
 )
 def test_an_example_has_its_effect(name, version):
     lab, effect = example_lab(version), EFFECTS[name]

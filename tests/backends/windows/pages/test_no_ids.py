@@ -70,7 +70,6 @@ def crawl(console, addresses):
 
 
 @pytest.mark.thorough
-@pytest.mark.simulation
 def test_pages_and_alerts_show_names(twins_after):
     lab = Lab.scenario(SCENARIO)
     lab.view.node_numbers = {node: FIRST_NUMBER + place for place, node in enumerate(lab.view.node_numbers)}

@@ -9,7 +9,7 @@ from tests.winlab import mixed
 from tests.winlab.control import Control
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 def test_the_pages_show_type_name_and_state(twins_after):

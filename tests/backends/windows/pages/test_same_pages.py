@@ -23,7 +23,7 @@ def cases():
     for path in SCENARIOS:
         for version in VERSIONS:
             is_early = path.stem in THOROUGH and version == VERSIONS[sorted(THOROUGH).index(path.stem) % len(VERSIONS)]
-            marks = pytest.mark.simulation if is_early else pytest.mark.storm
+            marks = pytest.mark.slow if is_early else pytest.mark.thorough
             yield pytest.param(path, version, marks=marks, id=f"{path.stem}-{version}")
 
 

@@ -10,7 +10,7 @@ from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.disagreeing.switches import disagree
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 DRAINED = "pause N2 drain\nsettle"
 POOL_SWITCHES = {

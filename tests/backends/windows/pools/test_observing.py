@@ -14,7 +14,7 @@ from tests.backends.windows.selftest.running import codes, measure
 from tests.winlab.disagreeing.switches import disagree
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 def asked(lab):

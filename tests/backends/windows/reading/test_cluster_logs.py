@@ -12,7 +12,7 @@ from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.lab.example_calls import EXAMPLES
 from tests.winlab.report_files import log_of
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 async def read(lab, node, received=None, **options):

@@ -18,7 +18,7 @@ from tests.winlab.lab import READER
 from tests.winlab.server.output import thrown
 from vms.domain.items import Power, VirtualMachine
 
-longer = pytest.mark.simulation
+longer = pytest.mark.slow
 
 
 @pytest.mark.slow

@@ -71,7 +71,7 @@ def compare_demo():
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(path, id=path.stem, marks=() if path.name.startswith(SELECTION) else pytest.mark.storm)
+        pytest.param(path, id=path.stem, marks=() if path.name.startswith(SELECTION) else pytest.mark.thorough)
         for path in SCENARIOS
     ],
 )
@@ -81,7 +81,7 @@ def test_a_scenario_gives_the_same_state(path, version):
         pytest.skip("this version lacks a feature of the cluster")
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 def test_every_listed_difference_occurs():
     used = compare_demo()[1].union(*(compare(FOLDER / f"{name}.txt", version) for name, version in EXAMPLES))
     assert sorted(ALLOWED.keys() - used) == []

@@ -10,7 +10,7 @@ from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
 from tests.winlab.tables import host
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 def read(lab):

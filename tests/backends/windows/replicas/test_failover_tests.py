@@ -61,7 +61,7 @@ def test_no_role_of_the_endpoint_has_a_cmdlet_for_real_failovers():
         assert "VMReplication" not in role
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "code"),
     [
@@ -77,7 +77,7 @@ async def test_nothing_is_sent_without_proof_that_there_is_no_real_failover(chan
         assert not lab.commands.count(STOPPING)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_the_node_refuses_if_a_real_failover_begins_after_the_last_read():
     async with under_test() as (console, lab):
         console.wire = lambda moment, node, steps: steps[0][0] == STOPPING and fail_over(lab)
@@ -85,7 +85,7 @@ async def test_the_node_refuses_if_a_real_failover_begins_after_the_last_read():
         assert (task.phase, task.message.code) == (Phase.FAILED, "windows-failover-not-excluded")
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("moment", ["before", "after"])
 @pytest.mark.parametrize("meanwhile", [fail_over, begin_another_test])
 async def test_the_call_is_not_repeated_for_what_began_while_the_console_was_down(moment, meanwhile):
@@ -107,7 +107,7 @@ async def test_the_call_is_not_repeated_for_what_began_while_the_console_was_dow
             assert task.phase is Phase.SUCCEEDED, task
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(("left", "code"), [("role", ""), ("machine", "windows-test-machine-left")])
 async def test_an_empty_role_is_removed_and_a_remaining_machine_is_reported(left, code):
     async with under_test() as (console, lab):
@@ -116,7 +116,7 @@ async def test_an_empty_role_is_removed_and_a_remaining_machine_is_reported(left
         assert bool(lab.engine.facts.find(Role, TEST)) == bool(code)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_replica_follows_its_test_machine_through_drain_and_failback():
     async with under_test() as (console, lab):
         part_in_drains(lab)
@@ -128,7 +128,7 @@ async def test_a_replica_follows_its_test_machine_through_drain_and_failback():
         assert lab.engine.facts.find(Role, TEST) is None
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_failed_drain_reports_the_parted_test_and_the_next_one_joins_it():
     async with under_test() as (console, lab):
         part_in_drains(lab)
@@ -140,14 +140,14 @@ async def test_a_failed_drain_reports_the_parted_test_and_the_next_one_joins_it(
         assert console.find(Role, NAME).replication.test.role == group_id(TEST)
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_drain_reports_a_test_that_hyper_v_has_lost():
     async with under_test("test-links") as (console, lab):
         part_in_drains(lab)
         assert "windows-test-lost" in str(await succeeds(console, PauseNode("1")))
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_test_machine_without_a_role_prevents_a_drain_until_the_test_ends():
     async with under_test("test-roles") as (console, lab):
         assert (await console.carry_out(PauseNode("1"))).message.code == "test-machine-cannot-move"
@@ -158,7 +158,7 @@ async def test_a_test_machine_without_a_role_prevents_a_drain_until_the_test_end
         await succeeds(console, PauseNode("1"))
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_a_refused_test_fails_with_the_error_of_windows():
     disagree(lab := replica(), "replica-actions")
     async with controlled(lab) as console:

@@ -83,7 +83,7 @@ def test_an_empty_table_keeps_the_test_and_causes_no_endless_reads(table):
     assert read(reader)[0] == before
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_an_older_endpoint_shows_the_state_and_names_the_remedy():
     lab = primary()
     lab.set(missing_functions={"Get-WsfcReplication"})
@@ -94,7 +94,7 @@ async def test_an_older_endpoint_shows_the_state_and_names_the_remedy():
         assert (await console.carry_out(PauseReplication(ROLE))).message.code == "windows-replication-needs-endpoint"
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("switches", [(), pytest.param(("replica-times",), marks=pytest.mark.thorough)])
 async def test_the_self_test_records_replications_without_their_names(winlab, switches):
     lab = winlab(Lab.pair(nodes=2, machines=1)[1])

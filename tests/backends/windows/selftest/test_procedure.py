@@ -41,7 +41,7 @@ async def test_healthy_cluster_passes_and_is_only_read(winlab):
     }
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_migration_during_the_test_is_recorded(winlab):
     lab = winlab(nodes=2, machines=2)
 
@@ -66,7 +66,7 @@ async def test_notifications_of_a_change_are_counted(winlab):
     )
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_change_without_a_notification_is_a_failure(winlab):
     lab = winlab(nodes=1, machines=2)
     lab.set(loses_events=True)
@@ -85,7 +85,7 @@ async def test_reads_are_tested_also_without_a_subscription(winlab):
     assert found["machine-list"] == "self-test-machine-list-absent"
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 async def test_each_node_has_its_own_results(winlab):
     lab = winlab(nodes=4, machines=4)
     lab.nodes["N1"].stop_service()

@@ -6,10 +6,10 @@ import pytest
 from tests.backends.windows.storm.storm import storm
 
 STORMS = [
-    pytest.param(0, 30, "", marks=pytest.mark.simulation),
-    *(pytest.param(seed, 200, "", marks=pytest.mark.storm) for seed in (1, 2, 3)),
-    pytest.param(4, 60, "2019", marks=pytest.mark.storm),
-    pytest.param(5, 60, "2025", marks=pytest.mark.storm),
+    pytest.param(0, 30, "", marks=pytest.mark.slow),
+    *(pytest.param(seed, 200, "", marks=pytest.mark.thorough) for seed in (1, 2, 3)),
+    pytest.param(4, 60, "2019", marks=pytest.mark.thorough),
+    pytest.param(5, 60, "2025", marks=pytest.mark.thorough),
 ]
 
 

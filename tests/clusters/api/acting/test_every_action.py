@@ -62,7 +62,7 @@ def body_for(name):
     return body | {"objects": [subject], "only_if_safe": False} | ({"confirm": subject} if "confirm" in fields else {})
 
 
-@pytest.mark.simulation
+@pytest.mark.slow
 def test_every_action_becomes_an_operation_with_its_name(api, without_conditions):
     shown = {}
     for name in ACTIONS:

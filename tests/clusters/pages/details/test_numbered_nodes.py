@@ -124,7 +124,6 @@ def all_pages(ids):
 
 
 @pytest.mark.thorough
-@pytest.mark.simulation
 @pytest.mark.django_db
 def test_every_page_reads_the_same_with_numbered_nodes():
     named, numbered = all_pages({}), all_pages(NUMBERS)

@@ -274,7 +274,7 @@ def test_a_sample_of_actions_agrees_with_the_oracle(cluster, limit, action_set):
     assert set(examination.verdicts) == {True, False}
 
 
-@pytest.mark.storm
+@pytest.mark.thorough
 @pytest.mark.parametrize("who", [*ROLES, "expired", *map(":".join, product(POSSIBLE, SETS))])
 def test_everything_agrees_with_the_oracle(cluster, who, record_property):
     random = Random(who)

@@ -21,7 +21,7 @@ from vms.domain.commands import DiskSource, SetMachine
 from vms.domain.hardware import NetworkAdapter, NewDisk
 
 needs_pacemaker = pytest.mark.skipif(not shutil.which("cibadmin", path="/usr/sbin"), reason="needs cibadmin")
-THOROUGH = (pytest.mark.thorough, pytest.mark.simulation)
+THOROUGH = (pytest.mark.thorough, pytest.mark.slow)
 UUID = "0b3c1e9a-5d3f-4a53-9b57-6f8f9b1b7a11"
 ADAPTER = "<interface type='network'><source network='{}'/></interface>"
 

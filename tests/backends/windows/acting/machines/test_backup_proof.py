@@ -15,7 +15,7 @@ from tests.maintenance.pools import patched_pool
 from tests.winlab.disagreeing.distortions import blank
 from tests.winlab.lab import Lab
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

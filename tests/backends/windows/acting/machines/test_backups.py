@@ -24,7 +24,7 @@ from vms.domain.commands import (
 from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 CLUSTER = """cluster profile=2025 nodes=3 witness=share AutoBalancerMode=0
 csv vol1 on=N3

@@ -12,7 +12,7 @@ from tests.winlab.commands.call import TRANSLATIONS
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint
 from vms.domain.items import Power, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 def lose_answer(console, cmdlet, moment="after"):

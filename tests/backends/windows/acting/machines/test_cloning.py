@@ -1,6 +1,6 @@
 """Clones on a Windows cluster: the original stays as it is, and a clone is completed or removed."""
 
-import threading
+import asyncio
 from dataclasses import replace
 
 import pytest
@@ -13,6 +13,7 @@ from clusters.domain.operations import Operation, Phase, Status
 from tests.backends.windows.acting.cases.clones import ADAPTERS, DATA, cloning, files_of_clone, lab_with_original
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import DB_DISK, DISK, FOLDER, TEMPLATE, VOLUME, offered, sent
+from tests.backends.windows.acting.loop_workers import hold_until
 from tests.backends.windows.acting.test_interruptions import Interruption
 from tests.support.remembering import Remembering
 from tests.winlab import ids
@@ -22,7 +23,7 @@ from vms.domain.commands import DiscardMachine, SetMachine
 from vms.domain.hardware import NetworkAdapter, VlanMode
 from vms.domain.items import FileType, HostOffer, Power, UnclusteredMachine, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 MARK = f"{FOLDER}\\console-incomplete-clone.iso"
 GB = 2**30
 
@@ -129,9 +130,9 @@ async def test_a_start_of_the_original_during_the_copy_removes_the_clone(piece, 
 @pytest.mark.parametrize(("cmdlet", "parent"), [("Copy-WsfcDisk", ""), ("Convert-WsfcDisk", TEMPLATE), ("New-VM", "")])
 async def test_a_cancelled_clone_is_removed(cmdlet, parent):
     lab = lab_with_original(parent=parent, data_disks=DATA)
-    used_mb, is_cancelled = lab.engine.facts.find(Disk, "CSV1").used_mb, threading.Event()
+    used_mb, is_cancelled = lab.engine.facts.find(Disk, "CSV1").used_mb, asyncio.Event()
     async with controlled(lab) as console:
-        after(console, cmdlet, lambda: is_cancelled.wait(60))
+        after(console, cmdlet, lambda: hold_until(is_cancelled.is_set))
         key = await console.begin(cloning(console))
         await console.until(lambda: lab.commands.count(cmdlet), step_s=2)
         await console.backend.cancel(key)

@@ -27,7 +27,7 @@ from vms.domain.commands import DiscardMachine, DiskSource
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import FileType, HostOffer, Power, UnclusteredMachine, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 PARENT = f"{VOLUME}\\base\\base.vhdx"
 
 

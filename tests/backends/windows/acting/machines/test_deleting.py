@@ -11,7 +11,7 @@ from tests.backends.windows.acting.lab_with_files import DB_DISK, TEMPLATE, VOLU
 from vms.domain.commands import DeleteMachine
 from vms.domain.items import UnclusteredMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 SHARED = f"{VOLUME}\\shared\\quorum.vhdx"
 
 

@@ -17,7 +17,7 @@ from vms.domain.commands import DeleteCheckpoint, DeleteMachine, DiscardMachine
 from vms.domain.items import UnclusteredMachine
 from vms.domain.windows.windows_paths import may_be_same
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 USED = say("hyperv-file-used-by", file=DB_DISK, name="web2")
 
 

@@ -8,7 +8,7 @@ from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.lab_with_files import DISK, creation, lab_with
 from vms.domain.items import VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 async def test_a_machine_is_created_although_the_endpoint_hides_the_file_system():

@@ -15,7 +15,7 @@ from vms.domain.commands import AddMachine, RemoveMachine, SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, UnclusteredMachine, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 NOTES = ("notes", "new")
 
 

@@ -14,7 +14,7 @@ from tests.winlab.tables.columns import ROW
 from vms.domain.commands import CancelMigration, LiveMigrate, QuickMigrate
 from vms.domain.items import OfflineAction, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 MIGRATE, MOVE, SET = "Move-ClusterVirtualMachineRole", "Move-ClusterGroup", "Set-ClusterParameter"
 THIRD = "vm web03 on=N1 memory=8g"

@@ -20,7 +20,7 @@ from tests.winlab.tables.jobs import Jobs
 from vms.domain.commands import EvacuateVolume
 from vms.domain.items import FileType, StoredFile, VirtualMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 WEB_DISK, SHARED = f"{VOLUME}\\web1\\System.vhdx", f"{VOLUME}\\shared\\quorum.vhdx"
 
 

@@ -1,6 +1,6 @@
 """No call stops a machine that its dialog does not announce. Only a new, complete answer of Hyper-V opens the gate."""
 
-import threading
+import asyncio
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from datetime import timedelta
@@ -34,7 +34,6 @@ from tests.winlab.server.output import Error
 from vms.domain.hosted_machines import hosted_machines
 from vms.domain.items import Power, UnclusteredMachine
 
-simulation = pytest.mark.simulation
 OFF_OUTSIDE = f"turn-off dc01\nsettle\n{OUTSIDE}"
 EMPTY = f"{OFF_OUTSIDE}\npause N2 drain"
 
@@ -61,7 +60,8 @@ def start_outside(lab):
 
 
 @pytest.mark.parametrize(
-    "case", [pytest.param(case, id=case.name, marks=[simulation] * bool(place)) for place, case in enumerate(HARMFUL)]
+    "case",
+    [pytest.param(case, id=case.name, marks=[pytest.mark.slow] * bool(place)) for place, case in enumerate(HARMFUL)],
 )
 async def test_a_command_that_would_stop_a_machine_sends_nothing(case):
     async with console_after(case.before) as console:
@@ -70,7 +70,7 @@ async def test_a_command_that_would_stop_a_machine_sends_nothing(case):
         assert (task.phase, separated(task.message)[0], console.lab.commands.calls) == (Phase.FAILED, expected, [])
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [restart, stop, evict, lambda ids: PatchNode(ids["N2"])])
 @pytest.mark.parametrize(
     "fault",
@@ -85,7 +85,7 @@ async def test_a_failed_read_is_no_empty_node(command, fault):
         assert console.lab.commands.calls == []
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(("cluster", "phase"), [(CLUSTER, Phase.FAILED), ("cluster nodes=3", Phase.SUCCEEDED)])
 async def test_a_node_without_hyperv_is_empty_only_in_a_cluster_without_machines(cluster, phase, monkeypatch):
     no_namespace = Error("Invalid namespace", f"HRESULT 0x8004100e,{errors.CIM}CimCmdlets.GetCimClassCommand")
@@ -95,13 +95,13 @@ async def test_a_node_without_hyperv_is_empty_only_in_a_cluster_without_machines
         assert (await console.carry_out(StopNode(console.ids["N2"]))).phase is phase
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_dead_node_can_be_evicted():
     async with console_after("fail power N2\nrun 10m") as console:
         assert (await console.carry_out(EvictNode(console.ids["N2"]))).phase is Phase.SUCCEEDED
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(("before", "state"), [("", NodeState.UP), ("pause N2", NodeState.PAUSED)])
 async def test_a_node_keeps_running_if_its_drain_fails(before, state):
     async with console_after(f"fail migration-fails web\n{before}") as console:
@@ -116,7 +116,7 @@ async def test_a_node_keeps_running_if_its_drain_fails(before, state):
         assert console.lab.commands.count("Restart-Computer") == 0
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_restart_can_be_cancelled_during_its_drain():
     async with console_after("") as console:
         key = await console.begin(restart(console.ids))
@@ -126,7 +126,7 @@ async def test_a_restart_can_be_cancelled_during_its_drain():
         assert (console.find(Node, "N2").state, console.lab.commands.count("Restart-Computer")) == (NodeState.UP, 0)
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_restart_of_the_console_does_not_replay_an_answer():
     async with console_after(OFF_OUTSIDE) as console:
         key = await console.begin(ShutDownNode(console.ids["N2"], restart=True))
@@ -137,10 +137,10 @@ async def test_a_restart_of_the_console_does_not_replay_an_answer():
         assert (console.find(Node, "N2").state, console.lab.commands.count("Restart-Computer")) == (NodeState.UP, 0)
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_call_that_has_waited_passes_the_gate_again(monkeypatch):
     monkeypatch.setattr(run, "FRESH_FOR", timedelta(0))
-    asked = threading.Event()
+    asked = asyncio.Event()
 
     def start_after_the_first_answer(moment, node, steps):
         if moment == "after" and steps[0][1].get("Part") == ["LocalMachines"] and not asked.is_set():
@@ -153,7 +153,7 @@ async def test_a_call_that_has_waited_passes_the_gate_again(monkeypatch):
         assert (task.message.code, console.lab.commands.calls) == ("machines-still-run", [])
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_machine_that_starts_during_the_updates_prevents_the_restart():
     async with console_after(EMPTY, longest_check_s=0.01) as console:
         key = await console.begin(PatchNode(console.ids["N2"]))
@@ -164,7 +164,7 @@ async def test_a_machine_that_starts_during_the_updates_prevents_the_restart():
         assert (console.lab.nodes["N2"].service_starts, console.lab.commands.count("Restart-Computer")) == (0, 0)
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "reason"), [(3, "other-node-installs-updates"), (5, "")])
 async def test_a_node_stays_if_the_cluster_needs_it_while_another_one_installs_updates(nodes, reason):
     cluster = f"cluster nodes={nodes} witness=none DynamicQuorum=0\nvm web on=N1"
@@ -183,7 +183,7 @@ async def at_once(console, kind, nodes):
     return tasks
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", LEAVING)
 @pytest.mark.parametrize(("cluster", "nodes"), TOO_MANY.values(), ids=TOO_MANY)
 async def test_of_two_nodes_that_cannot_both_leave_the_second_stays(cluster, nodes, kind):
@@ -195,7 +195,7 @@ async def test_of_two_nodes_that_cannot_both_leave_the_second_stays(cluster, nod
         assert {"machines-still-run", "windows-shutdown-needs-drain"} & {second.message.code}
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [*LEAVING, EvictNode])
 async def test_two_nodes_leave_if_the_third_has_room(kind):
     async with console_after("", ONE_BY_ONE) as console:
@@ -203,7 +203,7 @@ async def test_two_nodes_leave_if_the_third_has_room(kind):
         assert ([task.phase for task in tasks], running(console)) == ([Phase.SUCCEEDED] * 2, {("web", "N1")})
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_node_waits_for_one_that_began_to_leave_before_a_restart_of_the_console():
     async with console_after("") as console:
         first = await console.begin(ShutDownNode(console.ids["N2"]))
@@ -217,7 +217,7 @@ async def test_a_node_waits_for_one_that_began_to_leave_before_a_restart_of_the_
         assert console.lab.commands.count("Stop-Service") == 0
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_start_to_join_does_not_stop_the_service_below_running_machines():
     async with console_after("", join_s=0.2, form_s=0) as console:
         console.lab.run("fail isolate N2\nrun 30s\nfail power N1\nfail power N3\nrun 20s\nheal isolate N2\nrun 5s")
@@ -227,7 +227,7 @@ async def test_a_start_to_join_does_not_stop_the_service_below_running_machines(
         assert task.message == say("machines-still-run", node=console.ids["N2"], machines="dc01, web")
 
 
-@simulation
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [StopNode, ShutDownNode])
 async def test_all_nodes_leave_if_one_request_names_them(kind):
     async with console_after("") as console:
@@ -239,7 +239,7 @@ async def test_all_nodes_leave_if_one_request_names_them(kind):
         assert running(console) == set()
 
 
-@simulation
+@pytest.mark.slow
 async def test_a_restart_can_accept_that_machines_outside_the_cluster_stop():
     async with console_after(OUTSIDE) as console:
         task = await console.carry_out(ShutDownNode(console.ids["N2"], restart=True, stop_other_machines=True))

@@ -11,7 +11,7 @@ from tests.winlab.lab import Lab
 from vms.domain.commands.membership import DeleteMachine
 from vms.domain.commands.power import PauseMachine
 
-pytestmark = pytest.mark.simulation
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,60 @@
+"""Every test is run by a step of `make test`, of CI or of `make full`."""
+
+import re
+import subprocess
+import sys
+from itertools import product
+
+import pytest
+
+from tests.support.levels import CI, COLLECTED, FULL, QUICK, level_of
+from tests.support.source_code import ROOT
+
+STEPS_OF = {QUICK: "Makefile", CI: ".ci/run", FULL: ".ci/full"}
+
+
+def chosen_by(file):
+    steps = re.findall(r"--level=([a-z,]+) --needs=([a-z,]+)\)?$", (ROOT / file).read_text("utf-8"), re.MULTILINE)
+    return {pair for levels, needs in steps for pair in product(levels.split(","), needs.split(","))}
+
+
+def test_each_collected_test_belongs_to_a_step(pytestconfig):
+    """`make test` collects all tests. A step counts only if no path follows its choice."""
+    collected = pytestconfig.stash[COLLECTED]
+    assert collected
+    assert not {test: step for step, test in collected.items() if step not in chosen_by(STEPS_OF[step[0]])}
+
+
+@pytest.mark.parametrize(
+    ("markers", "first_case", "other_cases"),
+    [
+        ("", QUICK, QUICK),
+        ("slow", CI, CI),
+        ("slow_variants", QUICK, CI),
+        ("browser", CI, CI),
+        ("browser thorough_variants", CI, FULL),
+        ("browser thorough", FULL, FULL),
+        ("lab slow_variants", FULL, FULL),
+        ("lab essential", CI, CI),
+    ],
+)
+def test_markers_give_one_level(markers, first_case, other_cases):
+    assert [level_of(set(markers.split()), is_first) for is_first in (True, False)] == [first_case, other_cases]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("source", "is_allowed"),
+    [
+        ("def test_it():\n    pytest.skip('nginx is not installed')", False),
+        ("pytest.importorskip('no_such_library')", False),
+        ("@pytest.mark.skipif(True, reason='only SQLite has this limit')\ndef test_it():\n    pass", True),
+    ],
+    ids=["program", "library", "other database"],
+)
+def test_only_a_few_reasons_allow_a_skip_in_ci(tmp_path, source, is_allowed):
+    (tmp_path / "test_skip.py").write_text(f"import pytest\n{source}\n")
+    command = [sys.executable, "-m", "pytest", "-p", "tests.support.skips", "--strict-skips", "--rootdir=."]
+    environment = {"PYTHONPATH": str(ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=120)
+    assert (done.returncode == 0, "may not be skipped" not in done.stdout) == (is_allowed, is_allowed), done.stdout

@@ -1,0 +1,66 @@
+"""Gives each test one level and one need. The steps of the Makefile and of .ci/run choose their tests by these two."""
+
+import pytest
+
+QUICK, CI, FULL = LEVELS = ("quick", "ci", "full")
+NOTHING = "nothing"
+NEEDS = ("container", "processes", "soak", "lab", "servers", "browser", "powershell", "clients", "kill")
+"""Markers. If a test has several, the first one counts."""
+ONLY_IN_FULL = ("thorough", "container", "processes", "soak", "lab")
+COLLECTED = pytest.StashKey[dict[tuple[str, str], str]]()
+"""One test for each pair of level and need that was collected."""
+
+
+def pytest_addoption(parser):
+    parser.addoption("--level", type=_among(LEVELS), help=f"run the tests of these levels: {','.join(LEVELS)}")
+    needs = (NOTHING, *NEEDS)
+    parser.addoption("--needs", type=_among(needs), help=f"run the tests that need one of these: {','.join(needs)}")
+
+
+def level_of(markers, is_first_case):
+    if "essential" in markers:
+        return CI
+    if not markers.isdisjoint(ONLY_IN_FULL) or ("thorough_variants" in markers and not is_first_case):
+        return FULL
+    if not markers.isdisjoint(("slow", *NEEDS)) or ("slow_variants" in markers and not is_first_case):
+        return CI
+    return QUICK
+
+
+def need_of(markers):
+    return next((need for need in NEEDS if need in markers), NOTHING)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection_modifyitems(config, items):
+    """Decide before `-k` and `-m` do, so that the first case of a test is always the same one."""
+    steps = dict(_with_steps(items))
+    config.stash[COLLECTED] = {step: item.nodeid for item, step in steps.items()}
+    yield
+    levels, needs = _chosen(config)
+    wanted = {item for item in items if steps[item][0] in levels and steps[item][1] in needs}
+    config.hook.pytest_deselected(items=[item for item in items if item not in wanted])
+    items[:] = [item for item in items if item in wanted]
+
+
+def _with_steps(items):
+    seen = set()
+    for item in items:
+        function, markers = item.nodeid.partition("[")[0], {marker.name for marker in item.iter_markers()}
+        yield item, (level_of(markers, function not in seen), need_of(markers))
+        seen.add(function)
+
+
+def _chosen(config):
+    """Without options, these are the tests that need nothing and do not take long. `-m` chooses among all tests."""
+    levels, needs = (LEVELS, (NOTHING, *NEEDS)) if config.getoption("markexpr") else ((QUICK, CI), (NOTHING,))
+    return config.getoption("level") or levels, config.getoption("needs") or needs
+
+
+def _among(words):
+    def names(text):
+        if unknown := set(text.split(",")) - set(words):
+            raise pytest.UsageError(f"{', '.join(sorted(unknown))} is not one of {', '.join(words)}")
+        return text.split(",")
+
+    return names
