@@ -82,7 +82,8 @@ async def _delete_files(machine: Machine, top: Element, cluster: ManagedCluster)
     is_inserted = hardware.dvd.endswith(f"/{machine.name}/{ANSWER_MEDIUM}")
     answers = hardware.dvd if is_inserted else f"{machine.folder}/{ANSWER_MEDIUM}"
     settings = (f"{machine.folder}/{INCOMPLETE_MARK}", f"{machine.config}{hosts.NEW}", machine.config)
-    files = [path for path in (*disks, seed, answers, hardware.nvram, saved, *descriptions) if path.startswith("/")]
+    # The saved memory comes first: if it is in a folder that the account may not change, the machine stays whole.
+    files = [path for path in (saved, *disks, seed, answers, hardware.nvram, *descriptions) if path.startswith("/")]
     with contextlib.suppress(Refused):  # a folder that cannot be read must not prevent the deletion
         files += [path for path in await own_media(machine, cluster) if path != answers]
     unneeded, kept = await find_unneeded([*files, *settings], cluster, is_own)
