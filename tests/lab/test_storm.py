@@ -186,6 +186,16 @@ def test_a_clean_up_with_a_slow_probe_spares_the_machine_that_stopped_a_drain(la
     assert pages.call(f"nodes/{node}")["drain"] == "drained"
 
 
+def test_a_blocked_machine_is_cleaned_up_while_its_former_node_has_no_pacemaker(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    storm.take(lambda truth: steps.stop_service(truth.nodes["web"][0], "pacemaker"))
+    steps.set_weather(weather.FAILING_MIGRATIONS, on=True)
+    storm.take(lambda truth: steps.request("pause-drain", "node", truth.nodes["web"][0]))
+    storm.take(lambda _: steps.request("clean-up", "vm", "web"))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert pages.items("operations")[0]["status"] == "succeeded"
+
+
 def test_a_blocked_machine_that_ends_is_a_critical_incident(lab: Lab, pages: Pages) -> None:
     storm, steps = begin(lab, pages, 0)
     steps.set_weather(weather.FAILING_MIGRATIONS, on=True)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
-from tests.lab.cluster.plan import HOSTS, PLACE
+from tests.lab.cluster.plan import HOSTS, PLACE, VOLUME
 from tests.lab.lab_cluster import Lab
 
 NAME = "console"
@@ -42,7 +42,7 @@ def prepared(lab: Lab) -> Iterator[None]:
 
 
 def give_volumes(lab: Lab, volumes: Sequence[str]) -> None:
-    """Let the account and QEMU write to these volumes."""
-    folders = [f"{PLACE}/{volume}" for volume in volumes]
+    """Let the account and QEMU write to these volumes, and to the folder with saved memory."""
+    folders = [VOLUME, *(f"{PLACE}/{volume}" for volume in volumes)]
     lab.run("exec", "node1", "chown", f"{NAME}:{QEMU_GROUP}", *folders)
     lab.run("exec", "node1", "chmod", "2775", *folders)

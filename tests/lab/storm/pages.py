@@ -11,6 +11,7 @@ from urllib.parse import parse_qs, urlencode
 from tests.support.console_process import REQUEST_SECONDS, Console, Visitor
 
 MAX_OPERATION_SECONDS = 240
+WAIT_SECONDS = 10
 NEXT_STEP = re.compile(r'hx-get="/clusters/lab/do/([\w-]+)\?([^"]*)"')
 
 
@@ -62,7 +63,10 @@ class Pages:
         return [self._ended(identity) for identity in ids]
 
     def _ended(self, identity: str) -> dict:
-        for _ in range(MAX_OPERATION_SECONDS // 60):
-            if (operation := self.call(f"operations/{identity}?wait=60"))["ended"]:
+        """An operation that says it waits for a volume gets it, as it would from its requester."""
+        for _ in range(MAX_OPERATION_SECONDS // WAIT_SECONDS):
+            if (operation := self.call(f"operations/{identity}?wait={WAIT_SECONDS}"))["ended"]:
                 return operation
+            if operation["code"] == "volume-not-mounted":
+                self.call("actions/start-role", {"kind": "role", "objects": [f"{operation['params']['disk']}-clone"]})
         raise AssertionError(f"the operation has not ended: {operation}")

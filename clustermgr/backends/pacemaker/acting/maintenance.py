@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clustermgr.backends.pacemaker.state import emptying, fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
-from clustermgr.backends.pacemaker.state.nodes import blocked_on_target, drain_state, why_down
+from clustermgr.backends.pacemaker.state.nodes import blocked_on_target, drain_state, is_reliable, why_down
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.staying_roles import endangered_roles, really_on
 from clusters.domain import commands
@@ -133,12 +133,27 @@ def delete_old_migrations(role: str, view: View) -> Iterator[Argv]:
     """Return the programs that delete records of earlier migrations on other nodes. They must run first, or Pacemaker
     2.1.5 assumes an unfinished migration and restarts the virtual machine."""
     unit = find_unit(view, role)
-    online = {node.name for node in view.monitor.nodes if node.online is True}
+    # A node with Corosync but without Pacemaker is reported as online. A refresh would wait for its answer in vain.
+    active = {node.name for node in view.monitor.nodes if is_reliable(node, view)}
     for member in unit.members if unit else ():
-        other_nodes = online - {view.cib.node_names.get(node, node) for node in member.nodes}
+        other_nodes = active - {view.cib.node_names.get(node, node) for node in member.nodes}
         old = {done.node for done in view.cib.operations.get(member.id, ()) if done.task == "migrate_to"}
         for node in sorted(other_nodes & old):
             yield ("crm_resource", "--refresh", f"--resource={member.id}", f"--node={node}")
+        if old - active:
+            yield from forget_on_absent_nodes(member.id, view)
+
+
+def forget_on_absent_nodes(name: str, view: View) -> tuple[Argv, ...]:
+    """Return the commands that delete the records of a resource on nodes where Pacemaker is not running.
+
+    A clean-up does not reach these nodes. Pacemaker would take what is left of a live migration from there for one that
+    has failed, and restart the machine.
+    """
+    recorded = {operation.node for operation in view.cib.operations.get(name, ())}
+    absent = (node for node in view.monitor.nodes if node.unclean is False and not is_reliable(node, view))
+    paths = [f"//node_state[@id='{node.id}']//lrm_resource[@id='{name}']" for node in absent if node.name in recorded]
+    return tuple(("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path) for path in paths)
 
 
 def clean_up(command: commands.CleanUp, view: View) -> Iterable[Argv]:
@@ -183,7 +198,7 @@ def against_confirming(identity: str, view: View) -> Message:
 
 def other_node(command: commands.FenceNode | commands.ConfirmNodeOff, view: View) -> str:
     """Return the id of a node that runs the program. It must not be the node to fence."""
-    online = [node for node in view.monitor.nodes if node.online is True and node.id != command.node]
+    online = [node for node in view.monitor.nodes if is_reliable(node, view) and node.id != command.node]
     return min(online, key=lambda node: (node.name != view.node, node.name)).id if online else ""
 
 

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from xml.etree.ElementTree import Element, SubElement, tostring
 
+from clustermgr.backends.pacemaker.acting.maintenance import forget_on_absent_nodes
 from clustermgr.backends.pacemaker.parsing.attributes import CONSOLE_PREFIX
 from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
@@ -89,18 +90,6 @@ def forget_commands(name: str, view: View) -> tuple[Argv, ...]:
     active = {node.name for node in view.monitor.nodes if is_reliable(node, view)}
     is_recorded = any(operation.node in active for operation in view.cib.operations.get(name, ()))
     return (*([_refresh(name)] if is_recorded else ()), *forget_on_absent_nodes(name, view))
-
-
-def forget_on_absent_nodes(name: str, view: View) -> tuple[Argv, ...]:
-    """Return the commands that delete the records of a resource on nodes where Pacemaker is not running.
-
-    A clean-up does not reach these nodes. Pacemaker would take what is left of a live migration from there for one that
-    has failed, and restart the machine.
-    """
-    recorded = {operation.node for operation in view.cib.operations.get(name, ())}
-    absent = (node for node in view.monitor.nodes if node.unclean is False and not is_reliable(node, view))
-    paths = [f"//node_state[@id='{node.id}']//lrm_resource[@id='{name}']" for node in absent if node.name in recorded]
-    return tuple(("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path) for path in paths)
 
 
 def parameters(path: str, view: View, transport: MigrationTransport | None = None) -> dict[str, str]:

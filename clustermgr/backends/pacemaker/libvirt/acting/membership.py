@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from functools import partial
 
-from clustermgr.backends.pacemaker.acting import removals
+from clustermgr.backends.pacemaker.acting import maintenance, removals
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.libvirt import definitions, hosts
@@ -51,7 +51,7 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
         raise Refused(say("role-is-moving", role=migrating.id))
     until = cluster_time(view.monitor, wall_time()) + EXPIRES_AFTER
     programs = definitions.remove_commands(command.role, key, until, maintained)
-    programs += definitions.forget_on_absent_nodes(command.role, view)
+    programs += maintenance.forget_on_absent_nodes(command.role, view)
     await cluster.start_operation(key, programs, partial(_is_removed, command.role))
 
 
