@@ -196,6 +196,19 @@ def test_a_blocked_machine_is_cleaned_up_while_its_former_node_has_no_pacemaker(
     assert pages.items("operations")[0]["status"] == "succeeded"
 
 
+def test_a_machine_that_could_not_return_to_its_former_node_is_cleaned_up_without_a_restart(
+    lab: Lab, pages: Pages
+) -> None:
+    storm, steps = begin(lab, pages, 0)
+    (former,) = storm.truth.nodes[world.ADDED]
+    storm.take(lambda _: steps.request("live-migrate-best", "vm", world.ADDED))
+    steps.set_weather(weather.FAILING_MIGRATIONS, on=True)
+    storm.take(lambda _: steps.request("live-migrate", "vm", world.ADDED, target=former))
+    storm.take(lambda _: steps.request("clean-up", "vm", world.ADDED))
+    assert not storm.violations, "\n".join(storm.violations)
+    assert [operation["status"] for operation in pages.items("operations")[:2]] == ["succeeded", "failed"]
+
+
 def test_a_blocked_machine_that_ends_is_a_critical_incident(lab: Lab, pages: Pages) -> None:
     storm, steps = begin(lab, pages, 0)
     steps.set_weather(weather.FAILING_MIGRATIONS, on=True)

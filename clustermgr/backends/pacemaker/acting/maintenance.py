@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clustermgr.backends.pacemaker.state import emptying, fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
+from clustermgr.backends.pacemaker.state.instances import real_owners
 from clustermgr.backends.pacemaker.state.nodes import blocked_on_target, drain_state, is_reliable, why_down
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.staying_roles import endangered_roles, really_on
@@ -136,7 +137,8 @@ def delete_old_migrations(role: str, view: View) -> Iterator[Argv]:
     # A node with Corosync but without Pacemaker is reported as online. A refresh would wait for its answer in vain.
     active = {node.name for node in view.monitor.nodes if is_reliable(node, view)}
     for member in unit.members if unit else ():
-        other_nodes = active - {view.cib.node_names.get(node, node) for node in member.nodes}
+        # After a failed migration, Pacemaker reports the machine on its target, too.
+        other_nodes = active - {view.cib.node_names.get(node, node) for node in real_owners(member, view)}
         old = {done.node for done in view.cib.operations.get(member.id, ()) if done.task == "migrate_to"}
         for node in sorted(other_nodes & old):
             yield ("crm_resource", "--refresh", f"--resource={member.id}", f"--node={node}")

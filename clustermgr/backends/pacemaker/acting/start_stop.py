@@ -7,7 +7,7 @@ and configuration.
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from clustermgr.backends.pacemaker.acting import waiting
+from clustermgr.backends.pacemaker.acting import maintenance, waiting
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
 from clustermgr.backends.pacemaker.parsing.constraints import constraints_of
@@ -19,6 +19,7 @@ from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.placement_reasons import explain_placement, without_quorum
 from clustermgr.backends.pacemaker.state.roles import is_wanted
+from clusters.domain.commands import CleanUp
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
 from clusters.domain.values.scores import INFINITY
@@ -31,7 +32,7 @@ def start(identity: str, view: View) -> Iterable[Argv]:
     """Return the programs that start a role. Failures are cleaned up first, or Pacemaker would not try again."""
     ids = {member.id for member in members(identity, view)}
     if any(failure.resource in ids for failure in view.monitor.failures):
-        yield ("crm_resource", "--cleanup", f"--resource={identity}")
+        yield from maintenance.clean_up(CleanUp(identity), view)
     yield _set_target_role(identity, "Started")
 
 

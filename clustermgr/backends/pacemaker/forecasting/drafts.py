@@ -335,7 +335,7 @@ def _apply_settings(programs: Callable[[Any, View], Iterable[Argv]], command: Co
 
 def _apply_program(argv: Argv, draft: Draft) -> None:
     """Change the configuration like that program."""
-    if "--cleanup" in argv:
+    if not {"--cleanup", "--refresh"}.isdisjoint(argv) or argv[-1].startswith("//node_state"):
         return  # a forecast of a start has the recorded failures, which may happen again
     if argv[0] == "crm_resource":
         options = {name: value for name, _, value in (argument.partition("=") for argument in argv)}

@@ -359,6 +359,7 @@ async def test_the_constraint_of_a_failed_move_is_removed_before_its_failure() -
     await backend.submit("op-2", StartRole("vm1"))
     assert [argv[1] for node in nodes for argv in node.changes()] == [
         "--delete-all",
+        "--refresh",  # the target has the record of an earlier migration
         "--cleanup",
         "--resource=vm1",
     ]

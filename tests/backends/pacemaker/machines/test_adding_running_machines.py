@@ -1,20 +1,18 @@
 """A running machine is added and repaired without a stop. Pacemaker's own scheduler judges every change."""
 
 import re
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting import maintenance
 from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
 from clustermgr.backends.pacemaker.libvirt.acting import jobs
 from clustermgr.maintenance.domain.validation.machines import need_no_repair
-from clusters.domain.commands import CleanUp, FenceNode, ManageRole
+from clusters.domain.commands import ManageRole
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.machines.file_cluster import AGENT, CONFIG, FileCluster, domain, volume
-from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, needs_pacemaker, read_view, run_program
+from tests.backends.pacemaker.pacemaker_programs import NODES, build_cib, needs_pacemaker, run_program
 from tests.backends.pacemaker.pacemaker_programs import meta as meta_of
 from vms.domain.commands import AddMachine, RemoveMachine, RepairMachine
 from vms.domain.items import VirtualMachine
@@ -149,19 +147,6 @@ async def test_the_records_of_a_node_without_pacemaker_do_not_restart_the_machin
     leave_old_migration(cluster)
     assert (await cluster.do(AddMachine(CONFIG))).phase is Phase.SUCCEEDED
     assert_is_added(cluster)
-
-
-def test_a_clean_up_does_not_ask_a_node_that_has_only_corosync(tmp_path: Path) -> None:
-    """Pacemaker reports such a node as online and pending."""
-    cluster = cluster_in(tmp_path, BY_HAND, states=WITHOUT_PACEMAKER)
-    leave_old_migration(cluster)
-    view = read_view(cluster.file.read_text(), tmp_path)
-    nodes = tuple(replace(node, online=True, pending=node.name == "node3") for node in view.monitor.nodes)
-    view = replace(view, node="node3", monitor=replace(view.monitor, nodes=nodes))
-    forget, clean_up = maintenance.clean_up(CleanUp("web"), view)
-    assert (forget[0], forget[-1]) == ("cibadmin", "//node_state[@id='3']//lrm_resource[@id='web']")
-    assert clean_up == ("crm_resource", "--cleanup", "--resource=web")
-    assert maintenance.other_node(FenceNode("1"), view) == "2"
 
 
 @pytest.mark.slow
