@@ -1,8 +1,11 @@
 """A request can stop all nodes, and a node with machines outside the cluster. The check says the same beforehand."""
 
+from datetime import timedelta
+
 import pytest
 
 from clusters.models import LimitedPermission, Operation
+from clusters.operations import inquiries
 from tests.support import sample_cluster
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
@@ -42,7 +45,8 @@ def test_operators_of_single_nodes_cannot_stop_the_cluster(reader, cluster):
 
 @pytest.mark.usefixtures("outside")
 @pytest.mark.parametrize("action", ["shut-down-node", "restart-node"])
-def test_a_machine_outside_the_cluster_stops_only_if_the_request_says_so(api, action):
+def test_a_machine_outside_the_cluster_stops_only_if_the_request_says_so(api, action, monkeypatch):
+    monkeypatch.setattr(inquiries, "ANSWER_TIMEOUT", timedelta(0))  # no controller makes a forecast
     checked = api.post(f"{ACTIONS}/{action}", NODE, check="yes").json()
     refused = api.post(f"{ACTIONS}/{action}", NODE)
     assert (refused.status_code, refused.json()["code"]) == (409, "other-machines-run")
