@@ -176,13 +176,18 @@ class Steps:
         return Step(f"typed: virsh destroy {machine}", may_stop={machine})
 
     def type(self, verb: str, machine: str, truth: Truth) -> Step:
-        """Type a command for a running machine. Whoever does so answers for possible owners that exclude its node."""
+        """Type a command for a running machine. Whoever does so answers for possible owners that exclude its node, and
+        for the record of an earlier migration that the command leaves: Pacemaker 2.1.5 then restarts the machine."""
         manage = ("--meta", "--set-parameter=is-managed", f"--parameter-value={verb == 'manage'}".lower())
         options = manage if verb.endswith("manage") else (f"--{verb}",)
         node = truth.nodes[machine][0]
+        reached = {"refresh": truth.members, "cleanup": (node,)}.get(verb, HOSTS)
+        leaves_record = not world.former_nodes(self._lab, machine) <= set(reached)
         self._lab.run("exec", node, "crm_resource", f"--resource={machine}", *options, exit_codes=tuple(range(256)))
         is_barred = node in truth.members and world.is_barred(self._lab, machine, node)
-        return Step(f"typed: {verb} {machine}", may_stop={machine} if is_barred else set())
+        return Step(
+            f"typed: {verb} {machine}", {machine} if is_barred else set(), {machine} if leaves_record else set()
+        )
 
     def type_for_volume(self, verb: str, volume: str) -> Step:
         """Let Pacemaker forget where a volume is mounted. The machines that depend on it must continue."""

@@ -60,6 +60,12 @@ def is_barred(lab: Lab, machine: str, node: str) -> bool:
     return any(all(word in text for word in (f'"{machine}"', f'"{node}"', "-INFINITY")) for text in constraints)
 
 
+def former_nodes(lab: Lab, machine: str) -> set[str]:
+    """Return the nodes that have the record of a live migration of the machine to another node."""
+    status = lab.run("exec", first_member(lab), "cibadmin", "--query", "-o", "status")
+    return set(re.findall(rf'operation_key="{machine}_migrate_to_0"[^>]* migrate_source="([^"]+)"', status))
+
+
 def build(lab: Lab) -> None:
     for volume in VOLUMES:
         lab.run("add-volume", volume)

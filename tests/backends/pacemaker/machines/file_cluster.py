@@ -103,6 +103,9 @@ class FileCluster:
         if argv[0] in ("cibadmin", "crm_resource") or "undefine" in argv:
             async with self._lock:
                 return await self._change(node, argv, stdin)
+        if "set-transport" in argv:
+            await self.answer(node, ("crm_resource", *argv[4:]), "")
+            return await self.answer(node, ("crm_resource", "--refresh"), "")
         if argv[0] == "virsh":
             return self._virsh(node, argv)
         return Finished(0, self.definition, "") if argv == ("cat", "--", CONFIG) else FAILED

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from clustermgr.backends.pacemaker.acting.maintenance import forget_on_absent_nodes
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Correction, Repair, Situation
@@ -29,8 +30,9 @@ async def set_transport(repair: Repair) -> None:
     pacemaker = repair.cluster.pacemaker
     transport = used_transport(repair.cluster.view(), pacemaker.migration_transport)
     options = (f"--resource={role}", f"--set-parameter={TRANSPORT}", f"--parameter-value={transport}")
-    programs = (("sh", "-c", SET_AND_FORGET, "set-transport", *options),)
     async with MonitoringPause(role, repair.cluster, repair.job):
+        forget = forget_on_absent_nodes(role, repair.cluster.view())
+        programs = (*forget, ("sh", "-c", SET_AND_FORGET, "set-transport", *options))
         start = partial(pacemaker.start_operation, programs=programs, goal=partial(_is_set, role))
         await repair.job.in_cluster("transport", start)
 
