@@ -8,12 +8,13 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.commands import EvictNode, PatchNode, ShutDownNode, StopNode
 from clusters.domain.items import Disk, Resource
+from clusters.domain.placement.role_needs import NO_PATH
 from clusters.domain.requests import announced_stops as stops
 from clusters.domain.requests import harm_gate
 from clusters.domain.requests.announced_stops import WHOLE_CLUSTER, AnnouncedLoss, AnnouncedMachine
 from clusters.domain.states import DiskState, DiskUse, NodeState, RoleState, RoleType
 from tests.clusters.domain.pools.pool_cluster import changed, down, pool_cluster, repairing
-from tests.clusters.domain.verdicts.small_cluster import NODES, WEB, WINDOWS, WITNESS, access, cluster, node
+from tests.clusters.domain.verdicts.small_cluster import NODES, WEB, WINDOWS, access, cluster, node
 
 NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
 OUTSIDE = AnnouncedMachine("uuid", "lab", "N1", "", frozenset(), is_stopped=False)
@@ -110,7 +111,7 @@ def test_a_node_that_is_down_need_not_wait_for_its_turn():
 
 FRAGILE = down(pool_cluster("two-way-mirror"), "N4")
 ONLY_CORE = changed(FRAGILE, "files", type=RoleType.CORE)
-TWO_PATHS = cluster(access("N3", reason="StorageSpaceNotAttached"), replace(WITNESS, vote=1))
+ONE_PATH = access("N1", reason=NO_PATH), access("N3", reason=NO_PATH)
 
 
 @pytest.mark.parametrize(
@@ -135,6 +136,7 @@ def test_a_node_stays_if_it_is_needed_only_while_another_one_restarts_for_update
         == "other-node-installs-updates"
     )
     assert not stops.against_leaving(pool_cluster(), StopNode("N1"), ())
+    assert not stops.against_leaving(cluster(*ONE_PATH), StopNode("N2"), ["N3"])  # its dialog has said that
 
 
 def test_a_missing_answer_closes_the_gate_and_one_of_another_node_does_not_count():

@@ -81,3 +81,9 @@ def test_the_forecast_says_what_can_be_lost_while_the_drained_node_restarts():
     before = judged(forecast, cluster(), [commands.PauseNode("N3")]).afterwards
     assert (before.survives, before.away) == (1, 1)
     assert judged(forecast, pool_cluster("two-way-mirror"), DRAIN).afterwards.away == 0
+
+
+@pytest.mark.parametrize("command", [commands.PauseNode("N3"), commands.FenceNode("N3")])
+def test_the_restart_in_the_forecast_is_that_of_the_node_that_leaves(command):
+    after = judged(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9)), cluster(), [command]).afterwards
+    assert not after.is_upper_limit

@@ -16,6 +16,7 @@ from clusters.domain.requests.rights.releases import PRESENT, Release, release_f
 from clusters.domain.requests.rights.requests import refusal
 from clusters.domain.states import NodeState, RoleState, RoleType
 from tests.clusters.domain.verdicts.small_cluster import PACEMAKER, WEB, cluster, node
+from vms.domain.commands import SetMachine
 
 MACHINE = Limit(LimitKind.MACHINE, "web")
 DB = replace(WEB, id="db", name="db", owner="N2", state=RoleState.OFFLINE)
@@ -86,6 +87,11 @@ def test_a_reason_names_the_role_that_is_affected():
     assert [need.why.code for need in reach.needs(commands.PauseNode("N1"), cluster())] == [
         "affects-role-outside-limits"
     ]
+
+
+def test_a_command_that_changes_more_than_values_needs_the_action_for_all_of_it():
+    command = SetMachine("web", (("priority", "1000"),), detached_disks=("d",))
+    assert refusal(chosen("set-priority"), command, cluster()).code == "action-not-permitted"
 
 
 def chosen(*actions, limit=MACHINE):

@@ -121,6 +121,8 @@ TWO_AND_DEVICE = replace(PACEMAKER, votes=4, votes_needed=3, votes_present=4), D
     (cluster(replace(STATIC, remarks=(say("windows-quorum-not-read"),))), failure(*NODES), NO_QUORUM),
     (cluster(STATIC, replace(VOTING, state=WitnessState.UNKNOWN)), failure(*NODES), NO_QUORUM),
     (cluster(STATIC, DOWN, replace(VOTING, state=WitnessState.FAILED)), failure("N2"), NO_QUORUM),
+    (cluster(STATIC), failure("N1"), stop("N2"), failure("N3"), NO_QUORUM),
+    (cluster(*TWO_AND_DEVICE), stop("N2", "N3"), NO_QUORUM),
     (cluster(PACEMAKER), stop("N2"), ""),
     (cluster(PACEMAKER), stop("N2", "N3"), NO_QUORUM),
     (cluster(*TWO_AND_DEVICE), Outage(witness=True), ""),

@@ -89,6 +89,12 @@ def test_a_role_that_starts_or_moves_needs_a_node_that_can_run_it(items, request
     assert said(items, *requested) == expected
 
 
+def test_the_ranking_needs_no_prepared_capacity_and_uses_one_that_is_given():
+    full = Capacity(cluster())
+    full.add_role(replace(LARGE[1], memory_mb=60 * GB), "N2")
+    assert [one.node for one in can_run.judged_ranking(cluster(), WEB, {"N1"}, capacity=full).candidates] == ["N3"]
+
+
 def test_a_node_whose_access_was_not_read_is_in_doubt():
     state = cluster(replace(VOLUME, state=DiskState.FAILED), without=[access("N2")])
     assert [reason.limit for reason in can_run.can_run(state, WEB, "N2").missing] == [Limit.STORAGE]

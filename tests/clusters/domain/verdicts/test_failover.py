@@ -131,3 +131,22 @@ def test_the_state_afterwards_has_the_nodes_and_roles_as_the_outages_leave_them(
     after = judge.state_afterwards()
     assert [one.state for one in after.nodes()] == [NodeState.DOWN, NodeState.UP, NodeState.PAUSED]
     assert (after.find(Role, "web").state, after.find(Role, "web").owner) == (RoleState.OFFLINE, "N1")
+
+
+SITES = [node("N1", site="a"), node("N2", site="b"), node("N3", site="b")]
+
+
+@pytest.mark.parametrize("outage", [failure("N1"), drain("N1")])
+def test_roles_that_must_share_a_site_leave_it_together(outage):
+    items = [*SITES, role("db", "N1", 8), rule(RuleType.SAME_SITE, "web", "db")]
+    assert all(moved(items, outage).get(name) for name in ("web", "db"))
+
+
+def test_a_role_that_has_failed_over_can_be_preempted_on_its_new_node():
+    items = [role("low", "N1", 40, priority=1000, target="N2"), role("web", "N3", 40), node("N1", memory_mb=40 * GB)]
+    assert moved(items, drain("N1"), failure("N3")) == {"web": "N2", "low": ""}
+
+
+def test_a_move_that_was_under_way_frees_its_target_only_once():
+    items = [role("web", "N1", 40, target="N2"), role("db", "N3", 40)]
+    assert moved(items, drain("N1"), failure("N3")) == {"web": "N2", "db": ""}

@@ -142,3 +142,8 @@ def test_the_forecast_says_what_can_be_lost_during_the_restart(items, given, exp
     after = with_margins(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9, **given)), judge, "N3").afterwards
     assert (after.away, after.is_upper_limit, after.restart_loses.code) == expected
     assert with_margins(NOTHING_HAPPENS, judge, "N3") == NOTHING_HAPPENS
+
+
+def test_a_doubt_about_the_next_failure_makes_the_number_an_upper_limit():
+    judge = Judge(cluster(replace(WEB, memory_mb=None)))
+    assert with_margins(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9)), judge, "N3").afterwards.is_upper_limit

@@ -6,10 +6,11 @@ from itertools import combinations, permutations
 import pytest
 
 from clusters.domain.affinity import RuleType
-from clusters.domain.items import Resource, Role
+from clusters.domain.items import Disk, Resource, Role, VolumeAccess
 from clusters.domain.messages import say
 from clusters.domain.placement.role_needs import NO_PATH
-from clusters.domain.states import AccessState, NodeState, RoleState
+from clusters.domain.state import State
+from clusters.domain.states import AccessState, DiskUse, NodeState, RoleState
 from clusters.domain.verdicts import margin as search
 from clusters.domain.verdicts.bounds import bounds
 from clusters.domain.verdicts.loses import Judge
@@ -51,6 +52,13 @@ def owners(*nodes):
     return Resource("part", "part", "web", possible_owners=nodes)
 
 
+def second_volume(on_n4):
+    volume = Disk("two", "two", use=DiskUse.SHARED_VOLUME)
+    return volume, *(
+        VolumeAccess(f"two@N{n}", "two", "two", f"N{n}", on_n4 if n == 4 else AccessState.DIRECT) for n in (1, 2, 3, 4)
+    )
+
+
 def apart(**fields):
     return role("web", "N1", 8, **fields), role("db", "N2", 8, **fields)
 
@@ -90,11 +98,58 @@ STATES = {
     "memory ignored": four(replace(ANY_VOTES, traits=CONTINUOUS.traits), node("N4", memory_mb=GB)),
     "unmonitored": four(replace(WEB, state=RoleState.UNKNOWN)),
     "incomplete": four(replace(WINDOWS, remarks=(INCOMPLETE,))),
+    "no roles": four(ANY_VOTES, replace(WEB, state=RoleState.OFFLINE)),
+    "two volumes": four(*NO_PATHS, *second_volume(AccessState.DIRECT)),
+    "two unread volumes": four(*NO_PATHS, access("N4", state=AccessState.PAUSED), *second_volume(AccessState.PAUSED)),
+    "two clones": four(
+        ANY_VOTES,
+        *CLONE,
+        replace(CLONE[0], id="wide"),
+        replace(CLONE[1], id="wide", role="wide", possible_owners=("N1", "N2", "N3")),
+    ),
+    "large and small": four(role("large", "N1", 40), role("a", "N2", 1), role("b", "N3", 30), role("c", "N4", 30)),
+    "large before small": four(
+        role("large", "N1", 40), role("small", "N1", 1), role("b", "N3", 30), role("c", "N4", 30)
+    ),
+    "no room to spare": four(role("a", "N2", 56), role("b", "N3", 56), role("c", "N4", 57), role("db", "N1", 8)),
+    "a limited role after others": four(
+        role("a", "N1", 1),
+        role("web", "N2", 8),
+        Resource("x", "x", "a", possible_owners=("N1", "N2")),
+        offer("N1", switches=()),
+        offer("N3", switches=()),
+        offer("N4", switches=()),
+    ),
+    "a paused owner after others": four(
+        role("a", "N1", 1),
+        role("web", "N2", 8),
+        Resource("x", "x", "a", possible_owners=("N1", "N2")),
+        owners("N2", "N3"),
+        node("N3", paused=True),
+    ),
+    "only an unmanaged role": four(ANY_VOTES, Resource("part", "part", "web", locked=True)),
+    "a rule and an unread role": four(
+        role("db", "N1", 1),
+        rule(RuleType.SAME_NODE, "web", "db"),
+        replace(role("a", "N2", 1), memory_mb=None),
+        owners("N1", "N2"),
+    ),
+    "a rule and an unread node": four(
+        *apart(), rule(RuleType.DIFFERENT_NODES, "web", "db"), node("N3", memory_mb=None)
+    ),
     "two-way mirror": pool_cluster("two-way-mirror"),
     "three-way mirror": pool_cluster(),
     "unknown layout": changed(pool_cluster(), "data", redundancy=None),
 }
-BEFORE = {"now": [], "after a drain": [drain("N2")], "after a stop": [stop("N2")]}
+WAYS = {
+    "in turn": ([], False, True),
+    "together": ([], True, True),
+    "without votes": ([], False, False),
+    "after a drain": ([drain("N2")], False, False),
+    "after a stop": ([stop("N2")], False, True),
+    "after a stop, without votes": ([stop("N2")], True, False),
+}
+"""The outages before, whether the nodes fail together, and whether votes count."""
 
 
 def tried(judge, at_once):
@@ -113,16 +168,16 @@ def tried(judge, at_once):
 
 @pytest.mark.parametrize("name", STATES)
 def test_the_margin_is_that_of_trying_everything(name):
-    for (before, outages), at_once in ((pair, at_once) for pair in BEFORE.items() for at_once in (False, True)):
-        judge = Judge(STATES[name])
+    for before, (outages, at_once, counts_votes) in WAYS.items():
+        judge = Judge(STATES[name], counts_votes)
         if any(judge.suffer(outage).reasons for outage in outages):
             continue
         hoped, certain = tried(judge, at_once)
         known, found = bounds(judge, at_once), margin_of(judge, at_once)
-        assert (found.nodes, found.is_exact) == (hoped, True), (before, at_once)
-        assert known.hoped <= hoped, (before, at_once)
-        assert max(known.certain, found.certain) <= certain, (before, at_once)
-        assert bool(found.missing) == (found.certain < found.nodes), (before, at_once)
+        assert (found.nodes, found.is_exact) == (hoped, True), before
+        assert known.hoped <= hoped, before
+        assert max(known.certain, found.certain) <= certain, before
+        assert bool(found.missing) == (found.certain < found.nodes), before
 
 
 @pytest.mark.parametrize("name", STATES)
@@ -179,3 +234,16 @@ def test_a_failed_read_makes_the_margin_unknown_and_a_fact_that_is_never_reporte
     assert {Margin(1, missing=missing("verdict-memory-ignored", code)).severity for code in failed} == {3}
     assert (Margin(1, missing=missing("verdict-memory-ignored")).severity, Margin(0).severity) == (0, 2)
     assert Margin(2, missing=missing("verdict-memory-ignored"), certain=1).for_one_node == YES
+
+
+def test_a_cluster_with_more_machines_than_its_version_allows_restarts_none():
+    nodes = [node(f"N{place}") for place in range(1, 9)]
+    roles = (role(f"r{one}", f"N{one % 8 + 1}", 0) for one in range(1_001))
+    assert bounds(Judge(State.of([OLD, *nodes, *roles]), counts_votes=False), at_once=False).hoped == 0
+
+
+def test_only_doubts_that_a_trial_has_met_are_missing():
+    state = four(
+        role("db", "N1", 1), rule(RuleType.SAME_NODE, "web", "db"), owners("N1", "N2"), node("N4", memory_mb=None)
+    )
+    assert (margin(state).nodes, margin(state).missing) == (1, ())
