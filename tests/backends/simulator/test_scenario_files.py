@@ -166,6 +166,7 @@ def test_an_unknown_line_is_refused(line, reason):
         ("vm app", "line 3: vm needs on="),
         ("vm app on=N1 preferred=N7", "line 3: there is no node N7"),
         ("vm app on=N1 priority=hgh", "line 3: priority=hgh is not a valid value"),
+        ("role app on=N1 failover_period_h=99999999", "line 3: failover_period_h=99999999 is not a valid value"),
         ("vm app on=N1 state=of", "line 3: state=of is not one of"),
         ("node N1 vote=2", "line 3: vote=2 is not a number from 0 to 1"),
         ("set-of app members=wbe", "line 3: there is no role wbe"),

@@ -39,6 +39,7 @@ FILES = ("-maxdepth", str(LISTED_LEVELS), "-regextype", "posix-extended", *SKIP_
 BLOCK_BYTES = 512
 MAX_TYPES = 16  # the newest
 MIB = 1024**2
+NUMBER = re.compile(r"[0-9]{1,20}")  # Python refuses to read one with thousands of digits
 VERSION = re.compile(r"\d+")
 
 
@@ -107,7 +108,7 @@ def read_files(text: str) -> Iterator[FoundFile]:
         size, _, rest = line.partition("\t")
         blocks, _, rest = rest.partition("\t")
         changed, _, path = rest.partition("\t")
-        if size.isdecimal() and blocks.isdecimal() and path and path.isprintable():
+        if NUMBER.fullmatch(size) and NUMBER.fullmatch(blocks) and path and path.isprintable():
             yield FoundFile(path, -(-int(size) // MIB), -(-int(blocks) * BLOCK_BYTES // MIB), changed)
 
 
@@ -127,7 +128,7 @@ def read_image(text: str) -> Image | None:
         size = int(facts["virtual-size"])
         used_mb = int(facts.get("actual-size", 0)) // MIB
         return Image(str(facts["format"]), -(-size // MIB), backing, snapshots, used_mb, size)
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except (ValueError, KeyError, TypeError, AttributeError, OverflowError):
         return None
 
 
@@ -171,7 +172,7 @@ def _preference(name: str) -> tuple[bool, list[int], str]:
 def read_space(text: str) -> tuple[int, int]:
     """Return size and used space in MiB from the output of `df --block-size=1M --output=size,used`, or 0."""
     words = text.split()[-2:]
-    return (int(words[0]), int(words[1])) if len(words) == 2 and all(map(str.isdecimal, words)) else (0, 0)
+    return (int(words[0]), int(words[1])) if len(words) == 2 and all(map(NUMBER.fullmatch, words)) else (0, 0)
 
 
 def read_shared_folders(text: str) -> tuple[str, ...]:

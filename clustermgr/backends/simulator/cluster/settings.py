@@ -17,6 +17,8 @@ from clusters.domain.versions import properties
 from clusters.domain.versions.profiles import number
 from clusters.domain.versions.properties import normalized, only_in_scenarios
 
+MAX_PERIOD_SECONDS = 1000 * 365 * 86_400
+
 
 def names(text: str) -> tuple[str, ...]:
     """Return the names in a comma-separated list."""
@@ -43,6 +45,17 @@ def hour(text: str) -> int | None:
     return value
 
 
+def period(unit_s: int) -> Callable[[str], int]:
+    """Return a reader for a number of such units. It raises ValueError for a period that no calendar can hold."""
+
+    def read(text: str) -> int:
+        if abs(int(text)) * unit_s > MAX_PERIOD_SECONDS:
+            raise ValueError(text)
+        return int(text)
+
+    return read
+
+
 def owners(text: str) -> tuple[str, ...] | None:
     """Return the possible owners; None means all nodes."""
     return None if text.strip().lower() == "all" else names(text)
@@ -50,13 +63,13 @@ def owners(text: str) -> tuple[str, ...] | None:
 
 ROLE: Mapping[str, Callable[[str], Any]] = {
     "name": str, "priority": priority, "preferred_owners": names, "failover_threshold": optional_number,
-    "failover_period_h": int, "failback": flag, "failback_from_h": hour, "failback_to_h": hour,
+    "failover_period_h": period(3600), "failback": flag, "failback_from_h": hour, "failback_to_h": hour,
     "anti_affinity": names,
 }  # fmt: skip
 RESOURCE: Mapping[str, Callable[[str], Any]] = {
-    "name": str, "possible_owners": owners, "restart_action": int, "restart_threshold": int, "restart_period_s": int,
-    "restart_delay_ms": int, "retry_period_s": optional_number, "pending_timeout_s": int, "looks_alive_ms": int,
-    "locked": flag,
+    "name": str, "possible_owners": owners, "restart_action": int, "restart_threshold": int,
+    "restart_period_s": period(1), "restart_delay_ms": int, "retry_period_s": optional_number,
+    "pending_timeout_s": int, "looks_alive_ms": int, "locked": flag,
 }  # fmt: skip
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_shared_folders
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_image, read_shared_folders, read_space
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clusters.contract.ssh.transport import Finished
@@ -206,3 +206,10 @@ def test_only_writable_shared_file_systems_are_shared_folders():
         "nas:/old /srv/old nfs ro 0 0\n"
     )
     assert read_shared_folders(mounts) == ("/srv/all machines",)
+
+
+def test_a_size_that_is_no_real_number_is_not_read():
+    endless = "9" * 5000
+    assert read_space(f"{endless} 1") == (0, 0)
+    assert not [*read_files(f"{endless}\t8\t1\t/srv/a.qcow2\0")]
+    assert read_image('{"format": "raw", "virtual-size": 1e999}') is None
