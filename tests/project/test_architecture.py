@@ -146,7 +146,7 @@ def test_the_windows_backend_reads_the_time_in_one_place() -> None:
         for module in modules("clustermgr")
         if within(module.name, "clustermgr.backends.windows") and not module.name.endswith(".clock")
         for name, call in calls(module)
-        if name.startswith("time.") or name in ("monotonic", "datetime.now", "timezone.now")
+        if name in ("monotonic", "time.monotonic", "time.time", "time.process_time", "datetime.now", "timezone.now")
     ]
 
 

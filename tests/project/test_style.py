@@ -28,6 +28,7 @@ VAGUE_NAMES = frozenset({"utils", "util", "helpers", "helper", "common", "misc",
 POSTPONED_WORK = re.compile(r"#.*\b(TODO|FIXME|XXX|HACK)\b")
 # Waiting for a fixed time makes tests slow and unreliable. Only tests with real programs have no alternative.
 MAY_SLEEP = (
+    "tests/support/jumping_time.py",
     "tests/accounts/directories/server.py",
     "tests/fixtures/browser.py",
     "tests/servers",

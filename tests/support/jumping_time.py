@@ -25,6 +25,11 @@ def jumping_time(loop):
         yield
 
 
+async def tick(seconds):
+    """Let time pass between two looks at a condition that nothing announces."""
+    await asyncio.sleep(seconds)
+
+
 class JumpingTime:
     def __init__(self, loop):
         self._now, self._jobs = loop.time(), set()

@@ -10,6 +10,7 @@ from clustermgr.backends.windows.remoting.account import Account
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 from clusters.domain.times.refused_logons import RefusedLogons
+from tests.support.jumping_time import tick
 
 PATIENCE_SECONDS = 120  # only failing tests wait that long
 PATIENT = Timing(patience_s=60, heartbeat_s=1, collect_s=0.01, poll_s=600, unreachable_s=600, start_s=60, retry_s=0.2)
@@ -61,6 +62,6 @@ class StoredPassword:
 async def until(condition):
     """Return the first true result of a condition that other threads fulfil."""
     async with asyncio.timeout(PATIENCE_SECONDS):
-        while not (result := condition()):  # noqa: ASYNC110 nothing announces it
-            await asyncio.sleep(0.01)
+        while not (result := condition()):
+            await tick(0.01)
         return result

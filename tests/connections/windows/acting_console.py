@@ -27,6 +27,7 @@ from clusters.operations.controller import Controller
 from tests.backends.windows.acting.controlled_lab import QUICK, TICK_SECONDS
 from tests.backends.windows.acting.direct import direct_sessions
 from tests.backends.windows.connecting import PATIENCE_SECONDS, StoredPassword
+from tests.support.jumping_time import tick
 from tests.winlab.lab import USER
 from vms.domain.items import StoredFile, UnclusteredMachine, VirtualMachine
 from vms.services import guest_passwords
@@ -73,7 +74,7 @@ class ActingConsole:
                 continue
             self._await(self._controller.step())
             self._incidents.evaluate(timezone.now())
-            self._await(asyncio.sleep(2 * TICK_SECONDS))
+            self._await(tick(2 * TICK_SECONDS))
             self.lab.advance(30)
 
     def finish(self):

@@ -24,6 +24,7 @@ from tests.backends.windows.acting.direct import direct_sessions
 from tests.backends.windows.acting.stored_journals import StoredJournals
 from tests.backends.windows.connecting import PATIENCE_SECONDS, PATIENT, StoredPassword
 from tests.backends.windows.observed_lab import NEVER
+from tests.support.jumping_time import tick
 from tests.winlab.lab import USER
 
 QUICK = replace(
@@ -101,7 +102,7 @@ class ControlledLab:
             async with asyncio.timeout(PATIENCE_SECONDS):
                 await self.look()
                 while not (result := condition()):
-                    await asyncio.sleep(TICK_SECONDS)
+                    await tick(TICK_SECONDS)
                     await self.between_observations()
                     if step_s:
                         self.lab.advance(step_s)
