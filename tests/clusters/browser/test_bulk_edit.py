@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 pytestmark = pytest.mark.browser
 
-MACHINES = "/admin/vms/virtualmachine/?q=WEB"
+MACHINES = "/admin/vms/virtualmachine/?q=SQL-PROD"
 
 
 def set_offline_action(page, value, label):
