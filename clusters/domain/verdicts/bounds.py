@@ -5,7 +5,7 @@ certain to find one while those nodes together have more room than all failed no
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from itertools import accumulate, combinations
 
@@ -82,9 +82,10 @@ def _of_storage(judge: Judge) -> Bounds:
     storage = judge.storage
     serving = storage.serving - judge.away
     paths = {volume: nodes & serving for volume, nodes in storage.paths.items()}
-    fewest = min((nodes | storage.unread[volume] for volume, nodes in paths.items()), key=len, default=serving)
+    maybe = {volume: nodes & serving for volume, nodes in storage.unread.items()}
+    fewest = min((nodes | maybe[volume] for volume, nodes in paths.items()), key=len, default=serving)
     hoped = _exactly(max(len(fewest) - 1, 0), tuple(sorted(fewest)), serving)
-    unread = [volume for volume, nodes in storage.unread.items() if nodes]
+    unread = [volume for volume, nodes in maybe.items() if nodes]
     missing = tuple(Reason(Limit.STORAGE, say("volume-access-unknown", disk=volume)) for volume in unread[:1])
     certain = min((len(paths[volume]) - 1 for volume in unread), default=hoped.hoped)
     return replace(hoped, certain=max(min(certain, hoped.hoped), 0), missing=missing)
@@ -168,10 +169,11 @@ class _RoleBounds:
             # For most roles, counting the owners is enough.
             if lacks is not NO_LACKS or may < self._narrowest[0] or not (owners is accepting or owners <= accepting):
                 may, can = self._numbers_of_nodes(owners, lacks, node)
-            if role.memory_mb is None:
+            has_rules = role.anti_affinity or role.apart_always or role.id in capacity.affinity
+            # A rule or a site can lead the role to a node with unknown memory, although another node has room.
+            if role.memory_mb is None or (capacity.unknown_memory and (has_rules or capacity.sites)):
                 self._doubts[say("memory-may-not-suffice")] = None
                 can = 0
-            has_rules = role.anti_affinity or role.apart_always or role.id in capacity.affinity
             closed = self._closed_by_rules(role, capacity) if has_rules else 0
             numbers = may - closed, can - closed
             if needed_mb > largest.get(numbers, -1):
@@ -199,9 +201,15 @@ class _RoleBounds:
         rules = (rule for rule in capacity.affinity.rules_of(role.id) if rule.strength is Strength.ENFORCED)
         everywhere = len(self._accepting)
         by_rules = (
-            len(rule.members) - 1 if rule.rule_type is RuleType.DIFFERENT_NODES else everywhere for rule in rules
+            self._nodes_of(rule.members) - 1 if rule.rule_type is RuleType.DIFFERENT_NODES else everywhere
+            for rule in rules
         )
         return sum(by_rules) + sum(self._in_class[name] - 1 for name in names)
+
+    def _nodes_of(self, members: Collection[str]) -> int:
+        """Return on how many nodes these roles can be. One that is moving is on two."""
+        roles = filter(None, map(self._failover.state.finder(Role), members))
+        return len(members) + sum(bool(role.target) for role in roles)
 
     def _failures(self, nodes: int, memory_mb: int, is_strict: bool) -> int:
         """Return how many nodes can fail before a role of this size may find none of so many nodes free."""

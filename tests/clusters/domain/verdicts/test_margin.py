@@ -20,6 +20,7 @@ from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.recorded import INCOMPLETE
 from clusters.domain.verdicts.verdict import YES, Limit, Reason
 from tests.clusters.domain.pools.pool_cluster import changed, pool_cluster
+from tests.clusters.domain.verdicts.mixed_clusters import mixed_cluster
 from tests.clusters.domain.verdicts.small_cluster import (
     GB,
     PACEMAKER,
@@ -87,6 +88,9 @@ STATES = {
     ),
     "always apart": four(ANY_VOTES, *apart(apart_always=("a",))),
     "different nodes": four(*apart(), rule(RuleType.DIFFERENT_NODES, "web", "db")),
+    "different nodes during a move": four(
+        role("web", "N1", 8, target="N4"), role("db", "N3", 8), rule(RuleType.DIFFERENT_NODES, "web", "db")
+    ),
     "same node": four(
         role("db", "N1", 56), role("a", "N2", 1), role("b", "N3", 1), rule(RuleType.SAME_NODE, "web", "db")
     ),
@@ -137,6 +141,15 @@ STATES = {
     "a rule and an unread node": four(
         *apart(), rule(RuleType.DIFFERENT_NODES, "web", "db"), node("N3", memory_mb=None)
     ),
+    "anti-affinity leads to an unread node": four(
+        *apart(anti_affinity=("a",)), role("c", "N3", 8, anti_affinity=("a",)), node("N4", memory_mb=None)
+    ),
+    "a site leads to an unread node": four(
+        node("N1", site="a"), node("N2", site="b"), node("N3", site="b"), node("N4", site="a", memory_mb=None)
+    ),
+    "the unread path is on the stopped node": four(
+        access("N2", state=AccessState.PAUSED), access("N3", reason=NO_PATH), access("N4", reason=NO_PATH)
+    ),
     "two-way mirror": pool_cluster("two-way-mirror"),
     "three-way mirror": pool_cluster(),
     "unknown layout": changed(pool_cluster(), "data", redundancy=None),
@@ -166,10 +179,9 @@ def tried(judge, at_once):
     return len(nodes) - 1, len(nodes) - 1 if certain is None else certain
 
 
-@pytest.mark.parametrize("name", STATES)
-def test_the_margin_is_that_of_trying_everything(name):
+def check_margins(state):
     for before, (outages, at_once, counts_votes) in WAYS.items():
-        judge = Judge(STATES[name], counts_votes)
+        judge = Judge(state, counts_votes)
         if any(judge.suffer(outage).reasons for outage in outages):
             continue
         hoped, certain = tried(judge, at_once)
@@ -180,11 +192,27 @@ def test_the_margin_is_that_of_trying_everything(name):
         assert bool(found.missing) == (found.certain < found.nodes), before
 
 
+def check_single_failures(state):
+    judge = Judge(state, counts_votes=False)
+    expected = {one for one in judge.storage.serving if not judge.copy().suffer(failure(one)).is_yes}
+    assert {found.node.id for found in single_failures(state)} == expected
+
+
+@pytest.mark.parametrize("name", STATES)
+def test_the_margin_is_that_of_trying_everything(name):
+    check_margins(STATES[name])
+
+
 @pytest.mark.parametrize("name", STATES)
 def test_the_single_failures_are_those_without_a_yes(name):
-    judge = Judge(STATES[name], counts_votes=False)
-    expected = {one for one in judge.storage.serving if not judge.copy().suffer(failure(one)).is_yes}
-    assert {found.node.id for found in single_failures(STATES[name])} == expected
+    check_single_failures(STATES[name])
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize("seed", range(100))
+def test_both_hold_where_several_limits_meet(seed):
+    check_margins(mixed_cluster(seed))
+    check_single_failures(mixed_cluster(seed))
 
 
 @pytest.mark.parametrize(
