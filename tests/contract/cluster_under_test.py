@@ -34,6 +34,10 @@ class ClusterUnderTest(ABC):
         """Observe like the controller, which stores what was observed."""
         return await self.backend.observe(cursor)
 
+    async def look_completely(self) -> Observation:
+        """Observe once the backend has read everything, so that a later change is one of the cluster."""
+        return await self.look()
+
     async def submit(self, key: str, command: Command) -> None:
         """Submit like the controller, which stores the operation first."""
         await self.backend.submit(key, command)

@@ -81,7 +81,7 @@ async def test_a_move_continues_after_a_restart_of_the_console(cluster: ClusterU
 
 @for_every_cluster
 async def test_cancelling_an_unknown_key_changes_nothing(cluster: ClusterUnderTest) -> None:
-    before = await cluster.look()
+    before = await cluster.look_completely()
     await cluster.backend.cancel("nobody's")
     assert diff(before.state, (await cluster.look(before.cursor)).state) == ()
 

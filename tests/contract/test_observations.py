@@ -24,7 +24,7 @@ async def test_every_observation_is_complete(cluster: ClusterUnderTest) -> None:
 
 @for_every_cluster
 async def test_observing_an_unchanged_cluster_gives_no_changes(cluster: ClusterUnderTest) -> None:
-    first = await cluster.look()
+    first = await cluster.look_completely()
     again = await cluster.look(first.cursor)
     assert diff(first.state, again.state) == ()
     assert (again.log, again.transitions) == ((), ())
@@ -91,7 +91,7 @@ async def test_observations_and_questions_can_run_in_parallel(cluster: ClusterUn
 @for_every_cluster
 @pytest.mark.parametrize("kind", ["forecast", "reach", "nonsense"])
 async def test_every_question_has_an_answer_or_a_reason(cluster: ClusterUnderTest, kind: str) -> None:
-    before = await cluster.look()
+    before = await cluster.look_completely()
     try:
         answer = await cluster.backend.ask(Question(kind, cluster.stop))
     except BackendError as error:

@@ -68,7 +68,7 @@ def test_every_command_is_tested() -> None:
 
 @for_every_cluster
 async def test_an_unsupported_command_is_refused_with_a_reason(cluster: ClusterUnderTest) -> None:
-    before = await cluster.look()
+    before = await cluster.look_completely()
     assert has_text(await reason_of_failure(cluster, "contract-unheard", UnsupportedCommand()))
     assert diff(before.state, (await cluster.look(before.cursor)).state) == ()
 
@@ -97,7 +97,7 @@ async def test_a_command_that_is_refused_in_general_is_refused_when_submitted(cl
 @pytest.mark.slow_variants
 @for_every_cluster
 async def test_commands_on_missing_objects_are_refused(cluster: ClusterUnderTest) -> None:
-    before = await cluster.look()
+    before = await cluster.look_completely()
     done = [
         command
         for command in GHOSTS

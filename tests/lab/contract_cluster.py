@@ -3,6 +3,7 @@
 import asyncio
 
 from clustermgr.backends.pacemaker.options import transports
+from clusters.contract.backend import Observation
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState
@@ -23,6 +24,12 @@ class LabCluster(PacemakerCluster):
         super().__init__(lambda: tuple(transports(lab.options())))
         self._lab = lab
         self.move = LiveMigrate("vm1", "")
+
+    async def look_completely(self) -> Observation:
+        """The first observation only begins to read what the hosts offer."""
+        await self.look()
+        await self.backend._offers.finish()
+        return await self.look()
 
     async def pass_time(self) -> None:
         """Wait for a moment."""

@@ -87,6 +87,7 @@ async def test_a_machine_has_the_same_hardware_after_a_restart_a_crash_and_a_fai
     assert len(second) == len(first) + 2
     (node,) = lab.runs("web", *NODES)
     lab.run("exec", node, "virsh", "destroy", "web")  # as if the guest had crashed
+    lab.wait_until(lambda: bool(lab.runs("web", *NODES)))  # Pacemaker notices it only with its next check
     lab.settle()
     assert devices(lab) == second
 
