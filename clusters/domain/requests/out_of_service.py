@@ -6,7 +6,7 @@ from dataclasses import replace
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import PatchNode
-from clusters.domain.items import Item, Node, Role, key_of
+from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
@@ -104,12 +104,7 @@ def against_command(state: State, nodes: Collection[str]) -> Message:
 def _without(state: State, nodes: Collection[str]) -> State:
     """Return the state in which these nodes are down. Their roles are still assigned to them."""
     members = [node for node in state.nodes() if node.id in nodes and node.state in MEMBER_STATES]
-    if not members:
-        return state
-    votes = state.cluster.votes_present - sum(node.current_vote for node in members)
-    changed: list[Item] = [replace(node, state=NodeState.DOWN) for node in members]
-    changed.append(replace(state.cluster, votes_present=votes))
-    return state.with_changes((key_of(item), item) for item in changed)
+    return state.with_changes((key_of(node), replace(node, state=NodeState.DOWN)) for node in members)
 
 
 def stranded_roles(state: State, node: str) -> tuple[Role, ...]:

@@ -70,6 +70,12 @@ def test_the_clone_is_known_before_its_uuid_and_later_under_another_name_and_rol
     assert (bool(warnings(console, replace(CONNECT, role="7"))), warnings(console, CONNECT)) == (True, [])
 
 
+def test_a_clone_that_is_renamed_before_its_operation_ends_stays_known(console):
+    console.see([TWIN], Operation("other", CloneMachine("web", "other"), Status.RUNNING))
+    console.see([replace(TWIN, id="7", role="7", name="shop")], cloning(Status.SUCCEEDED))
+    assert warnings(console, replace(CONNECT, role="7"))
+
+
 @pytest.mark.parametrize(
     ("machines", "operation", "stays"),
     [

@@ -12,11 +12,12 @@ from clusters.domain.placement.role_needs import NO_PATH
 from clusters.domain.requests import next_loss
 from clusters.domain.requests.judged_forecasts import judged, next_loss_after
 from clusters.domain.requests.next_loss import FITS, PENDING, UNKNOWN
-from clusters.domain.states import RoleState, RoleType
+from clusters.domain.states import AccessState, RoleState, RoleType
 from clusters.domain.verdicts.loses import Judge
 from tests.clusters.domain.pools.pool_cluster import changed, down, pool_cluster
 from tests.clusters.domain.verdicts.planned import outcome
 from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, access, cluster, node
+from tests.clusters.domain.verdicts.test_margin import STATES, four
 
 DRAIN = [commands.PauseNode("N1")]
 
@@ -87,3 +88,11 @@ def test_the_forecast_says_what_can_be_lost_while_the_drained_node_restarts():
 def test_the_restart_in_the_forecast_is_that_of_the_node_that_leaves(command):
     after = judged(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9)), cluster(), [command]).afterwards
     assert not after.is_upper_limit
+
+
+def test_a_doubt_before_or_during_the_restart_makes_the_figures_upper_limits():
+    forecast = Forecast((), afterwards=RemainingCluster(3, 2, 9, 9))
+    before = STATES["a site leads to an unread node"]
+    paths = access("N2", state=AccessState.PAUSED), access("N4", reason=NO_PATH)
+    during = four(replace(WINDOWS, dynamic_quorum=False), *paths)
+    assert [judged(forecast, state, DRAIN).afterwards.is_upper_limit for state in (before, during)] == [True, True]

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from clusters.domain.affinity import RuleType
 from clusters.domain.items import Limits, Resource, Role
 from clusters.domain.messages import say
 from clusters.domain.requests import out_of_service
@@ -14,6 +15,7 @@ from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.verdict import YES, Limit, no, unknown
 from tests.clusters.domain.pools.pool_cluster import pool_cluster
 from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, cluster, node, outside
+from tests.clusters.domain.verdicts.test_failover import CUT_OFF, role, rule
 
 OLD = replace(WINDOWS, profile="2008R2")
 PAUSED = node("N2", state=NodeState.PAUSED, paused=True)
@@ -86,7 +88,17 @@ def test_a_role_is_stranded_if_it_fits_only_by_taking_another_one_offline():
     state = cluster(
         replace(WEB, priority=3000, memory_mb=62 * GB), replace(low, memory_mb=8 * GB), node("N3", memory_mb=9 * GB)
     )
-    assert [role.id for role in stranded_roles(state, "N1")] == ["web"]
+    assert [found.id for found in stranded_roles(state, "N1")] == ["web"]
+
+
+def test_a_role_that_only_cannot_migrate_is_not_stranded():
+    assert stranded_roles(cluster(*CUT_OFF), "N1") == ()
+
+
+def test_a_role_is_stranded_if_it_cannot_start_beside_its_partner():
+    """A drain lets it follow later, but a role that restarts must keep the rule at once."""
+    pair = role("web", "N1", 40), role("db", "N2", 40), rule(RuleType.SAME_NODE, "web", "db")
+    assert [found.id for found in stranded_roles(cluster(*pair), "N1")] == ["web"]
 
 
 def test_a_role_that_is_offline_is_not_stranded():

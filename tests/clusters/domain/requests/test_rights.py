@@ -10,7 +10,7 @@ from clusters.domain.actions.permits import Limit, LimitKind
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.commands import MoveRole, SetResource, SetRole, ShutDownNode, StartRole, StopNode
 from clusters.domain.items import GroupSet, Resource, Role
-from clusters.domain.requests.rights import reach
+from clusters.domain.requests.rights import reach, releases
 from clusters.domain.requests.rights.action_sets import ActionSet, actions_of, permit_of, possible_actions
 from clusters.domain.requests.rights.releases import PRESENT, Release, release_from, release_of
 from clusters.domain.requests.rights.requests import refusal
@@ -52,6 +52,13 @@ def test_a_right_keeps_the_powers_of_the_version_that_gave_it():
     assert (release_from(102), release_from(999)) == (Release.V1_2, PRESENT)
 
 
+@pytest.mark.parametrize("action_set", [ActionSet.OPERATE_MACHINES, ActionSet.OPERATE])
+def test_an_older_right_lacks_an_action_that_a_later_version_adds_to_its_set(monkeypatch, action_set):
+    monkeypatch.setattr(releases, "ADDED_ACTIONS", {"clean-up": PRESENT})
+    old, new = (actions_of(action_set, LimitKind.MACHINE, (), release) for release in (Release.V1_3, PRESENT))
+    assert new - old == {"clean-up"}
+
+
 @pytest.mark.parametrize(
     ("parts", "command", "expected"),
     [
@@ -62,7 +69,7 @@ def test_a_right_keeps_the_powers_of_the_version_that_gave_it():
         ([DB, PART, *AFTER_DB], commands.BringOnline("part"), ["role/web", "role/db"]),
         ([DB, *AFTER_DB], commands.StopRole("web"), []),
         ([], StartRole("gone"), []),
-        ([], MoveRole("gone"), []),
+        ([TOGETHER], MoveRole("gone"), []),
         ([DB, TOGETHER], MoveRole("web"), ["role/db", "role/web"]),
         ([DB, replace(TOGETHER, members=("db",))], MoveRole("web"), []),
         ([DB, PART, TOGETHER], SetResource("part", (("possible_owners", "N1"),)), ["role/web", "role/db", "role/web"]),
@@ -90,8 +97,10 @@ def test_a_reason_names_the_role_that_is_affected():
 
 
 def test_a_command_that_changes_more_than_values_needs_the_action_for_all_of_it():
-    command = SetMachine("web", (("priority", "1000"),), detached_disks=("d",))
-    assert refusal(chosen("set-priority"), command, cluster()).code == "action-not-permitted"
+    command = SetMachine("web", (("monitor_heartbeat", "0"),))
+    assert not refusal(chosen("set-monitoring"), command, cluster())
+    command = replace(command, detached_disks=("d",))
+    assert refusal(chosen("set-monitoring"), command, cluster()).code == "action-not-permitted"
 
 
 def chosen(*actions, limit=MACHINE):

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.items import Interface, Network, Resource, Role
+from clusters.domain.items import Disk, Interface, Network, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.placement.choice import rank
@@ -44,6 +44,7 @@ def answer(state, way=Way.STARTS, role="web"):
 
 CASES = {
     "nothing is wrong": (cluster(), "yes"),
+    "the volume is not listed": (cluster(without=[Disk("vol", "vol")]), "yes"),
     "the switch is missing": (cluster(offer("N2", switches=("DMZ",))), "no switch-missing-there"),
     "the switch is internal there": (
         cluster(offer("N2", local_switches=("LAN",))),

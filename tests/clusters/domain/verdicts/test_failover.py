@@ -49,6 +49,12 @@ def moved(items, *outages):
         ([role("web", "N1", 40, target="N3")], [drain("N1"), failure("N3")], {"web": "N2"}),
         ([role("web", "N1", 40, target="N3")], [drain("N1", "N3")], {"web": "N2"}),
         ([role("web", "N1", 40, target="N2"), TINY], [failure("N1")], {"web": "N2"}),
+        ([role("web", "N1", 8, target="N3")], [failure("N1")], {"web": "N2"}),
+        (
+            [role("web", "N1", 40), role("db", "N2", 40), rule(RuleType.SAME_NODE, "web", "db")],
+            [stop("N1")],
+            {"web": ""},
+        ),
         ([role("web", "N1", 40, target="N2"), role("db", "N1", 40), TINY], [drain("N1")], {"web": "N2"}),
         ([role("web", "N1", 40, target="N2"), role("xx", "N1", 40), TINY], [failure("N1")], {"web": "N2", "xx": ""}),
         ([role("db", "N2", 8), rule(RuleType.DIFFERENT_NODES, "web", "db")], [failure("N1")], {"web": "N3"}),

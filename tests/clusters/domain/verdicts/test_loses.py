@@ -11,7 +11,7 @@ from clusters.domain.pools.items import StoragePool
 from clusters.domain.requests.judged_forecasts import next_loss_after
 from clusters.domain.states import AccessState, NodeState, Priority, RoleState, WitnessState
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import loses
+from clusters.domain.verdicts.loses import Judge, loses
 from clusters.domain.verdicts.margin import margin
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.outage import Outage, drain, failure, restart, stop
@@ -42,6 +42,7 @@ FULL = [node(name, memory_mb=4 * GB) for name in ("N2", "N3")]
 TWO_VOTES = [DOWN, replace(WITNESS, vote=1)]
 NO_VOTE = replace(DOWN, assigned_vote=0)
 NOT_DIRECT = replace(WINDOWS, properties=(("S2DEnabled", "0"),))
+DIRECT = replace(WINDOWS, properties=(("S2DEnabled", "1"),))
 UNREAD = replace(STATIC, remarks=(say("windows-quorum-not-read"),))
 OWN_SHARE = replace(WITNESS, name="\\\\N2\\witness", vote=1)
 
@@ -85,6 +86,8 @@ CASES = {
     "no fencing device": (cluster(replace(PACEMAKER, hint=say("no-fencing-device"))), failure("N1"), "no recovery"),
     "maintenance": (cluster(replace(PACEMAKER, hint=say("cluster-maintenance-mode"))), failure("N1"), "no recovery"),
     "an unmanaged role": (cluster(PACEMAKER, UNMANAGED), failure("N1"), "no recovery"),
+    "Corosync needs every vote": (cluster(replace(PACEMAKER, votes_needed=3)), failure("N2"), "no quorum"),
+    "an unread pool bears one node": (cluster(DIRECT), drain("N2", "N3"), "no storage"),
     "the quorum is unknown": (cluster(replace(WINDOWS, has_quorum=None)), drain("N2"), "unknown quorum"),
 }  # fmt: skip
 
@@ -102,6 +105,10 @@ def test_a_preempted_role_is_a_remark_if_it_restarts_and_a_loss_otherwise():
     assert (restarts.is_yes, [remark.code for remark in restarts.remarks]) == (True, ["verdict-roles-preempted"])
     stays_off = loses(cluster(node("N2", memory_mb=8 * GB), node("N3", memory_mb=GB), low), failure("N1"))
     assert stays_off.lost_roles == ("low",)
+
+
+def test_a_judge_that_counts_no_votes_places_the_roles_of_a_cluster_without_quorum():
+    assert Judge(cluster(replace(WINDOWS, has_quorum=False)), counts_votes=False).suffer(failure("N1")).is_yes
 
 
 def test_an_open_operation_counts_as_done():
