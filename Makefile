@@ -72,9 +72,10 @@ winlab: .venv/.development ## start a simulated cluster that answers like Window
 	@touch .venv/.runtime $@
 
 # The extras `ldap` and `kerberos`, which are compiled (.ci/packages installs what they need), and an OpenID provider.
+# The compiler does not optimize, because that takes minutes.
 .venv/.sign-in: .venv/.development tests/accounts/openid/provider/package-lock.json
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check django-auth-ldap==5.4.0 python-ldap==3.4.8 \
-		gssapi==1.12.0 krb5==0.10.0
+	@CFLAGS="-O0 -g0" $(BIN)/python -m pip install --quiet --disable-pip-version-check django-auth-ldap==5.4.0 \
+		python-ldap==3.4.8 gssapi==1.12.0 krb5==0.10.0
 	@.ci/openid
 	@touch $@
 
