@@ -69,6 +69,7 @@ def test_other_files_import_only_public_parts(name):
     ]
 
 
+@pytest.mark.slow
 def test_no_file_names_a_module_of_these_libraries_in_a_text():
     """`import_module` would pass by the test above. The settings name apps and middleware."""
     assert not [

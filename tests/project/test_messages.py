@@ -58,6 +58,7 @@ def test_the_extensions_add_every_file_of_sentences() -> None:
     assert {code for module in modules for code in module.SENTENCES.by_code} == CATALOGUE.keys()
 
 
+@pytest.mark.slow
 def test_every_text_is_used() -> None:
     only_in_stored_data = {"windows-read-incomplete"}
     assert CATALOGUE.keys() - message_uses().keys() == only_in_stored_data

@@ -1,6 +1,7 @@
 """Each role with each scope against each address: nothing is let in wrongly, and nothing is refused wrongly."""
 
 import re
+from itertools import product
 
 import pytest
 from django.contrib.auth.models import Permission, User
@@ -77,9 +78,14 @@ def filled(path, slug="ams"):
     return re.sub(r"{\w+}", "1", path.replace("{cluster}", slug))
 
 
-@pytest.mark.parametrize("scope", Scope)
-@pytest.mark.parametrize("role", HIGHEST)
-@pytest.mark.slow
+def limits():
+    """CI tries each role with the widest scope, and each scope with the highest role. `make full` tries all pairs."""
+    for role, scope in product(HIGHEST, Scope):
+        is_single = role == "superuser" or scope is Scope.ADMIN
+        yield pytest.param(role, scope, marks=pytest.mark.slow if is_single else pytest.mark.thorough)
+
+
+@pytest.mark.parametrize(("role", "scope"), list(limits()))
 def test_each_address_needs_its_scope_and_permission(cluster, role, scope):
     client, wrong = client_of(role, scope, cluster), {}
     for method, path, _ in addresses():
