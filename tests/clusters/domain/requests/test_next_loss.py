@@ -17,6 +17,7 @@ from clusters.domain.verdicts.loses import Judge
 from tests.clusters.domain.pools.pool_cluster import changed, down, pool_cluster
 from tests.clusters.domain.verdicts.planned import outcome
 from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, access, cluster, node
+from tests.clusters.domain.verdicts.test_failover import role
 from tests.clusters.domain.verdicts.test_margin import STATES, four
 
 DRAIN = [commands.PauseNode("N1")]
@@ -94,5 +95,7 @@ def test_a_doubt_before_or_during_the_restart_makes_the_figures_upper_limits():
     forecast = Forecast((), afterwards=RemainingCluster(3, 2, 9, 9))
     before = STATES["a site leads to an unread node"]
     paths = access("N2", state=AccessState.PAUSED), access("N4", reason=NO_PATH)
-    during = four(replace(WINDOWS, dynamic_quorum=False), *paths)
+    small = node("N1", memory_mb=32 * GB), node("N4", memory_mb=32 * GB)
+    roles = role("web", "N2", 0), role("a", "N2", 32), role("b", "N4", 16), role("c", "N2", 8)
+    during = four(replace(WINDOWS, dynamic_quorum=False), *paths, *small, *roles)
     assert [judged(forecast, state, DRAIN).afterwards.is_upper_limit for state in (before, during)] == [True, True]
