@@ -34,7 +34,9 @@ def test_the_playbook_patches_three_nodes_while_their_machines_run(
         "ansible_ssh_args": f"-F /dev/null -o UserKnownHostsFile={options['known_hosts_file']}",
     }  # fmt: skip
     addresses = ansible.write("addresses.yml", {"cluster_nodes": {"hosts": hosts, "vars": ssh}})
-    variables = json.dumps({"patch_command": PATCH, "patch_reason": "Ansible"})
+    # The disks are in a folder that no node mounts, so the console cannot know that all nodes have them.
+    accepted = {"patch_ignore_refusals": "safety-unknown"}
+    variables = json.dumps({"patch_command": PATCH, "patch_reason": "Ansible", **accepted})
     ansible.patch("lab", "-i", addresses, "-e", variables, ANSIBLE_SSH_EXECUTABLE="ssh")
 
     operations = [operation for operation in reversed(cluster.items("operations")) if operation["reason"] == "Ansible"]
