@@ -169,6 +169,7 @@ def test_an_unknown_line_is_refused(line, reason):
         ("role app on=N1 failover_period_h=99999999", "line 3: failover_period_h=99999999 is not a valid value"),
         ("vm app on=N1 state=of", "line 3: state=of is not one of"),
         ("node N1 vote=2", "line 3: vote=2 is not a number from 0 to 1"),
+        ("expect no incident", "line 3: incidents cannot be expected in the first block"),
         ("set-of app members=wbe", "line 3: there is no role wbe"),
     ],
 )

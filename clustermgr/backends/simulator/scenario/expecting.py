@@ -72,20 +72,22 @@ def _incident(progress: Progress, line: ScenarioLine) -> str:
     figures = dict(word.split("=", 1) for word in line.words[2:] if "=" in word)
     if line.word(1) not in RULES or len(names) > 1 or not figures.keys() <= FIGURES:
         raise ScenarioError(line.number, "write: expect incident RULE OBJECT restarted=3")
-    return _incidents(progress).check(line.word(1), names[0] if names else "", figures)
+    return _incidents(progress, line).check(line.word(1), names[0] if names else "", figures)
 
 
 def _no_incident(progress: Progress, line: ScenarioLine) -> str:
     rule, name = (*line.words[2:], "", "")[:2]
     if rule and rule not in RULES:
         raise ScenarioError(line.number, f"there is no rule {rule}; use one of {', '.join(RULES)}")
-    is_open = not _incidents(progress).check(rule, name, {}) if rule else bool(_incidents(progress).open)
-    return f"there are open incidents: {_incidents(progress).listed()}" if is_open else ""
+    incidents = _incidents(progress, line)
+    is_open = not incidents.check(rule, name, {}) if rule else bool(incidents.open)
+    return f"there are open incidents: {incidents.listed()}" if is_open else ""
 
 
-def _incidents(progress: Progress) -> Incidents:
+def _incidents(progress: Progress, line: ScenarioLine) -> Incidents:
     """Return the incidents at this moment: some depend on time."""
-    assert progress.incidents
+    if progress.incidents is None:
+        raise ScenarioError(line.number, "incidents cannot be expected in the first block, which creates the cluster")
     progress.follow_incidents(())
     return progress.incidents
 
