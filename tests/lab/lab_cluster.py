@@ -24,6 +24,7 @@ MAX_WAIT_SECONDS = 60
 PAUSE_SECONDS = 0.3
 LOCKED_FOLDER = "/run"  # locked while tests use the lab; no file is written
 MAX_LOCK_WAIT_SECONDS = 100
+ACCOUNT_EXISTS = 9  # the exit code of useradd
 LAB_SCRIPT = Path(__file__).parent / "lab"
 CONFIGURATION_CHANGED = "the tests or the console have changed the configuration of the cluster"
 MACHINES = {"vm1": "node1", "vm2": "node2"}
@@ -57,6 +58,12 @@ class Lab:
         """Return the connection options of the cluster, like those of the command `addcluster`."""
         seen = json.loads(self.run("status", "--json"))
         return {**seen["ssh"], "nodes": {name: {"host": node["address"]} for name, node in seen["nodes"].items()}}
+
+    def add_account(self, node: str, name: str, *options: str) -> None:
+        """Create an account unless it exists. Its home is in `/var`, because `/home` is that of this computer."""
+        # Without PAM, sshd considers a new account locked because of the "!" in its password.
+        login = ("--create-home", "--base-dir", "/var/lib", "--shell", "/bin/sh", "--password", "*")
+        self.run("exec", node, "useradd", *login, *options, name, exit_codes=(0, ACCOUNT_EXISTS))
 
     def constraints(self) -> str:
         """Return all constraints of the cluster as XML."""

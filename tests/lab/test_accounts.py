@@ -29,7 +29,6 @@ RULES = (
     '<acl_target id="reader"><role id="read"/></acl_target></acls>'
 )
 ACCOUNTS = {"outsider": "users", "reader": "haclient", "roleless": "haclient"}
-THERE_ALREADY = 9
 DEADLINE_SECONDS = 10.0
 MAX_OBSERVATIONS = 60
 SWITCH = ("crm_attribute", "--name", "enable-acl")
@@ -41,9 +40,7 @@ def accounts(lab: Lab, machines: dict[str, str]) -> Iterator[Callable[[str], dic
     `machines`, which compares the configuration, to be created before and removed after it."""
     for host in ("node1", "node2", "node3"):
         for name, group in ACCOUNTS.items():
-            # without PAM, sshd considers a new account locked because of the "!" in its password
-            login = ("--gid", group, "--create-home", "--shell", "/bin/sh", "--password", "*")
-            lab.run("exec", host, "useradd", *login, name, exit_codes=(0, THERE_ALREADY))
+            lab.add_account(host, name, "--gid", group)
     lab.run("exec", "node1", "cibadmin", "--modify", "--allow-create", "-o", "acls", "--xml-text", RULES)
     lab.run("exec", "node1", *SWITCH, "--update", "true")
     yield lambda name: {**lab.options(), "user": name}

@@ -29,7 +29,6 @@ from vms.domain.items import Power
 pytestmark = pytest.mark.lab
 
 ACCOUNT = "diskuser"
-THERE_ALREADY = 9
 PREPARE = f"""
 cp --no-clobber /etc/libvirt/qemu.conf /etc/libvirt/libvirtd.conf /root
 sed -i 's/^user =.*/user = "libvirt-qemu"/; s/^group =.*/group = "kvm"/' /etc/libvirt/qemu.conf
@@ -53,10 +52,9 @@ LIKE_NFS = ("bindfs", "--chown-deny", "-o", "nonempty", f"{FOLDER}/first", f"{FO
 def volume(request: pytest.FixtureRequest, lab: Lab) -> Iterator[str]:
     """A shared volume that belongs to the console's account."""
     lab.run("add-volume", "first")
-    login = ("--gid", "haclient", "--groups", "kvm,libvirt", "--create-home", "--shell", "/bin/sh", "--password", "*")
     is_fixed = request.param == "owners cannot change"
     for node in NODES:
-        lab.run("exec", node, "useradd", *login, ACCOUNT, exit_codes=(0, THERE_ALREADY))
+        lab.add_account(node, ACCOUNT, "--gid", "haclient", "--groups", "kvm,libvirt")
         lab.run("exec", node, "sh", "-c", PREPARE)
         if is_fixed:
             lab.run("exec", node, *LIKE_NFS)

@@ -11,7 +11,7 @@ from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING
 from clusters.domain.values.unused_files import UNUSED_FILES
 from clusters.presenters.words.sentences import sentence
-from tests.lab.machines.test_disk_permissions import ACCOUNT, PREPARE, RESTORE, THERE_ALREADY
+from tests.lab.machines.test_disk_permissions import ACCOUNT, PREPARE, RESTORE
 from tests.lab.machines.test_foreign_machines import do, observed
 from tests.lab.machines.test_life_of_a_machine import FOLDER, NODES, TEMPLATE
 from tests.lab.machines.test_machine_actions import is_clean
@@ -48,9 +48,8 @@ SHARE = f"""<primitive id="share" class="ocf" provider="heartbeat" type="Filesys
 def limited(lab, closing):
     """A backend with an account that is not root, and a volume with the folder that only root may read on ext4."""
     lab.run("add-volume", "first")
-    login = ("--gid", "haclient", "--groups", "kvm,libvirt", "--create-home", "--shell", "/bin/sh", "--password", "*")
     for node in NODES:
-        lab.run("exec", node, "useradd", *login, ACCOUNT, exit_codes=(0, THERE_ALREADY))
+        lab.add_account(node, ACCOUNT, "--gid", "haclient", "--groups", "kvm,libvirt")
         lab.run("exec", node, "sh", "-c", PREPARE)
     lab.run("exec", "node1", "sh", "-ec", LAY_OUT)
     backend = Libvirt(Pacemaker(transports({**lab.options(), "user": ACCOUNT}), "lab"))

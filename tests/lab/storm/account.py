@@ -8,10 +8,8 @@ from tests.lab.lab_cluster import Lab
 
 NAME = "console"
 QEMU_GROUP = "libvirt-qemu"
-# Without PAM, sshd considers a new account locked because of the "!" in its password. The group of the socket gives
-# the right to use systemctl.
+# The group of the socket gives the right to use systemctl.
 PREPARE = f"""set -e
-id {NAME} || useradd --create-home --gid haclient --shell /bin/sh --password '*' {NAME}
 usermod --append --groups {QEMU_GROUP},libvirt {NAME}
 chgrp haclient /run/init.sock
 chmod g+w /run/init.sock
@@ -33,6 +31,7 @@ systemctl restart libvirtd
 def prepared(lab: Lab) -> Iterator[None]:
     """Create the account and use Debian's defaults on all nodes. Afterwards, QEMU runs as `root` again."""
     for node in HOSTS:
+        lab.add_account(node, NAME, "--gid", "haclient")
         lab.run("exec", node, "sh", "-c", PREPARE)
     try:
         yield
