@@ -39,8 +39,8 @@ from vms.domain.items import FileType
 
 DEADLINE_SECONDS = 20.0
 MAX_AGE = timedelta(minutes=5)
-MAX_AGE_WITH_NEW_VOLUME = timedelta(seconds=15)
-"""While a shared volume has not been read yet: it is new, or it was not mounted."""
+MAX_AGE_WITH_NEW_OBJECTS = timedelta(seconds=15)
+"""While a machine is new, or a shared volume has not been read yet: it is new, or it was not mounted."""
 Formats = Mapping[str, str] | None
 """The formats of the disks of all roles by path, or None while a definition is unknown."""
 MAX_IMAGES = 5000  # that are read at once, one after the other
@@ -83,6 +83,7 @@ class Offers:
         self.version = 0  # changes when the files may have changed
         self._formats: Formats = None
         self._changed: dict[str, str] = {}  # the last change of each definition file that was read
+        self._known = frozenset[str]()  # the definition files of roles at the last reading
         self._transports = transports
         self._now = now
         self._read_at = LONG_AGO
@@ -111,10 +112,11 @@ class Offers:
             self._task.result()  # raises unexpected errors
             self._task = None
         self._formats = formats
-        max_age = MAX_AGE if volumes.keys() <= self.volumes.keys() else MAX_AGE_WITH_NEW_VOLUME
+        is_complete = volumes.keys() <= self.volumes.keys() and self._known.issuperset(known)
+        max_age = MAX_AGE if is_complete else MAX_AGE_WITH_NEW_OBJECTS
         if self._task is None and self._now() - self._read_at > max_age:
-            self._read_at = self._now()
-            self._task = asyncio.create_task(self._read(dict(volumes), tuple(readers), frozenset(known)))
+            self._read_at, self._known = self._now(), frozenset(known)
+            self._task = asyncio.create_task(self._read(dict(volumes), tuple(readers), self._known))
 
     async def finish(self) -> None:
         """Wait until the present reading has ended."""

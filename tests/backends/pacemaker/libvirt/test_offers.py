@@ -177,6 +177,17 @@ async def test_a_new_volume_is_read_within_seconds() -> None:
         assert ("csv" in offers.volumes) == is_read
 
 
+async def test_the_files_are_read_again_within_seconds_when_a_machine_appears() -> None:
+    now = datetime(2026, 1, 1, tzinfo=UTC)
+    offers = Offers({host.node: host for host in fake_hosts(storage)}, lambda: now)
+    new = [f"{VOLUME}/web/web.xml"]
+    for known, is_read in (([], True), ([], False), (new, True), (new, False)):
+        now, before = now + timedelta(seconds=20), offers.version
+        offers.begin({"csv": VOLUME}, ("node1",), known)
+        await offers.finish()
+        assert (offers.version > before) == is_read
+
+
 @pytest.mark.parametrize(("path", "asked"), [
     (f"{VOLUME}/vm1/noble.img", ("-f", "raw")),  # its guest may have written anything into it
     (f"{VOLUME}/old/noble.img", ()),
