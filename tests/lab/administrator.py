@@ -122,7 +122,7 @@ class Administrator:
         self.opens(path)
         if name:
             self.row(name).click(timeout=MAX_WAIT_MS)
-        submenu = ACTIONS[action].submenu
+        submenu = ACTIONS[action].submenu if action in ACTIONS else None  # the screen is opened without a command
         if submenu is PROPERTIES:
             choose(self.page, action)
             return
