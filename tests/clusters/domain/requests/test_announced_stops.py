@@ -144,3 +144,8 @@ def test_a_missing_answer_closes_the_gate_and_one_of_another_node_does_not_count
     assert stops.refusal(loss, [stops.proof_of("N1", None, NOW, loss, ())], NOW).code == "no-proof-of-empty-node"
     proofs = [harm_gate.Proof("N1", frozenset(), NOW), harm_gate.Proof("N2", frozenset({"web"}), NOW)]
     assert harm_gate.check(["N1"], proofs, NOW) is None
+
+
+def test_a_disk_stays_online_while_a_machine_uses_it():
+    loss = AnnouncedLoss(nodes=("N1",), disks=frozenset({"vol"}))
+    assert stops.refusal(loss, [harm_gate.Proof("N1", frozenset({"lab"}), NOW)], NOW).code == "machines-still-use-disk"

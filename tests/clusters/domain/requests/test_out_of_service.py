@@ -14,7 +14,7 @@ from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.verdict import YES, Limit, no, unknown
 from tests.clusters.domain.pools.pool_cluster import pool_cluster
-from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, cluster, node, outside
+from tests.clusters.domain.verdicts.small_cluster import GB, PACEMAKER, WEB, WINDOWS, cluster, node, outside
 from tests.clusters.domain.verdicts.test_failover import CUT_OFF, role, rule
 
 OLD = replace(WINDOWS, profile="2008R2")
@@ -58,6 +58,23 @@ def test_a_restart_needs_quorum_and_a_node_that_is_still_paused():
 )
 def test_without_a_drain_a_node_must_have_been_paused_and_emptied(parts, name, code):
     assert refusal(cluster(*parts), name).code == code
+
+
+@pytest.mark.parametrize(
+    ("parts", "code"),
+    [
+        ([replace(PACEMAKER, votes_needed=3)], "patching-costs-quorum"),
+        ([PACEMAKER, Resource("part", "part", "web", locked=True)], "patching-roles-held"),
+        (SMALL, "patching-roles-without-target"),
+    ],
+)
+def test_a_run_says_why_the_node_must_stay(parts, code):
+    assert refusal(cluster(*parts), "N1").code == code
+
+
+def test_a_run_cannot_begin_in_a_version_without_drains_unless_its_nodes_are_empty():
+    assert out_of_service.against_start(cluster(OLD), ["N1"]).code == "patching-without-drain"
+    assert not out_of_service.against_start(cluster(OLD, PAUSED), ["N2"])
 
 
 def test_nodes_that_may_restart_count_as_down():
