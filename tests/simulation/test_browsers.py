@@ -108,7 +108,7 @@ def administrator(db: None) -> User:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [*range(6), 1064])  # 1064: a browser returns while its list is behind
+@pytest.mark.parametrize("seed", [0, 1, 1064])  # 1064: a browser returns while its list is behind
 def test_every_browser_ends_with_the_content_of_a_new_page(
     seed: int, administrator: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -122,7 +122,7 @@ def test_a_browser_that_ignores_updates_is_detected(administrator: User, monkeyp
 
 
 @pytest.mark.thorough
-@pytest.mark.parametrize("seed", range(1000, 1200))
+@pytest.mark.parametrize("seed", [*range(2, 6), *range(1000, 1200)])
 def test_every_browser_ends_with_the_content_of_a_new_page_in_many_runs(
     seed: int, administrator: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -12,17 +12,19 @@ from tests.backends.windows.lab_comparison import SCENARIOS, VERSIONS, differenc
 from tests.backends.windows.pages.permitted import OTHER_INCIDENTS, OTHER_MOVES, UNANNOUNCED, unexplained
 
 GUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", re.IGNORECASE)
+IN_CI = ("C01-lost-storage-link-redirects", "D01-two-run-and-the-third-waits", "INCIDENT-a-role-that-fails")
 THOROUGH = {
-    "INCIDENT-a-role-that-fails", "P12-a-preferred-owner-that-is-set-later", "C01-lost-storage-link-redirects",
-    "D01-two-run-and-the-third-waits", "Q03-two-nodes-and-witness-lose-one", "INCIDENT-a-network-that-fails",
+    *IN_CI, "P12-a-preferred-owner-that-is-set-later", "Q03-two-nodes-and-witness-lose-one",
+    "INCIDENT-a-network-that-fails",
 }  # fmt: skip
+"""The scenarios after which more pages are compared."""
 
 
 def cases():
-    """The thorough cases run with the simulations, each in one version, and all others with the storms."""
+    """CI runs a few scenarios, each in one version. `make full` runs all of them in all versions."""
     for path in SCENARIOS:
         for version in VERSIONS:
-            is_early = path.stem in THOROUGH and version == VERSIONS[sorted(THOROUGH).index(path.stem) % len(VERSIONS)]
+            is_early = path.stem in IN_CI and version == VERSIONS[IN_CI.index(path.stem) % len(VERSIONS)]
             marks = pytest.mark.slow if is_early else pytest.mark.thorough
             yield pytest.param(path, version, marks=marks, id=f"{path.stem}-{version}")
 
