@@ -44,6 +44,7 @@ WAIT_FOR_TEXT = """([name, words, wanted, within]) => {
 
 # Marks the form that is shown now, to recognize the one that replaces it.
 MARK_FORM = "() => document.querySelector('#dialog > form')?.setAttribute('data-read', '')"
+LABEL_WITHOUT_HINT = "box => box.nextSibling.textContent.trim()"
 
 
 class Administrator:
@@ -164,8 +165,9 @@ class Administrator:
         field = self.page.locator(f"#ask [name={name}]")
         field.first.wait_for()
         if not isinstance(answer, str):
-            for box in self.page.locator("#ask :is(.checkbox-grid, .order) label").all():
-                box.locator(f"[name={name}]").set_checked(box.inner_text().strip() in answer)
+            for box in field.all():
+                box.set_checked(box.evaluate(LABEL_WITHOUT_HINT) in answer)
+            expect(field.and_(self.page.locator(":checked"))).to_have_count(len(answer))
         elif field.evaluate("field => field.tagName") == "SELECT":
             field.select_option(label=answer)
         else:
