@@ -130,7 +130,7 @@ def test_all_machines_continue_when_they_leave_a_node_together(lab: Lab, pages: 
     storm, steps = begin(lab, pages, 0)
     for action, node in itertools.product(("pause-drain", "resume"), ("node1", "node2")):
         storm.take(lambda _, action=action, node=node: steps.request(action, "node", node))
-    assert storm.truth.machines_on("node3") == sorted(world.MACHINES)
+    assert set(storm.truth.machines_on("node3")) >= set(world.MACHINES)  # other tests may have added theirs
     storm.take(lambda _: steps.type_for_volume("refresh", world.PROTECTED))
     storm.take(lambda _: steps.stop_service("node3", "pacemaker"))
     assert not storm.violations, "\n".join(storm.violations)
