@@ -78,14 +78,14 @@ def filled(path, slug="ams"):
     return re.sub(r"{\w+}", "1", path.replace("{cluster}", slug))
 
 
-def limits():
+def roles_and_scopes():
     """CI tries each role with the widest scope, and each scope with the highest role. `make full` tries all pairs."""
     for role, scope in product(HIGHEST, Scope):
-        is_single = role == "superuser" or scope is Scope.ADMIN
-        yield pytest.param(role, scope, marks=pytest.mark.slow if is_single else pytest.mark.thorough)
+        is_in_ci = role == "superuser" or scope is Scope.ADMIN
+        yield pytest.param(role, scope, marks=pytest.mark.slow if is_in_ci else pytest.mark.thorough)
 
 
-@pytest.mark.parametrize(("role", "scope"), list(limits()))
+@pytest.mark.parametrize(("role", "scope"), list(roles_and_scopes()))
 def test_each_address_needs_its_scope_and_permission(cluster, role, scope):
     client, wrong = client_of(role, scope, cluster), {}
     for method, path, _ in addresses():

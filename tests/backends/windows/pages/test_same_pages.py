@@ -12,10 +12,10 @@ from tests.backends.windows.lab_comparison import SCENARIOS, VERSIONS, differenc
 from tests.backends.windows.pages.permitted import OTHER_INCIDENTS, OTHER_MOVES, UNANNOUNCED, unexplained
 
 GUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", re.IGNORECASE)
-IN_CI = ("C01-lost-storage-link-redirects", "D01-two-run-and-the-third-waits", "INCIDENT-a-role-that-fails")
+IN_CI = ("C01-lost-storage-link-redirects", "D01-two-run-and-the-third-waits", "INCIDENT-a-network-that-fails")
 THOROUGH = {
     *IN_CI, "P12-a-preferred-owner-that-is-set-later", "Q03-two-nodes-and-witness-lose-one",
-    "INCIDENT-a-network-that-fails",
+    "INCIDENT-a-role-that-fails",
 }  # fmt: skip
 """The scenarios after which more pages are compared."""
 

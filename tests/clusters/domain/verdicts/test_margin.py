@@ -210,7 +210,7 @@ def test_the_single_failures_are_those_without_a_yes(name):
 
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", range(100))
-def test_both_hold_where_several_limits_meet(seed):
+def test_the_margin_and_the_single_failures_are_right_where_several_limits_meet(seed):
     check_margins(mixed_cluster(seed))
     check_single_failures(mixed_cluster(seed))
 
