@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 
-from clusters.domain.items import Role
+from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement.needs import Lack, LacksOf
 from clusters.domain.placement.role_needs import accepting_ids
@@ -14,6 +14,7 @@ from clusters.domain.versions.windows_versions import is_windows, windows_versio
 from vms.domain.file_places import FilePlace, file_places
 from vms.domain.hardware import Firmware
 from vms.domain.items import HostOffer, VirtualMachine
+from vms.domain.volumes import volumes_of
 
 NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
 """Settings that other nodes do not know while they are changed outside the cluster, and not refreshed (F21)."""
@@ -36,6 +37,7 @@ class MachineNeeds:
         self._nodes = accepting_ids(state)
         self._cpus = {node.id: node.cpus for node in state.nodes()}
         self._offers = state.all(HostOffer)
+        self._volumes = frozenset(disk.id for disk in state.all(Disk))
         self._is_real = is_real(state)
         self._place_of = file_places(state)
         self._having: Callable[[str], frozenset[str]] = cache(
@@ -62,6 +64,9 @@ class MachineNeeds:
         for disk in machine.disks:
             if disk.path and not disk.volume:
                 lacks += self._file(disk.path, machine, is_disk=True)
+        for volume in sorted(volumes_of(machine) - self._volumes):
+            doubt = say("volume-access-unknown", disk=volume)
+            lacks.append(Lack(self._nodes - {machine.owner}, doubt, is_certain=False))
         # libvirt leaves out a missing DVD.
         if machine.dvd and is_windows(self._state.cluster):
             lacks += self._file(machine.dvd, machine, is_disk=False)

@@ -44,7 +44,7 @@ def answer(state, way=Way.STARTS, role="web"):
 
 CASES = {
     "nothing is wrong": (cluster(), "yes"),
-    "the volume is not listed": (cluster(without=[Disk("vol", "vol")]), "yes"),
+    "the volume is not listed": (cluster(without=[Disk("vol", "vol")]), "unknown volume-access-unknown"),
     "the switch is missing": (cluster(offer("N2", switches=("DMZ",))), "no switch-missing-there"),
     "the switch is internal there": (
         cluster(offer("N2", local_switches=("LAN",))),
@@ -57,7 +57,11 @@ CASES = {
     "the firmware is missing": (cluster(offer("N2", firmware=(Firmware.BIOS,))), "no firmware-missing-there"),
     "a disk is on a local drive": (cluster(with_disk("D:\\web.vhdx")), "no disk-is-local"),
     "a disk is on a file share": (cluster(with_disk("\\\\files\\vms\\web.vhdx")), "yes"),
-    "a disk is on a volume that is not listed": (cluster(with_disk("c:\\clusterstorage\\New\\web.vhdx")), "yes"),
+    "a disk is in the folder of a volume": (cluster(with_disk("c:\\clusterstorage\\volume1\\web.vhdx")), "yes"),
+    "a disk is on a volume that is not listed": (
+        cluster(with_disk("c:\\clusterstorage\\New\\web.vhdx")),
+        "unknown file-may-be-local",
+    ),
     "a folder may be mounted by hand": (cluster(PACEMAKER, with_disk("/srv/web.qcow2")), "unknown file-may-be-local"),
     "both nodes have mounted it by NFS": (cluster(PACEMAKER, with_disk("/srv/web.qcow2"), *WITH_NFS), "yes"),
     "only the owner has": (cluster(PACEMAKER, with_disk("/srv/web.qcow2"), WITH_NFS[0]), "unknown file-may-be-local"),

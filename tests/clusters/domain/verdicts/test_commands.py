@@ -76,7 +76,7 @@ def test_a_stop_is_not_safe_if_another_role_stops_too(command):
         ([replace(VOLUME, state=DiskState.MAINTENANCE)], [MoveRole("web", "N2")], "no storage"),
         ([access("N2", state=AccessState.UNAVAILABLE)], [MoveRole("web", "N2")], "no storage"),
         ([replace(WEB, backup=Backup.PRESUMED)], [MoveRole("web", "N2")], "no storage"),
-        ([replace(MACHINE, disk="gone")], [MoveRole("web", "N2")], "yes"),
+        ([replace(MACHINE, disk="gone")], [MoveRole("web", "N2")], "unknown storage"),
         ([PACEMAKER, node("N3", information=say("node-unclean"))], [MoveRole("web", "N2")], "unknown recovery"),
         (
             [Disk("own", "own", use=DiskUse.ROLE, role="web"), access("N2", reason=NO_PATH)],
