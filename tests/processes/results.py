@@ -51,7 +51,9 @@ def missing_events(company: Company, workload: Workload) -> set[str]:
     expected = {f"operation.ended {one.operation}" for one in workload.accepted}
     expected |= {f"incident.opened {number}" for number, _ in incidents}
     expected |= {f"incident.ended {number}" for number, ended_at in incidents if ended_at}
-    return expected - {f"{event['type']} {event['data']['id']}" for event in tuple(company.events.received)}
+    # Other tests of this installation ask for approvals, whose messages have no id.
+    received = (event for event in tuple(company.events.received) if event["type"] != "approval.requested")
+    return expected - {f"{event['type']} {event['data']['id']}" for event in received}
 
 
 def check_alerts(company: Company, workload: Workload, interrupted: Collection[int]) -> int:
