@@ -3,7 +3,8 @@
 import json
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 
 import pytest
@@ -60,7 +61,11 @@ class Story:
         began = time.monotonic()
         self.site.processes[place].stop()
         self.site.processes[place].kill()  # closes its pipe
-        self.recover("a process is stopped", began, meanwhile=lambda: self.site.start(place))
+        # The start takes long on a busy computer, and the other processes do not wait for it.
+        with ThreadPoolExecutor(1) as thread:
+            starting = thread.submit(self.site.start, place)
+            self.recover("a process is stopped", began)
+            starting.result()
         self.wait_for_spread()
 
     def restart_redis(self) -> None:
@@ -83,9 +88,8 @@ class Story:
         self.site.nginx.reload()
         self.recover("nginx reloads", time.monotonic())
 
-    def recover(self, name: str, began: float, meanwhile: Callable[[], None] = lambda: None) -> None:
+    def recover(self, name: str, began: float) -> None:
         since, heads, accepted = datetime.now(UTC), self.heads(), len(self.workload.accepted)
-        meanwhile()
         took: dict[str, float] = {}
         checks = {
             "controlled": (lambda: self.site.postgresql.rows(UNCONTROLLED, since), CONTROLLED_SECONDS),
