@@ -108,6 +108,7 @@ GENERAL_CODES = frozenset({
 WITHOUT_FLAG = frozenset({
     "node-without-heartbeats", "node-isolated-too-long", "migration-limit", "creating", "no-node-can-host",
     "no-possible-owner", "quorum-in-other-partition", "guest-crashed", "application-critical",
+    "not-enough-memory-anywhere", "being-backed-up", "cloning",
     *(step.code for step in move_steps.STEPS),
 })  # fmt: skip
 STEPS = {
@@ -164,6 +165,11 @@ UNREPORTED = {
     "node.information": WITH_LESS_DETAIL,
     "node.memory_used_mb": Allowed("roles on their way to a node are not reported", _is_target),
     "node.until": FROM_LOGS,
+    "physical-disk.node": Allowed(
+        "no node reports the disks of an evicted one",
+        lambda found, state: not found.read and found.simulated.startswith("(no node"),
+    ),
+    "pool.information": WITH_LESS_DETAIL,
     "resource.information": WITH_LESS_DETAIL,
     "resource.possible_owners": Allowed("those of machines are not read: there may be thousands", _is_of_machine),
     "resource.restarts": FROM_LOGS,

@@ -1,10 +1,13 @@
 """A scenario gives the same state in the simulator and through the tables of the lab, after each line."""
 
+from dataclasses import replace
 from functools import cache
 
 import pytest
 
 from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.state.editions import MAY_BE_AZURE_LOCAL
+from clusters.domain.items import key_of
 from clusters.domain.observing.changes import diff
 from tests.backends.windows.lab_comparison import FOLDER, SCENARIOS, VERSIONS, lab_of, steps
 from tests.backends.windows.lab_reader import LabReader
@@ -26,6 +29,8 @@ EXAMPLES = (
     ("L02-a-creation-that-is-refused", "2012R2"),
     ("L05-disks-move-while-the-machine-runs", "2025"),
     ("P18-a-single-possible-owner", "2025"),
+    ("POOL-a-drive-and-two-nodes", "2025"),
+    ("POOL-nodes-are-evicted-and-added", "2025"),
     ("Q14-disk-only-the-disk-decides", "2025"),
     ("R04-a-quarantined-node-is-shut-down", "2025"),
     ("R07-a-machine-that-loses-its-storage-waits", "2012R2"),
@@ -52,11 +57,21 @@ def compare(path, version):
         if reader.members():
             restarted = LabReader(lab, reader.state)
             restarted.read(Read(Part.CLUSTER))
-            assert not diff(reader.state, restarted.state), f"a restart after line {number}"
+            assert not diff(sure_of_edition(reader.state), sure_of_edition(restarted.state)), (
+                f"a restart after line {number}"
+            )
     before = reader.state
     reader.read_everything()
     assert not diff(before, reader.state), "a read without a change"
     return used
+
+
+def sure_of_edition(state):
+    """After a restart, the nodes of a pool may run Azure Local until their edition is read again."""
+    return state.with_changes(
+        (key_of(node), replace(node, remarks=tuple(one for one in node.remarks if one != MAY_BE_AZURE_LOCAL)))
+        for node in state.nodes()
+    )
 
 
 def compare_demo():
