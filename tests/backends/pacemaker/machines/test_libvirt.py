@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_do
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
-from clusters.contract.backend import Observation, Refused
+from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import CLUSTER, SetMigrationNetworks, SetNetwork, StopRole
 from clusters.domain.items import Network, Node, Role
@@ -286,6 +286,14 @@ async def test_a_way_to_stop_that_the_resource_agent_does_not_support_is_refused
             await backend.submit("op-1", command)
         assert caught.value.message.code == "agent-lacks-support"
     assert not [argv for node in nodes.values() for argv in node.changes()]
+
+
+@pytest.mark.parametrize("command", [TurnOffMachine("vm1"), SaveMachine("vm1"), QuickMigrate("vm1")])
+async def test_without_an_observation_the_resource_agent_is_not_blamed(command) -> None:
+    backend, _nodes = cluster("healthy", HEALTHY)
+    with pytest.raises(Unreachable) as caught:
+        await backend.submit("op-1", command)
+    assert caught.value.message.code == "not-observed-yet"
 
 
 async def test_a_stopped_machine_with_a_state_file_is_saved() -> None:

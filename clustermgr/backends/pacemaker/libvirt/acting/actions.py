@@ -73,7 +73,7 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
     if isinstance(command, commands.RemoveMachine):
         await membership.remove(key, command, cluster)
         return
-    definition = offline.definition_of(role, cluster.view) if cluster.view else None
+    definition = offline.definition_of(role, trusted_view(cluster))
     if isinstance(command, commands.QuickMigrate):
         require(offline.against(definition, OfflineAction.SAVE))
         stopping = offline.stop_attributes(definition, OfflineAction.SAVE)
