@@ -16,6 +16,8 @@ from tests.winlab.lab import Lab
 ONLY_SIMULATED = "S-a-volume-has-the-name-of"  # a disk and a resource with the same id, which Windows cannot have
 FOLDER = Path(__file__).parents[2] / "scenarios"
 SCENARIOS = sorted(path for path in FOLDER.glob("*.txt") if not path.name.startswith(ONLY_SIMULATED))
+COMPLETE = [path for path in SCENARIOS if "\ncluster observed" not in path.read_text(encoding="utf-8")]
+"""An observed cluster leaves out facts, for which the lab has values of its own."""
 VERSIONS = ("2012R2", "2025")
 REFERENCES = {
     **dict.fromkeys(("owner", "node", "target", "home", "current_host", "preferred_owners"), Node),

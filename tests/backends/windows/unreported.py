@@ -9,6 +9,8 @@ from typing import NamedTuple
 from clustermgr.backends.windows.hyperv.summaries import TOLERANCE
 from clusters.domain.items import Disk, Node, Resource, Role, Witness
 from clusters.domain.observing import move_steps
+from clusters.domain.pools.items import PhysicalDisk
+from clusters.domain.pools.states import StorageStatus
 from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 from tests.backends.windows.lab_comparison import ABSENT, differences
@@ -87,10 +89,6 @@ def _has_another_disk_state(difference, state):
     )
 
 
-def _is_of_machine(difference, state):
-    return difference.read is None and _named(state, Role, difference.name.partition("/")[0]).type == "virtual-machine"
-
-
 def _has_less_detail(difference, state):
     """The simulator knows why something happened. Windows gives at most a number, or a flag."""
     return difference.read.code in GENERAL_CODES or (not difference.read and difference.simulated.code in WITHOUT_FLAG)
@@ -100,6 +98,7 @@ def _is_unreadable_disk(difference, state):
     return _named(state, Disk, difference.name).state in ("offline", "failed")
 
 
+LOST_DISK = StorageStatus.LOST_COMMUNICATION
 GENERAL_CODES = frozenset({
     "resource-failed", "windows-resource-error", "windows-role-lacks-resources", "windows-role-preempted",
     "windows-drain-failed", "windows-drain-error", "windows-node-quarantined", "live-migration-failed",
@@ -166,12 +165,11 @@ UNREPORTED = {
     "node.memory_used_mb": Allowed("roles on their way to a node are not reported", _is_target),
     "node.until": FROM_LOGS,
     "physical-disk.node": Allowed(
-        "no node reports the disks of an evicted one",
-        lambda found, state: not found.read and found.simulated.startswith("(no node"),
+        "a lost disk is connected to no node, and the one that it had may have been evicted",
+        lambda found, state: not found.read and LOST_DISK in _named(state, PhysicalDisk, found.name).status,
     ),
     "pool.information": WITH_LESS_DETAIL,
     "resource.information": WITH_LESS_DETAIL,
-    "resource.possible_owners": Allowed("those of machines are not read: there may be thousands", _is_of_machine),
     "resource.restarts": FROM_LOGS,
     "resource.type": Allowed(
         "a type that the console cannot create keeps its name in Windows",
@@ -232,7 +230,7 @@ ONLY_IN_WINDOWS = {
             "cluster.read_only_properties", "cluster.remarks",
             "disk.number", "disk.path", "pool.faults", "resource.setting", "vm.adapters.mac",
             "vm.created_at", "vm.disks.path", "vm.firmware", "vm.has_tpm", "vm.integration_services",
-            "vm.tpm_certificates", "host-offer.tpm_certificates", "vm.condition", "vm.disks.type", "vm.folder",
+            "vm.condition", "vm.disks.type", "vm.folder",
             "vm.processor_compatibility", "vm.remarks", "vm.start_delay_s", "vm.uuid", "vm.warnings",
         ),
         ADDED,

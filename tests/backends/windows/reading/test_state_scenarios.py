@@ -9,7 +9,7 @@ from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.editions import MAY_BE_AZURE_LOCAL
 from clusters.domain.items import key_of
 from clusters.domain.observing.changes import diff
-from tests.backends.windows.lab_comparison import FOLDER, SCENARIOS, VERSIONS, lab_of, steps
+from tests.backends.windows.lab_comparison import COMPLETE, FOLDER, VERSIONS, lab_of, steps
 from tests.backends.windows.lab_reader import LabReader
 from tests.backends.windows.unreported import ALLOWED, unexplained
 from tests.winlab.lab import Lab
@@ -87,7 +87,7 @@ def compare_demo():
     "path",
     [
         pytest.param(path, id=path.stem, marks=() if path.name.startswith(SELECTION) else pytest.mark.thorough)
-        for path in SCENARIOS
+        for path in COMPLETE
     ],
 )
 def test_a_scenario_gives_the_same_state(path, version):
