@@ -141,6 +141,9 @@ def test_a_move_uses_the_offline_action(admin, lab, name):
     request_for(admin, "erp01", "move-machine")
     expect(admin.page.locator("#ask")).to_be_visible()
     shows(admin.page, f"move-{action.name.lower()}")
+    if action is OfflineAction.TURN_OFF:  # data can be lost
+        admin.enters("#ask [name=reason]", "A test")
+        admin.enters("#ask [name=typed]", "erp01")
     admin.confirms()
     wait_for_success(admin, "Move")
     after = facts.find(VirtualMachine, "erp01")

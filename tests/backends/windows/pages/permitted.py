@@ -62,6 +62,7 @@ OTHER_INCIDENTS = {
     "F21-settings-changed-outside-the-cluster": "Windows does not report settings that the cluster has not read",
     "F04-two-nodes-that-cannot-reach-each-other": "incidents that begin at the same moment have no certain order",
     "P16-the-first-available-preferred-owner": "the role moves again before the console sees it running",
+    "S-a-node-without-power-does-not-finish-saving": "Windows does not say whether a move ended or a failover began",
     "S-nodes-are-added-also-after-an-eviction": "the role moves again before the console sees it running",
 }
 

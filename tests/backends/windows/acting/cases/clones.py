@@ -2,6 +2,7 @@ from dataclasses import replace
 from functools import partial
 
 from clusters.domain.items import Disk, Node, Role
+from clusters.domain.states import NodeState
 from tests.backends.windows.acting.case import Case
 from tests.backends.windows.acting.lab_with_files import (
     DB_DISK,
@@ -54,7 +55,10 @@ def clone_case(name, wanted, lab=lab_with_original, **fields):
         )
 
     def is_shown(console):
-        return console.find(VirtualMachine, "shop").power is power and not offered(console, FileType.INCOMPLETE)
+        clone = console.find(VirtualMachine, "shop")
+        # The key of a new TPM is only on its node, so the clone cannot fail over if that node loses power.
+        is_stranded = clone.has_tpm and console.state.find(Node, clone.owner).state is NodeState.DOWN
+        return (clone.power is power or is_stranded) and not offered(console, FileType.INCOMPLETE)
 
     power = Power.RUNNING if fields.get("start") else Power.OFF
     return Case(name, partial(cloning, **fields), is_cloned, is_shown, lab)

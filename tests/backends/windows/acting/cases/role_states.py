@@ -1,8 +1,13 @@
 from clusters.domain.commands import MoveCore, MoveRole, StartRole, StopRole
 from clusters.domain.items import Node, Role
-from clusters.domain.states import RoleState
+from clusters.domain.states import NodeState, RoleState
 from tests.backends.windows.acting.case import Case
 from tests.backends.windows.acting.two_machines import VM, is_on, lab_with, runs_on
+
+
+def has_lost_a_node(console):
+    return any(node.state is NodeState.DOWN for node in console.state.nodes())
+
 
 CASES = [
     Case(
@@ -10,7 +15,8 @@ CASES = [
         lab=lab_with,
         command=lambda console: StopRole(console.id(Role, VM)),
         effect=lambda facts: facts.find(Role, VM).state is RoleState.OFFLINE,
-        shown=lambda console: console.find(Role, VM).status == "saved",
+        # A node that loses power cannot finish saving. The role is offline all the same.
+        shown=lambda console: console.find(Role, VM).status == ("off" if has_lost_a_node(console) else "saved"),
     ),
     Case(
         "start a role",
