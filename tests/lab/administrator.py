@@ -11,7 +11,7 @@ from playwright.sync_api import TimeoutError as TimedOut
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.actions.submenus import PROPERTIES
-from tests.support.browser.choosing import choose
+from tests.support.browser.choosing import choose, opens_own_dialog
 
 MAX_WAIT_MS = 60_000  # for any change of the cluster
 MAX_FORECASTS = 4
@@ -144,10 +144,10 @@ class Administrator:
         self.confirms(choice, answers)
 
     def runs_resource_action(self, role: str, action: str, **answers: str | Sequence[str]) -> None:
-        """Run an action for the resource of a role, from its menu."""
+        """Change a setting of the resource of a role, from its menu."""
         self.opens(f"roles/{role}?tab=resources")
         self.page.locator("#table [data-acts]").first.click(timeout=MAX_WAIT_MS)
-        self.page.locator(f"#menu-item-{action}").click()
+        opens_own_dialog(self.page, self.page.locator(f"#menu-item-{PROPERTIES.name}"), action)
         self.confirms("", answers)
 
     def confirms(self, choice: str, answers: Mapping[str, str | Sequence[str]] | None = None) -> None:

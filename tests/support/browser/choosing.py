@@ -1,11 +1,16 @@
 """Chooses an action of the selected objects, also if it is in a submenu."""
 
-from playwright.sync_api import Page
+from playwright.sync_api import Locator, Page
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.actions.submenus import PROPERTIES
 
 OPEN_DIALOG = "address => htmx.ajax('GET', address, { target: '#dialog', swap: 'innerHTML' })"
+
+
+def opens_own_dialog(page: Page, properties: Locator, name: str) -> None:
+    """The form "Properties" contains the setting. Its own dialog still has an address."""
+    page.evaluate(OPEN_DIALOG, properties.get_attribute("hx-get").replace("/properties/", f"/do/{name}"))
 
 
 def choose(page: Page, name: str) -> None:
@@ -17,9 +22,8 @@ def choose(page: Page, name: str) -> None:
         page.locator("#main [data-acts]").first.click()
         prefix = "menu-item"
     line = page.locator(f"#{prefix}-{first}, #{prefix}-{name}").first  # the only action of a submenu replaces it
-    if submenu is PROPERTIES and (form := line.get_attribute("hx-get")):
-        # The form "Properties" contains the setting. Its own dialog still has an address.
-        page.evaluate(OPEN_DIALOG, form.replace("/properties/", f"/do/{name}"))
+    if submenu is PROPERTIES and line.get_attribute("hx-get"):
+        opens_own_dialog(page, line, name)
         return
     is_in_submenu = line.get_attribute("id") != f"{prefix}-{name}"
     line.click()
