@@ -48,6 +48,8 @@ def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_
     visitor.post(f"{CLUSTER}do/break-power?kind=node", key=NODE, token=uuid.uuid4().hex)
     page.goto("/incidents/")
     page.locator(".incident-row", has_text=NODE).locator("a.to-moment").click()
+    expect(page.locator("#time-seek")).to_be_visible()
+    page.goto(page.url.replace("view=board", "view=list"))
     row = page.locator(f'#rows > [data-id="{NODE}"]')
     expect(row).to_contain_text("Down")
     page.evaluate("window.isSamePage = true")
