@@ -6,7 +6,7 @@ import sqlite3
 import subprocess
 import time
 import urllib.request
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, contextmanager
 from urllib.parse import urlencode
 
 import pytest
@@ -100,13 +100,11 @@ class Company:
         self.sql("UPDATE clusters_openidrenewal SET tried_at = datetime('now', '-15 minutes')")
 
 
-@pytest.fixture(scope="module")
-def prepared(chromium, tmp_path_factory):
+@contextmanager
+def new_company(chromium, folder):
     """The administrator has set up the provider on its page."""
     with ExitStack() as stack:
-        console = Console(
-            tmp_path_factory.mktemp("openid"), DJANGO_SETTINGS_MODULE="tests.support.browser.settings"
-        ).prepare()
+        console = Console(folder, DJANGO_SETTINGS_MODULE="tests.support.browser.settings").prepare()
         console.manage("shell", "--command", MAP_GROUP)
         company = Company(chromium, stack.enter_context(console.serve()), stack)
         page = company.administrator()
@@ -124,6 +122,20 @@ def prepared(chromium, tmp_path_factory):
         yield company
         assert not company.errors
         assert "Traceback" not in console.errors
+
+
+@pytest.fixture(scope="module")
+def prepared(chromium, tmp_path_factory):
+    with new_company(chromium, tmp_path_factory.mktemp("openid")) as company:
+        yield company
+
+
+@pytest.fixture
+def google_company(chromium, tmp_path):
+    """Not shared: renewing the sign-in of an earlier person would show that the provider does report the time."""
+    with new_company(chromium, tmp_path) as company:
+        company.ask_provider("like-google")
+        yield company
 
 
 @pytest.fixture
@@ -223,12 +235,9 @@ def test_the_provider_revokes_the_token_of_a_refused_person(company):
 
 
 @pytest.mark.thorough
-def test_with_a_provider_like_google_an_overdue_person_sets_up_a_factor_and_confirms_with_it(company):
-    company.ask_provider("like-google?on=yes")
-    company.stack.callback(company.ask_provider, "like-google?on=no")
-    company.sql("UPDATE clusters_openidprovider SET reports_sign_in_time = 0")
+def test_with_a_provider_like_google_an_overdue_person_sets_up_a_factor_and_confirms_with_it(google_company):
+    company = google_company
     company.sql("INSERT INTO clusters_factorrule (id, required_for) VALUES (1, 'operators')")
-    company.stack.callback(company.sql, "DELETE FROM clusters_factorrule")
     company.hire("gina")
     page = company.sign_in("gina")
     company.sql("UPDATE clusters_factornotice SET since = datetime('now', '-8 days')")

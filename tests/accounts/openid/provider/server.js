@@ -45,7 +45,7 @@ provider.use(async (context, next) => {
     context.query = others;
   }
   if (context.path === '/like-google') {
-    context.body = isLikeGoogle = context.query.on === 'yes';
+    context.body = isLikeGoogle = true;
   } else if (context.path === '/token/revocation') {
     await next();
     if (context.oidc.entities.RefreshToken) revoked.push(context.oidc.entities.RefreshToken.accountId);
