@@ -224,13 +224,16 @@ class Examination:
 OPEN_PAGES = {
     ("post", name)
     for name in "do forecast command properties properties-command properties-changes machine-settings machine-changes "
-    "machine-screen-ticket placement acknowledge-all inquiry-again".split()
-} | {("get", name) for name in "machine-screen-rdp inquiry inquiry-age inquiry-next-loss inquiry-why".split()}
+    "machine-screen-ticket placement acknowledge-all inquiry-again housekeeping-keep".split()
+} | {
+    ("get", name)
+    for name in "machine-screen-rdp inquiry inquiry-age inquiry-next-loss inquiry-why housekeeping-keep".split()
+}
 OPEN_CALLS = re.compile(
     r"^POST .*/(acknowledge|operations/.*/(cancel|undo|repeat)|approvals/.*/(approve|reject|withdraw))$"
-    r"|^PATCH .*/machines/.*/settings$"
+    r"|^PATCH .*/machines/.*/settings$|^(POST|DELETE) .*/(alert-silences|housekeeping/)"
 )
-"""These check each object. They are examined above, in `test_requests.py`, or in `tests/approvals`."""
+"""These check each object. They are examined above, in `test_requests.py`, or in the tests of their feature."""
 
 
 @pytest.fixture(autouse=True)
