@@ -15,6 +15,7 @@ REPAIRED = "the simulator names the user who ended the fault as the cause of wha
 INDISTINGUISHABLE = {
     "D11-a-role-that-was-moved-before-the-drain-stays": TOGETHER,
     "L02-a-creation-that-is-refused": TOGETHER,
+    "S-a-node-without-power-does-not-finish-saving": TOGETHER,
     "S-one-of-several-dependencies-is-enough": TOGETHER,
     "S-resources-and-roles-are-removed": TOGETHER,
     "R04-a-quarantined-node-fails-while-its-machines-leave": REPAIRED,
