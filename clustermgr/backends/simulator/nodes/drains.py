@@ -39,13 +39,19 @@ def begin(engine: Engine, drain: Drain) -> None:
 
 def role_ended(engine: Engine, role: str, failure: Message) -> None:
     """Continue a drain that waits for the role: it has left the node, could not leave, or can leave now."""
-    if role in engine.stayed and not failure:
+    if role in engine.stayed and not failure and not _is_still_there(engine, role):
         _left_later(engine, role)
     for drain in [drain for drain in engine.drains.values() if role in drain.pending]:
         if role in drain.awaited:
             engine.after(0, f"drain:{drain.node}", "drain-goes-on", drain.node)
         else:
             _role_left(engine, drain, role, failure)
+
+
+def _is_still_there(engine: Engine, identity: str) -> bool:
+    """Return whether the role is on a node whose drain is running or has stopped."""
+    role = engine.facts.find(Role, identity)
+    return role is not None and engine.facts.node(role.owner).drain in status.UNFINISHED
 
 
 def _left_later(engine: Engine, role: str) -> None:
@@ -229,7 +235,8 @@ def _end_when_done(engine: Engine, drain: Drain) -> None:
     if arrived := _movable(engine, drain):
         _move_roles(engine, drain, arrived)
         return
-    drain.failed = [role for role in drain.failed if engine.facts.find(Role, role)]  # others were deleted meanwhile
+    here = {role.id for role in engine.facts.roles_on(drain.node)}
+    drain.failed = [role for role in drain.failed if role in here]  # others were deleted or moved meanwhile
     del engine.drains[drain.node]
     with engine.caused_by(drain.why):
         # Disks move last, because a cancelled drain leaves them where they are.
