@@ -15,6 +15,12 @@ from tests.simulation.storm import commands, create_cluster
 FAST, ALL = 5, 200
 SEEDS = [pytest.param(seed, marks=() if seed < FAST else pytest.mark.thorough) for seed in range(ALL)]
 FAILOVER_MS = 600_000
+NOT_IN_THE_STATE = {
+    17: "a quarantined node with a machine can be reached",
+    94: "machines wait for the end of a volume's maintenance",
+    105: "the balancer will run, because a node has joined",
+}
+"""Seeds whose copy fails over differently, for a reason that the manual names under "How a copy differs"."""
 
 
 def send(engine, line):
@@ -65,7 +71,9 @@ def after_failure(engine, node):
 
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("seed", SEEDS)
-def test_the_copy_fails_over_as_the_original(seed):
+def test_the_copy_fails_over_as_the_original(seed, request):
+    if seed in NOT_IN_THE_STATE:
+        request.applymarker(pytest.mark.xfail(reason=NOT_IN_THE_STATE[seed], raises=AssertionError, strict=True))
     original = at_moment(seed)
     settle(original)
     copy, state = copy_of(original), original.state()
