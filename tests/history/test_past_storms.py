@@ -45,15 +45,22 @@ def shown(address: str, html: str) -> list[str]:
     return [IN_THE_PRESENT.get(text, text) for text in found] if address == "quorum/" else found
 
 
+def was_noticed_later(at: datetime, known: set[int]) -> bool:
+    """Return whether an incident had begun that the console did not know yet. The past then shows more."""
+    return Incident.objects.filter(began_at__lte=at).exclude(pk__in=known).exists()
+
+
 def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(stored_states, "CHANGES_PER_STATE", 25)
     scenario, chance = create_scenario(seed), Random(seed)
     run = ObservedCluster(create_cluster(scenario), monkeypatch)
     stored: list[tuple[datetime, str, list[str]]] = []
+    known: dict[datetime, set[int]] = {}
     for _at, line in scenario.plan[:lines]:
         run.request(line)
         for _ in range(2):
             run.advance(chance.choice((1, 3, 10, 40)))
+            known[run.at] = set(Incident.objects.values_list("pk", flat=True))
             chosen = chance.sample(addresses(run, scenario, chance), pages)
             stored += [(run.at, address, shown(address, run.page(address))) for address in chosen]
         if chance.random() < 0.7:
@@ -64,7 +71,7 @@ def check_storm(seed: int, lines: int, pages: int, monkeypatch: pytest.MonkeyPat
     differences = []
     for at, address, then in stored:
         again = shown(address, run.client.get(with_moment(run.path + address, at)).text)
-        if again != then:
+        if again != then and not was_noticed_later(at, known[at]):
             differences.append(f"{address} at {at}: {list(unified_diff(then, again, n=1, lineterm=''))[2:]}")
     assert not differences, "\n".join(sorted(differences))
 

@@ -78,7 +78,9 @@ class OpenPage:
                 continue  # only the overview of a cluster is one region; rows of lists are compared below
             if name == "actions" and not fresh.page.find("speed"):
                 continue  # the menu of the selected objects, which the browser requests by itself
-            if _with_clocks(browser.page.find(name)) != _with_clocks(fresh.page.find(name)):
+            if name == "treebox" and fresh.page.find("more-clusters"):
+                yield from _other_tree_lines(browser, fresh)
+            elif _with_clocks(browser.page.find(name)) != _with_clocks(fresh.page.find(name)):
                 yield f"{browser.address} {name}: {browser.page.find(name)} is not {fresh.page.find(name)}"
         yield from _other_rows(browser, fresh)
 
@@ -118,6 +120,14 @@ def _in_order(before: list[str], after: list[str]) -> bool:
     """Return whether earlier rows kept their order and new rows follow them."""
     kept = [name for name in before if name in after]
     return after[: len(kept)] == kept
+
+
+def _other_tree_lines(browser: Browser, fresh: Browser) -> Iterator[str]:
+    """Compare the clusters that both trees have. Of many clusters, a page keeps those that it was loaded with."""
+    for line in fresh.page.find("treebox").children:
+        is_cluster = isinstance(line, Element) and line.id.startswith("tree-")
+        if is_cluster and (shown := browser.page.find(line.id)) and shown != line:
+            yield f"{browser.address} {line.id}: {shown} is not {line}"
 
 
 def _other_rows(browser: Browser, fresh: Browser) -> Iterator[str]:
