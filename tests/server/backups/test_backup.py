@@ -258,7 +258,7 @@ def test_a_backup_of_a_newer_version_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(connection.vendor != "sqlite", reason="tests/servers does this with PostgreSQL")
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="only for SQLite; tests/servers does this with PostgreSQL")
 def test_a_restore_is_refused_while_the_console_runs(tmp_path: Path) -> None:
     manage("backup", tmp_path / "copy")
     running = occupancy._lock(fcntl.LOCK_SH)

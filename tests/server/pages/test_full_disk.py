@@ -31,6 +31,12 @@ ROUTES_THAT_WRITE = {"audit", "clusters/ams/logs", "clusters/ams/setup", "cluste
 """No export is made without its audit entry. The wizard stores its draft, and a forecast its inquiry."""
 
 
+@pytest.fixture(autouse=True)
+def one_connection(monkeypatch):
+    """Keep the connection to PostgreSQL after an error, because the data of the test is in its open transaction."""
+    monkeypatch.setattr(connection, "close", lambda: None)
+
+
 @pytest.fixture
 def api(cluster):
     return ApiClient(user_with("alice", cluster, Grant.Tier.OPERATOR))
