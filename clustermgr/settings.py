@@ -75,6 +75,7 @@ INSTALLED_APPS = [
     "clustermgr.rehearsals",
     "clustermgr.walls",
     "clustermgr.housekeeping",
+    "clustermgr.bulk",
     "clustermgr.backends",
     "clustermgr.server",
     "allauth",

@@ -27,7 +27,8 @@ from clusters.presenters.board import processors, tiles
 from clusters.presenters.details import places, roles
 from clusters.presenters.lists import margins, moves, role_counts
 from clusters.presenters.operations import details as operations
-from clusters.presenters.words import catalogue
+from clusters.presenters.words import catalogue, setting_limits
+from clusters.presenters.words.sentences import catalogue_plus
 from clusters.views.key_converter import KeyConverter
 
 
@@ -44,7 +45,7 @@ EXTENSION = Extension(
         *codec.classes_plus(Forecast),
         *STORED_KINDS,
     ),
-    texts=(*catalogue.TEXTS, *admin.TEXTS),
+    texts=(*catalogue.TEXTS, *catalogue_plus(setting_limits.SENTENCES), *admin.TEXTS),
     pages=(
         REGIONS.plus_new(CORE_REGIONS),
         REGIONS.plus_new(BOARD_REGIONS),

@@ -189,9 +189,9 @@ class Visitor:
         """Return the page."""
         return self._send(path, None, headers or {})
 
-    def post(self, path: str, **fields: str) -> None:
-        """Send a form."""
-        self._send(path, urlencode(fields).encode(), {"X-CSRFToken": self.cookie("csrftoken")})
+    def post(self, path: str, **fields: str | list[str]) -> str:
+        """Send a form, and return the next page."""
+        return self._send(path, urlencode(fields, doseq=True).encode(), {"X-CSRFToken": self.cookie("csrftoken")})
 
     def _send(self, path: str, form: bytes | None, headers: Mapping[str, str]) -> str:
         request = Request(self._address + path, form, dict(headers))  # noqa: S310  # our own server

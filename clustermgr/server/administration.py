@@ -13,6 +13,7 @@ BULK = "bulk"
 ACCOUNTS = "accounts"
 INTERNALS = "internals"
 TITLES = {BULK: lazy("Edit in bulk"), ACCOUNTS: lazy("Local accounts"), INTERNALS: lazy("All other tables")}
+RECENT_EDITS = 5
 LOCAL = frozenset({"auth.User", "auth.Group"})
 
 
@@ -49,14 +50,14 @@ class Administration(AdminSite):
 
     def index(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> TemplateResponse:
         """Show the start page."""
-        from clusters.admin.latest_edits import latest_edits  # needs the tables too
+        from clustermgr.bulk.presenters.result import recent_edits  # needs the tables too
 
         apps = self.get_app_list(request)
         parts = {name: [app for app in apps if app["app_label"] == name] for name in TITLES}
         pages: list[Any] = [self.get_model_admin(table["model"]) for app in parts[BULK] for table in app["models"]]
         content = {**parts, "title": TITLES[BULK], "cards": [page.bulk_card(request) for page in pages]}
-        edits = latest_edits(request) if request.user.has_perm("clusters.view_operation") else ()
-        return super().index(request, {**(extra_context or {}), **content, "edits": edits})
+        edits = recent_edits(request.user, RECENT_EDITS) if pages else []
+        return super().index(request, {**(extra_context or {}), **content, "recent": edits})
 
 
 class AdministrationConfig(AdminConfig):

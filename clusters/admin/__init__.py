@@ -1,4 +1,4 @@
-"""The administration pages: configuration and permissions, all tables, and actions on many objects with a preview.
+"""The administration pages: configuration and permissions, and all tables.
 
 Observed objects and history are read-only.
 """

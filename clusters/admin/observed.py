@@ -1,18 +1,10 @@
-"""Read-only pages for all kinds of observed objects."""
+"""Read-only pages for all kinds of observed objects. `clustermgr.bulk` has the list of roles."""
 
 from typing import ClassVar
 
-from django.contrib import admin
-from django.http import HttpRequest
-from django.utils.translation import gettext_lazy as lazy
-
 from clusters import models
 from clusters.admin import readonly
-from clusters.admin.bulk import AdminActions, action_named, admin_actions
-from clusters.admin.bulk_cards import BulkList
 from clusters.admin.readonly import ReadOnly
-
-ROLE_ACTIONS = ("start-role", "stop-role", "move-role-best", "move-role", "set-priority", "set-preferred-owners")
 
 
 class ObservedAdmin(ReadOnly):
@@ -45,18 +37,3 @@ show(models.AffinityRule, "rule_type strength members", "rule_type strength")
 show(models.Protection, "set_by set_at reason")
 show(models.Limits, "refuses")
 show(models.ActiveFault, "type target since", "type")
-
-
-@admin.register(models.Role)
-class RoleAdmin(BulkList, ObservedAdmin):
-    """Roles of all types, with actions. Virtual machines also have their own page."""
-
-    bulk_title = lazy("Select roles to change")
-    bulk_text = lazy("Startup priority and preferred owners, for every type of role. Also move, start and stop.")
-    bulk_button = lazy("Select roles")
-    shortcuts = ((lazy("By priority"), "priority"), (lazy("By type"), "type"))
-    list_display = ("name", "cluster", "type", "status", "owner", "priority", "preferred_owners", "seq", "gone")
-    list_filter = ("state", "type", "priority", "cluster", "gone")
-
-    def get_actions(self, request: HttpRequest) -> AdminActions:
-        return admin_actions([action_named(name) for name in ROLE_ACTIONS])

@@ -12,6 +12,7 @@ from clusters.domain.items import ClusterInfo, Item, Node, Resource, Role, key_o
 from clusters.domain.keys import Key
 
 T = TypeVar("T", bound=Item)
+Answer = TypeVar("Answer")
 
 FINDS_BEFORE_INDEX = 500
 
@@ -145,3 +146,22 @@ class State(Mapping[Key, Item]):
     def roles_on(self, node: str) -> tuple[Role, ...]:
         """The roles a node owns, by id."""
         return tuple(sorted((role for role in self.all(Role) if role.owner == node), key=lambda role: role.id))
+
+
+def for_last_state(compute: Callable[[State], Answer]) -> Callable[[State], Answer]:
+    """Keep the answer for the state that was last asked about. A request for many objects asks once for each.
+
+    The simulator's subclass changes in place, so its answers are not kept.
+    """
+    last: list[tuple[State, Answer]] = []
+
+    def answer(state: State) -> Answer:
+        for known, found in last:
+            if known is state:
+                return found
+        found = compute(state)
+        if type(state) is State:
+            last[:] = [(state, found)]
+        return found
+
+    return answer

@@ -83,6 +83,7 @@ class Claim(models.Model):
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["operation", "kind", "key"], name="one_claim_per_operation")]
+        indexes = [models.Index(fields=["cluster", "key"], name="claim_by_object")]
 
     def __str__(self) -> str:
         return f"{self.kind}/{self.key}"

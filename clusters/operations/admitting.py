@@ -6,25 +6,17 @@ from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.values.tables import Rows
 from clusters.models import Cluster
 
 COMMAND_REFUSALS: Rows[Callable[[Cluster, Command, State], Message]] = Rows()
 """Functions that return why something outside the cluster's state forbids a command, or NOTHING."""
 
-# Only the context of the last request: an action on 900 objects needs the same one 900 times.
-_latest_context: dict[int, ActionContext] = {}
+context_of = for_last_state(ActionContext)
+"""Returns the context for checks of a state. It is kept, because adding up the memory of all nodes is slow."""
 
 
 def refusal(cluster: Cluster, command: Command, state: State) -> Message:
     of_apps = (refuse(cluster, command, state) for refuse in COMMAND_REFUSALS)
     return admission.refusal(command, context_of(state)) or next(filter(None, of_apps), NOTHING)
-
-
-def context_of(state: State) -> ActionContext:
-    """Return the context for checks of this state. It is cached, because adding up the memory of all nodes is slow."""
-    context = _latest_context.get(0)
-    if context is None or context.state is not state:
-        context = _latest_context[0] = ActionContext(state)
-    return context

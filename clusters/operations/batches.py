@@ -3,8 +3,8 @@
 What is refused is stored, too, so that the audit shows who wanted what, for which object, and why not.
 """
 
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
@@ -22,7 +22,10 @@ from clusters.domain.operations import Status
 from clusters.ledger import ledger, notify, snapshots
 from clusters.ledger.endings import operation_ended
 from clusters.models import Cluster, Operation
-from clusters.operations import approvals, repeating, services, undoing
+from clusters.operations import approvals, notify_once, repeating, services, undoing
+
+IN_ONE_TRANSACTION = 25
+"""Other writers wait meanwhile."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,27 +54,34 @@ def request_cleared(
     cluster: Cluster, requests: Sequence[CommandRequest], user: User, reason: str, batch: str
 ) -> dict[str, Operation]:
     """Do the same for commands that were approved, or need no approval."""
-    refused = []
-    for request in requests:
-        # A repeated request succeeds, instead of being refused because the operation is in progress.
-        if _exists(cluster, request):
-            continue
-        try:
-            if request.refusal:
-                raise services.Refused(request.refusal)
-            services.request(
-                cluster,
-                request.command,
-                user,
-                reason,
-                request.token,
-                batch,
-                is_cleared=True,
-                only_if_safe=request.only_if_safe,
-            )
-        except services.Refused as refusal:
-            refused.append(replace(request, refusal=refusal.message))
+    refused = list[CommandRequest]()
+    for first in range(0, len(requests), IN_ONE_TRANSACTION):
+        with storing_together(cluster):
+            some = requests[first : first + IN_ONE_TRANSACTION]
+            refusals = [_request_one(cluster, request, user, reason, batch) for request in some]
+        refused += [replace(request, refusal=why) for request, why in zip(some, refusals, strict=True) if why]
     return _refused_by_token(cluster, refused, user, reason, batch)
+
+
+@contextmanager
+def storing_together(cluster: Cluster) -> Iterator[None]:
+    """Store the operations of the block in one transaction, and wake the controller once. Keep the block short."""
+    snapshots.current(cluster.pk)  # what a transaction reads is not kept
+    with notify_once.together(), transaction.atomic():
+        yield
+
+
+def _request_one(cluster: Cluster, request: CommandRequest, user: User, reason: str, batch: str) -> Message:
+    """Return why it is refused, or NOTHING. A repeated request succeeds, although its operation is in progress."""
+    try:
+        if not request.refusal:
+            command, token, if_safe = request.command, request.token, request.only_if_safe
+            services.request(cluster, command, user, reason, token, batch, is_cleared=True, only_if_safe=if_safe)
+        elif not _exists(cluster, request):
+            raise services.Refused(request.refusal)
+    except services.Refused as refusal:
+        return refusal.message
+    return NOTHING
 
 
 def reuses_a_token(cluster: Cluster, requests: Sequence[CommandRequest]) -> bool:

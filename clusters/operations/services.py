@@ -6,7 +6,6 @@ interfere. The controller carries the operations out; a notification after the c
 
 from collections.abc import Callable
 from datetime import datetime
-from functools import partial
 from uuid import uuid4
 
 from django.db import IntegrityError, transaction
@@ -31,12 +30,12 @@ from clusters.domain.requests import undo
 from clusters.domain.requests.claims import SETTINGS, claims, is_shared
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
-from clusters.ledger import clocks, lease, ledger, notify, snapshots
+from clusters.ledger import clocks, lease, ledger, snapshots
 from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Ledger, Operation, Source
-from clusters.operations import admitting, approvals, repeating, undoing
+from clusters.operations import admitting, approvals, notify_once, repeating, undoing
 from clusters.operations.superseding import end_superseded, find_superseded
 
 UPDATING_REFUSALS: Rows[Callable[[Cluster], Message]] = Rows()
@@ -113,9 +112,8 @@ def expected_refusal(cluster: Cluster, command: Command, state: State) -> Messag
         return refusal
     claimed = claims(command, state)
     superseded = find_superseded(cluster, command)
-    others = Claim.objects.filter(cluster=cluster, key__in={key.id for key in claimed}).select_related("operation")
-    for key, other in ((Key(claim.kind, claim.key), claim.operation) for claim in others):
-        if key in claimed and other != superseded and not is_shared(key, command, other.action, other.subject):
+    for key, other in _claimed_by_others(cluster, claimed):
+        if other != superseded and not is_shared(key, command, other.action, other.subject):
             return Busy(other, key).message
     return NOTHING
 
@@ -370,13 +368,16 @@ def _require_no_conflict(cluster: Cluster, claimed: frozenset[Key], command: Com
     Changes of settings in the same request do not conflict. Each has its own claims, so that the object stays reserved
     until the last of them has ended, in whatever order they end. The same command twice for one object does conflict.
     """
-    for claim in Claim.objects.filter(cluster=cluster).select_related("operation"):
-        key = Key(claim.kind, claim.key)
-        other = claim.operation
+    for key, other in _claimed_by_others(cluster, claimed):
         is_part = batch and other.batch == batch and {command.name, other.action} <= SETTINGS
         is_twice = other.action == command.name and Key(other.subject_kind, other.subject) == command.subject
-        if key in claimed and (is_twice or not is_part) and not is_shared(key, command, other.action, other.subject):
+        if (is_twice or not is_part) and not is_shared(key, command, other.action, other.subject):
             raise Busy(other, key)
+
+
+def _claimed_by_others(cluster: Cluster, keys: frozenset[Key]) -> list[tuple[Key, Operation]]:
+    rows = Claim.objects.filter(cluster=cluster, key__in={key.id for key in keys}).select_related("operation")
+    return [(key, row.operation) for row in rows.order_by("pk") if (key := Key(row.kind, row.key)) in keys]
 
 
 def name_of(state: State, key: Key) -> str:
@@ -386,4 +387,4 @@ def name_of(state: State, key: Key) -> str:
 
 
 def _notify_after_commit(cluster_id: int, number: int) -> None:
-    transaction.on_commit(partial(notify.operation_requested, cluster_id, number))
+    notify_once.after_commit(cluster_id, number)

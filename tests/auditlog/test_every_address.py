@@ -16,9 +16,9 @@ from django.urls import get_resolver, reverse
 from django.utils import timezone
 
 from clustermgr.auditlog.services import connections
+from clustermgr.bulk.admin import selecting
 from clustermgr.maintenance.services.logs import downloads
 from clustermgr.server.api.addresses import ROUTES
-from clusters.admin import bulk
 from clusters.audit.changes import RECORDED
 from clusters.domain.audit.events import REFUSALS
 from clusters.domain.commands import StopRole
@@ -166,7 +166,7 @@ def test_every_change_in_the_administration_is_of_a_kind_that_is_recorded(root):
         if page.has_add_permission(request) or page.has_change_permission(request):
             assert model._meta.label in RECORDED
         for function, name, _label in page.get_actions(request).values():
-            is_bulk = getattr(function, "func", None) is bulk._perform  # requests operations
+            is_bulk = getattr(function, "func", None) is selecting.begin  # requests operations
             is_deletion = name == "delete_selected" and "audit" in function.__code__.co_filename
             assert is_bulk or is_deletion or (model.__name__, name) in {("Operation", "cancel"), ("ApiToken", "end")}
 

@@ -21,6 +21,7 @@ PERSONAL = {
 }
 BOOKKEEPING = {
     "clusters_apitoken",  # the time of its last use
+    "clusters_bulkedit",  # each of its operations has an entry
     "clusters_inquiry",  # forecasts
     "clusters_ledger",  # locks
     "clusters_openidrenewal",

@@ -28,6 +28,7 @@ pytestmark = pytest.mark.slow
 FEATURES = {
     "alerts": "",
     "auditlog": "",
+    "bulk": "",
     "housekeeping": "",
     "replication": "",
     "accounts": "alerts auditlog",

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from clusters.domain.commands import Command
+from clusters.domain.commands.role_settings import against_values
 from clusters.domain.items import Disk, Node, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -12,6 +13,7 @@ from vms.domain import settings, sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import FileType, Power, StoredFile, VirtualMachine
+from vms.domain.setting_rows import MACHINE_SETTINGS
 from vms.domain.windows import windows_machines
 
 SOURCES = {DiskSource.TEMPLATE: (FileType.TEMPLATE,), DiskSource.EXISTING: (FileType.DISK,)}
@@ -64,6 +66,7 @@ def _refusals(state: State, command: CreateMachine) -> Iterator[Message]:
     for name, number in (("memory_mb", command.memory_mb), ("cpus", command.cpus)):
         if number < 1:
             yield say("not-a-value", value=f"{name} {number}")
+        yield against_values(MACHINE_SETTINGS, [(name, str(number))])
     yield from settings.memory_refusals(command.memory_mb, command.memory_min_mb, command.memory_max_mb)
     yield from settings.switch_refusals(state, command.switch)
     if command.source in SOURCES:

@@ -15,14 +15,10 @@ from clusters.domain.times.comparison.fields import (
     topics,
 )
 from vms.domain.items import VirtualMachine
+from vms.domain.setting_rows import TOPICS
 from vms.domain.settings import unknown_settings
 
-FIELDS = topics(
-    settings="name offline_action monitor_heartbeat monitor_applications monitored_services protected_network tags "
-    "notes start_action stop_action start_delay_s checkpoints pending",
-    hardware="memory_mb memory_min_mb memory_max_mb cpus disk disks adapters dvd firmware boot_order secure_boot "
-    "has_tpm processor_compatibility",
-)
+FIELDS = TOPICS | topics(settings="checkpoints pending", hardware="disk disks adapters")
 PARTS = ("disk", "disks", "adapters", "checkpoints", "firmware", "notes", "tags", "pending")
 """The fields that are unknown until the hardware was read."""
 OF_DISKS = ("new_disks", "sizes_mb", "detached_disks")

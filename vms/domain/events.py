@@ -2,7 +2,7 @@
 
 from clusters.domain.events import logs, narration, origins
 from clusters.domain.events.ids import EventIds
-from vms.domain import settings
+from vms.domain.setting_rows import RECORDED
 
 HYPERVISOR_EVENTS = EventIds(((12000, 33999),))
 MACHINE_EVENTS = EventIds((*HYPERVISOR_EVENTS.included, (90003, 90004), (90006, 90006)))
@@ -18,7 +18,7 @@ EVENT_CATEGORIES = {
 """The task categories of events about virtual machines. Some of them are cluster events."""
 
 EVENTS = (
-    narration.RECORDED_FIELDS.plus({"vm": settings.RECORDED}),
+    narration.RECORDED_FIELDS.plus({"vm": RECORDED}),
     logs.LOGS.plus({"machines": MACHINE_EVENTS}),
     origins.SOURCES.plus({"hypervisor": HYPERVISOR_EVENTS}),
     origins.CATEGORIES.plus(EVENT_CATEGORIES),

@@ -8,21 +8,20 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.versions.profiles import Profile
 from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.items import Power, VirtualMachine
-
-FIXED_WHILE_RUNNING = frozenset({"cpus", "firmware", "boot_order", "secure_boot"})
+from vms.domain.setting_rows import Applied, applied
 
 
 def waits_for_start(state: State, machine: VirtualMachine, name: str, text: str = "") -> bool:
     """Return whether the new value `text` of the setting, a field of the machine, is stored for the next start."""
     if machine.power is Power.OFF:
         return False
-    if name in FIXED_WHILE_RUNNING:
-        return True
+    if applied(name) is not Applied.BY_VERSION:
+        return applied(name) is Applied.AT_NEXT_START
     if Trait.MACHINE_FILES in state.cluster.traits:
         # libvirt changes the memory of a running machine only up to the maximum that it was started with.
         return name == "memory_mb" and not machine.memory_max_mb
     version = windows_version(state.cluster)
-    return version is not None and name.startswith("memory_") and _memory_waits(version, machine, name, text)
+    return version is not None and _memory_waits(version, machine, name, text)
 
 
 def _memory_waits(version: Profile, machine: VirtualMachine, name: str, text: str) -> bool:

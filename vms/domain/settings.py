@@ -1,87 +1,32 @@
-"""Settings of virtual machines: how their values are read, which are valid, and when a running machine gets them."""
+"""Which changes of its settings a virtual machine refuses. `setting_rows` has the limits of each value."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
 from clusters.domain.commands import Command, Values
+from clusters.domain.commands.role_settings import against_values
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from vms.domain import sizing
 from vms.domain.commands import SetMachine
-from vms.domain.hardware import BootDevice, Firmware, NewDisk, SecureBoot
+from vms.domain.hardware import Firmware, NewDisk, SecureBoot
 from vms.domain.items import (
     FileType,
     HostOffer,
-    OfflineAction,
     Power,
-    StartAction,
-    StopAction,
     StoredFile,
     VirtualMachine,
 )
 from vms.domain.live_changes import waits_for_start
+from vms.domain.setting_rows import MACHINE_SETTINGS, READERS, ROWS, Known
 from vms.domain.vlans import vlan_refusals
-from vms.domain.windows.windows_settings import windows_refusals
+from vms.domain.windows.windows_settings import MEMORY, windows_refusals
 
-ON = ("on", "yes", "true", "1")
-MAX_TAG = 50
-RECORDED = (
-    "name", "memory_mb", "memory_min_mb", "memory_max_mb", "cpus", "firmware", "boot_order", "dvd", "disks", "adapters",
-    "checkpoints", "offline_action", "monitor_heartbeat", "monitor_applications", "monitored_services",
-    "protected_network", "tags", "notes", "pending", "start_action", "stop_action", "secure_boot",
-)  # fmt: skip
-"""The fields whose former and new values the history shows, with the operation that changed them."""
-
-
-def _is_on(text: str) -> bool:
-    return text.strip().lower() in ON
-
-
-def _number(least: int) -> Callable[[str], int]:
-    """Return the function that reads a number. It raises ValueError for a smaller one."""
-
-    def read(text: str) -> int:
-        if (number := int(text)) < least:
-            raise ValueError(text)
-        return number
-
-    return read
-
-
-def _list(text: str) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(part.strip() for part in text.split(",") if part.strip()))
-
-
-def _tags(text: str) -> tuple[str, ...]:
-    """Return the tags without those that differ only in letter case. Raises ValueError for one that is too long."""
-    tags = {tag.casefold(): tag for tag in reversed(_list(text))}
-    if too_long := next((tag for tag in tags.values() if len(tag) > MAX_TAG), ""):
-        raise ValueError(too_long)
-    return tuple(reversed(tags.values()))
-
-
-def _boot_order(text: str) -> tuple[BootDevice, ...]:
-    return tuple(BootDevice(part.lower()) for part in _list(text)) or (BootDevice.DISK,)
-
-
-MAY_BE_UNKNOWN = ("memory_mb", "cpus", "dvd", "boot_order", "start_action", "stop_action", "secure_boot")
-READ_WITH_HARDWARE = ("memory_min_mb", "memory_max_mb", "protected_network")
-
-READERS: Mapping[str, Callable[[str], Any]] = {
-    "memory_mb": _number(1), "cpus": _number(1), "dirty_mb_s": _number(0), "monitor_heartbeat": _is_on,
-    "monitor_applications": _is_on, "monitored_services": _list, "protected_network": str, "guest_shutdown": _is_on,
-    "name": str, "memory_min_mb": _number(0), "memory_max_mb": _number(0),
-    "firmware": lambda text: Firmware(text.lower()), "boot_order": _boot_order, "dvd": str, "notes": str, "tags": _tags,
-    "offline_action": lambda text: OfflineAction(int(text)), "priority": _number(0),
-    "start_action": lambda text: StartAction(text.lower()), "stop_action": lambda text: StopAction(text.lower()),
-    "secure_boot": lambda text: SecureBoot(text.lower()), "start_delay_s": _number(0), "has_tpm": _is_on,
-    "processor_compatibility": _is_on,
-}  # fmt: skip
-"""Every setting that `SetMachine.values` may contain, with the function that reads its text. All but the priority are
-fields of the machine."""
+MAY_BE_UNKNOWN = tuple(row.name for row in ROWS if row.known is Known.UNLESS_NONE)
+READ_WITH_HARDWARE = tuple(row.name for row in ROWS if row.known is Known.WITH_HARDWARE)
 
 
 def pending_after(state: State, machine: VirtualMachine, values: Values) -> Values:
@@ -95,12 +40,11 @@ def refusal(state: State, command: Command) -> Message:
     machine = state.find(VirtualMachine, command.role) if isinstance(command, SetMachine) else None
     if machine is None or not isinstance(command, SetMachine):
         return NOTHING
-    try:
-        wanted = {name: READERS[name](text) for name, text in command.values}
-    except KeyError as unknown:
-        return say("no-such-property", name=unknown.args[0])
-    except ValueError:
-        return say("not-a-value", value=next(text for name, text in command.values if not _is_valid(name, text)))
+    if unknown := next((name for name, _text in command.values if name not in MACHINE_SETTINGS), ""):
+        return say("no-such-property", name=unknown)
+    if wrong := against_values(MACHINE_SETTINGS, command.values):
+        return wrong
+    wanted = {name: READERS[name](text) for name, text in command.values}
     return next(filter(None, _refusals(state, machine, command, wanted)), NOTHING)
 
 
@@ -110,14 +54,6 @@ def unknown_settings(machine: VirtualMachine) -> tuple[str, ...]:
     return missing if machine.is_hardware_known else (*missing, *READ_WITH_HARDWARE)
 
 
-def _is_valid(name: str, text: str) -> bool:
-    try:
-        READERS[name](text)
-    except ValueError:
-        return False
-    return True
-
-
 def _refusals(
     state: State, machine: VirtualMachine, command: SetMachine, wanted: Mapping[str, Any]
 ) -> Iterator[Message]:
@@ -125,7 +61,9 @@ def _refusals(
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():
-        yield from memory_refusals(changed.known_memory_mb, changed.memory_min_mb, changed.memory_max_mb)
+        waiting = {name: READERS[name](text) for name, text in machine.pending if name in MEMORY}
+        for one in (changed, replace(machine, **(waiting | fields))):  # now, and after the next start
+            yield from memory_refusals(one.known_memory_mb, one.memory_min_mb, one.memory_max_mb)
     if changed.name != machine.name:
         role = state.find(Role, machine.role)  # on Windows it can have another name than its machine
         own = {text.casefold() for text in (machine.name, machine.id, role.name if role else "")}

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from clusters.domain.commands import Command
+from clusters.domain.commands.setting_values import GB, ON
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.versions.features import Rule, priority_refusal, role_priority_refusal
@@ -11,7 +12,15 @@ from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.commands import CreateMachine, MoveStorage, SetMachine
 from vms.domain.hardware import Firmware, SecureBoot
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.settings import ON
+from vms.domain.setting_rows import MACHINE_SETTINGS, MAX_CPUS, MAX_MEMORY_GB
+
+GENERATION_1 = 64, 1024
+LARGEST = {
+    "2008R2": (4, 64), "2012": GENERATION_1, "2012R2": GENERATION_1, "2016": (240, MAX_MEMORY_GB),
+    "2019": (240, MAX_MEMORY_GB), "2022": (1024, MAX_MEMORY_GB),
+}  # fmt: skip
+LARGEST_NOW = MAX_CPUS, MAX_MEMORY_GB
+"""The processors and the memory in GB of the largest machine, from Microsoft's "Hyper-V maximum scale limits"."""
 
 
 def _new_machine_rule(state: State, command: Command, profile: Profile) -> Message:
@@ -33,6 +42,7 @@ def _settings_refusals(
     """Yield why the version refuses the settings. Those that the machine has already are never refused."""
     wanted = dict(command.values)
     yield role_priority_refusal(state, profile, command.role, wanted)
+    yield from _size_refusals(profile, machine, wanted)
     if not profile.application_monitoring and _enables_monitoring(machine, wanted):
         yield say("application-monitoring-not-in-version", version=profile.label)
     network = wanted.get("protected_network", "")
@@ -45,6 +55,20 @@ def _settings_refusals(
         yield _secure_boot_refusal(profile, secure_boot)
     if machine is not None and machine.power is not Power.OFF:
         yield from _hardware_refusals(command, profile, machine)
+
+
+def _size_refusals(profile: Profile, machine: VirtualMachine | None, wanted: Mapping[str, str]) -> Iterator[Message]:
+    """Values beyond the limits of their row get the reason of that row instead."""
+    texts = {name: wanted[name] for name in ("memory_mb", "cpus") if name in wanted}
+    numbers = {name: int(text) for name, text in texts.items() if not MACHINE_SETTINGS[name].kind.refusal(text)}
+    changed = {name: number for name, number in numbers.items() if number != getattr(machine, name, None)}
+    most_cpus, most_gb = LARGEST.get(profile.name, LARGEST_NOW)
+    if machine and machine.firmware is Firmware.BIOS:
+        most_cpus, most_gb = min(most_cpus, GENERATION_1[0]), min(most_gb, GENERATION_1[1])
+    if changed.pop("cpus", 0) > most_cpus:
+        yield say("processors-not-in-version", version=profile.label, most=most_cpus)
+    if changed.get("memory_mb", 0) > most_gb * GB:
+        yield say("memory-not-in-version", version=profile.label, most=most_gb)
 
 
 def _secure_boot_refusal(profile: Profile, template: str) -> Message:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from clusters.domain.commands.setting_values import Number
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
@@ -10,6 +11,7 @@ from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine
 
 MAX_VLAN = 4094
+VLAN_NUMBER = Number(1, MAX_VLAN, may_be_empty=True)
 OPEN_VSWITCH = "openvswitch"
 
 

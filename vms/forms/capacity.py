@@ -5,13 +5,14 @@ from typing import Any
 
 from django import forms
 
+from clusters.domain.commands.setting_values import GB
 from clusters.domain.items import Node
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from vms.domain import capacity
 from vms.domain.capacity import CapacityOutlook
-from vms.forms.fields import GB, GigabytesField
-from vms.forms.new_machine import MAX_MEMORY_GB
+from vms.domain.setting_rows import MAX_MEMORY_GB, MIN_MEMORY_MB
+from vms.forms.fields import GigabytesField
 
 MAX_MACHINES = 1000
 DEFAULT_MEMORY_MB = 8 * GB
@@ -21,7 +22,7 @@ class CapacityForm(forms.Form):
     """How many machines are added, and which nodes fail. Every field may be empty."""
 
     count = forms.IntegerField(min_value=0, max_value=MAX_MACHINES, required=False)
-    memory = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
+    memory = GigabytesField(least_mb=MIN_MEMORY_MB, most_gb=MAX_MEMORY_GB, required=False)
     lost = forms.MultipleChoiceField(required=False, widget=forms.CheckboxSelectMultiple)
 
     def __init__(self, state: State, data: Mapping[str, Any]) -> None:

@@ -12,11 +12,12 @@ from django.utils.translation import gettext as _
 from clusters.domain.commands import Values, setting_text
 from vms.domain.hardware import Firmware
 from vms.domain.items import VirtualMachine
+from vms.domain.setting_rows import MACHINE_SETTINGS
 from vms.domain.windows.windows_settings import mac_digits
+from vms.forms.fields import NumberField
 
 MAC = "mac-"
 SERVICE = "integration-"
-MAX_DELAY_SECONDS = 999_999_999
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,4 +108,4 @@ def _options_of(vm: VirtualMachine) -> Iterator[Option]:
 def _field(option: Option) -> forms.Field:
     if isinstance(option.value, bool):
         return forms.BooleanField(required=False, initial=option.value)
-    return forms.IntegerField(min_value=0, max_value=MAX_DELAY_SECONDS, required=False, initial=option.value)
+    return NumberField(MACHINE_SETTINGS[option.field].kind, required=False, initial=option.value)

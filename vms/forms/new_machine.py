@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.contract.ssh import keys
+from clusters.domain.commands.setting_values import GB
 from clusters.domain.items import Disk
 from clusters.domain.state import State
 from clusters.domain.states import Priority
@@ -25,16 +26,15 @@ from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
+from vms.domain.setting_rows import MAX_CPUS, MAX_MEMORY_GB, MIN_MEMORY_MB
 from vms.domain.windows import windows_machines, windows_paths
-from vms.forms.fields import GB, GigabytesField
+from vms.forms.fields import GigabytesField
 from vms.forms.windows_setup import PASSWORD, SETUP_TEXTS, WindowsSetupForm
 from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.hardware import FIRMWARE, SYSTEMS
 
 ACCOUNT = re.compile(r"[a-z_][a-z0-9_-]{0,31}")
-MAX_MEMORY_GB = 12 * 1024
 MAX_DISK_GB = 64 * 1024
-MAX_CPUS = 2048
 DEFAULT_DISK_MB = 80 * GB
 IMAGE_FIELDS = {DiskSource.TEMPLATE: "template", DiskSource.EXISTING: "file"}
 Choices = list[tuple[str, str]]
@@ -65,10 +65,10 @@ class NewMachineForm(WindowsSetupForm):
     """Only the name has no default, and how to sign in to a cloud image."""
 
     name = forms.CharField(max_length=100)
-    memory = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB)
+    memory = GigabytesField(least_mb=MIN_MEMORY_MB, most_gb=MAX_MEMORY_GB)
     dynamic = forms.BooleanField(required=False)
-    minimum = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
-    maximum = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
+    minimum = GigabytesField(least_mb=MIN_MEMORY_MB, most_gb=MAX_MEMORY_GB, required=False)
+    maximum = GigabytesField(least_mb=MIN_MEMORY_MB, most_gb=MAX_MEMORY_GB, required=False)
     cpus = forms.IntegerField(min_value=1, max_value=MAX_CPUS)
     system = forms.ChoiceField(required=False, choices=list(SYSTEMS.items()))
     source = forms.ChoiceField(choices=[(source.value, source.value) for source in DiskSource])

@@ -23,13 +23,14 @@ from clusters.presenters.words.values import gigabytes
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import Power, VirtualMachine
+from vms.domain.setting_rows import MACHINE_SETTINGS
 from vms.domain.settings import refusal
 from vms.domain.versions import secure_boot_choices
-from vms.domain.vlans import MAX_VLAN, can_have_vlan
+from vms.domain.vlans import VLAN_NUMBER, can_have_vlan
 from vms.domain.windows.windows_settings import is_real_windows
-from vms.forms.fields import GigabytesField
+from vms.forms.fields import GigabytesField, NumberField, SettingField, field_for
 from vms.forms.hyperv_options import HyperVOptions
-from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB, choices_of
+from vms.forms.new_machine import MAX_DISK_GB, choices_of
 from vms.presenters.machine_settings import SETTINGS, MachineSetting
 from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.hardware import BOOT_DEVICES, SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
@@ -46,11 +47,11 @@ class MachineSettingsForm(forms.Form):
     """All settings of a machine; its disks and adapters have fields of their own."""
 
     name = forms.CharField(max_length=100, required=False)  # only offered if machines can be renamed
-    memory = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB)
+    memory = field_for(MACHINE_SETTINGS["memory_mb"].kind, required=True)
     dynamic = forms.BooleanField(required=False)
-    minimum = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
-    maximum = GigabytesField(least_mb=32, most_gb=MAX_MEMORY_GB, required=False)
-    cpus = forms.IntegerField(min_value=1, max_value=MAX_CPUS)
+    minimum = field_for(MACHINE_SETTINGS["memory_min_mb"].kind)
+    maximum = field_for(MACHINE_SETTINGS["memory_max_mb"].kind)
+    cpus = field_for(MACHINE_SETTINGS["cpus"].kind, required=True)
     dvd = forms.ChoiceField(required=False)
     boot = forms.MultipleChoiceField(
         required=False, choices=[(device.value, BOOT_DEVICES[device]) for device in BootDevice]
@@ -58,20 +59,20 @@ class MachineSettingsForm(forms.Form):
     protected_network = forms.ChoiceField(required=False)
     monitor_heartbeat = forms.BooleanField(required=False)
     monitor_applications = forms.BooleanField(required=False)
-    services = forms.CharField(max_length=2000, required=False)
+    services = field_for(MACHINE_SETTINGS["monitored_services"].kind)
     priority = forms.ChoiceField(choices=list(values.PRIORITIES.items()))
     offline_action = forms.ChoiceField(choices=list(OFFLINE_ACTIONS.items()))
     start_action = forms.ChoiceField(choices=list(START_ACTIONS.items()), required=False)
     stop_action = forms.ChoiceField(choices=list(STOP_ACTIONS.items()), required=False)
     secure_boot = forms.ChoiceField(required=False)
-    tags = forms.CharField(max_length=1000, required=False)
-    notes = forms.CharField(max_length=10_000, required=False)
+    tags = field_for(MACHINE_SETTINGS["tags"].kind)
+    notes = field_for(MACHINE_SETTINGS["notes"].kind)
     new_disk = forms.CharField(max_length=100, required=False)
     new_size = GigabytesField(most_gb=MAX_DISK_GB, required=False)
     new_volume = forms.ChoiceField(required=False)
     new_file = forms.ChoiceField(required=False)
     new_adapter = forms.ChoiceField(required=False)
-    new_vlan = forms.IntegerField(min_value=1, max_value=MAX_VLAN, required=False)
+    new_vlan = NumberField(VLAN_NUMBER, required=False)
 
     def __init__(self, state: State, vm: VirtualMachine, role: Role, data: QueryDict | None = None) -> None:
         self.state = state
@@ -109,6 +110,10 @@ class MachineSettingsForm(forms.Form):
             data.setlist(field, value if isinstance(value, list) else ["" if value is None else str(value)])
         form = MachineSettingsForm(self.state, self.vm, self.role, data)
         form._named = {*entered, *(("minimum", "maximum") if "dynamic" in entered else ())}
+        # A wrong value that is stored already must not prevent other changes, or its own correction.
+        for name, unchanged in form.fields.items():
+            if isinstance(unchanged, SettingField) and name not in entered:
+                unchanged.is_checked = name in form._named and form.data.get("dynamic") == "True"
         return form
 
     @property
@@ -163,14 +168,12 @@ class MachineSettingsForm(forms.Form):
         is_dynamic = cleaned["dynamic"]
         return {
             "name": cleaned["name"] or self.stored["name"],
-            **{name: str(cleaned[name]) for name in ("memory", "cpus", "dvd", "protected_network")},
-            "notes": plain_lines(cleaned["notes"]),
+            **{name: str(cleaned[name]) for name in ("memory", "cpus", "dvd", "protected_network", "notes", "tags")},
             **{name: str(cleaned[name]) for name in ("priority", "offline_action")},
             **{name: cleaned[name] or self.stored[name] for name in ("start_action", "stop_action", "secure_boot")},
             **{name: str(cleaned[name] or cleaned["memory"]) if is_dynamic else "0" for name in ("minimum", "maximum")},
             **{name: setting_text(cleaned[name]) for name in ("monitor_heartbeat", "monitor_applications")},
-            "services": self.stored["services"] if self.hyperv else without_spaces(cleaned["services"]),
-            "tags": without_spaces(cleaned["tags"]),
+            "services": self.stored["services"] if self.hyperv else cleaned["services"],
             "boot": ",".join(cleaned["boot"]) or self.stored["boot"],
         }
 
@@ -223,7 +226,7 @@ class MachineSettingsForm(forms.Form):
             self.fields[SWITCH + adapter.id] = switch
             self.fields[UNPLUG + adapter.id] = forms.BooleanField(required=False)
             if can_have_vlan(self.state, adapter):
-                vlan = forms.IntegerField(min_value=1, max_value=MAX_VLAN, required=False, initial=adapter.vlan or None)
+                vlan = NumberField(VLAN_NUMBER, required=False, initial=adapter.vlan or None)
                 self.fields[VLAN + adapter.id] = vlan
 
 
@@ -248,8 +251,3 @@ def initial_values(stored: Mapping[str, str]) -> dict[str, Any]:
 def plain_lines(text: object) -> str:
     """Return the text with plain line ends: browsers send two characters for each."""
     return str(text).replace("\r\n", "\n")
-
-
-def without_spaces(text: str) -> str:
-    """Return the entries of a list that the user separated by commas, without spaces around them and duplicates."""
-    return ",".join(dict.fromkeys(part.strip() for part in text.replace("\n", ",").split(",") if part.strip()))

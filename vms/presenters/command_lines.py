@@ -25,11 +25,11 @@ from vms.domain.commands import DiskSource, WindowsSetup
 from vms.domain.items import VirtualMachine
 from vms.domain.settings import unknown_settings
 from vms.presenters.device_changes import device_changes
-from vms.presenters.machine_settings import OTHER_SETTINGS, SETTINGS, flag_text, memory_text
+from vms.presenters.machine_settings import BY_NAME
 from vms.words.answer_files import SETUP_LABELS
 from vms.words.hardware import FIRMWARE, SYSTEMS
+from vms.words.settings import flag_text, memory_text
 
-BY_NAME = {setting.name: setting for setting in (*SETTINGS, *OTHER_SETTINGS)}
 SOURCES = {
     DiskSource.TEMPLATE: lazy("Template"),
     DiskSource.EMPTY: lazy("Empty"),

@@ -46,7 +46,7 @@ TEXTS = (
     KNOWN.plus(actions.KNOWN | lifecycle_actions.KNOWN),
     READS.plus(actions.READS | lifecycle_actions.READS),
     UNREAD.plus(actions.UNREAD),
-    FIELDS.plus(hardware.FIELDS | events.FIELDS),
+    FIELDS.plus(hardware.FIELDS | settings.WORDS | events.FIELDS),
     VALUES.plus(actions.VALUES | hardware.VALUES),
     PARTS.plus(comparison.PARTS),
     EVENTS.plus(events.EVENTS),

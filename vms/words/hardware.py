@@ -29,20 +29,13 @@ VALUES = {
     ("vm", "stop_action"): text_from(STOP_ACTIONS),
 }  # fmt: skip
 FIELDS = {
-    "monitor_heartbeat": lazy("heartbeat monitoring"), "monitor_applications": lazy("application monitoring"),
-    "monitored_services": lazy("monitored services"), "protected_network": lazy("protected network"),
     "guest_os": lazy("operating system"), "disks": lazy("disks"), "adapters": lazy("network adapters"),
-    "checkpoints": lazy("checkpoints"), "checkpoint": lazy("checkpoint"), "firmware": lazy("firmware"),
-    "memory_min_mb": lazy("minimum memory (MB)"), "memory_max_mb": lazy("maximum memory (MB)"),
-    "boot_order": lazy("boot order"), "dvd": lazy("DVD drive"), "notes": lazy("notes"), "tags": lazy("tags"),
+    "checkpoints": lazy("checkpoints"), "checkpoint": lazy("checkpoint"),
     "pending": lazy("settings for the next start"), "repairs": lazy("corrections that it needs"),
     "tpm_certificates": lazy("TPM certificates"), "condition": lazy("status in Hyper-V"),
-    "has_tpm": lazy("TPM"), "secure_boot": lazy("Secure Boot"), "start_action": lazy("automatic start action"),
-    "stop_action": lazy("automatic stop action"), "computer_name": lazy("computer name"),
-    "start_delay_s": lazy("automatic start delay (s)"), "processor_compatibility": lazy("processor compatibility"),
-    "integration_services": lazy("integration services"), "is_hardware_known": lazy("hardware was read"),
-    "integration_version": lazy("version of the integration services"), "warnings": lazy("warnings"),
-    "macs": lazy("MAC address"), "startup_mb": lazy("startup memory (MB)"),
+    "computer_name": lazy("computer name"), "integration_services": lazy("integration services"),
+    "is_hardware_known": lazy("hardware was read"), "integration_version": lazy("version of the integration services"),
+    "warnings": lazy("warnings"), "macs": lazy("MAC address"), "startup_mb": lazy("startup memory (MB)"),
 }  # fmt: skip
 
 

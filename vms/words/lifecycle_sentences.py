@@ -9,6 +9,9 @@ from clusters.presenters.words.sentences import Sentences, reasons
 REFUSALS = {
     "name-missing": lazy("Enter a name for the virtual machine."),
     "name-in-use": lazy("The name %(name)s is already in use. %(free)s is free."),
+    "memory-is-odd": lazy("Hyper-V needs memory in steps of 2 MB, so %(figure)s MB is not possible."),
+    "processors-not-in-version": lazy("In %(version)s, this virtual machine can have at most %(most)s processors."),
+    "memory-not-in-version": lazy("In %(version)s, this virtual machine can have at most %(most)s GB of memory."),
     "memory-outside-limits": lazy(
         "The memory (%(memory_mb)s) must be between the minimum (%(least_mb)s) and the maximum (%(most_mb)s)."
     ),

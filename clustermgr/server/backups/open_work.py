@@ -9,6 +9,8 @@ from functools import partial
 from typing import TypeVar
 
 from clustermgr.alerts.models import AlertMessage, Silence
+from clustermgr.bulk.models import BulkEdit
+from clustermgr.bulk.services.following import end_after_restore
 from clustermgr.connections.domain import step_results
 from clustermgr.connections.models import ActionTestRun
 from clustermgr.connections.services import action_tests
@@ -39,6 +41,14 @@ def end_operations_as_unknown(restore: Restore) -> Iterator[str]:
         rows = Operation.objects.filter(pk=row.pk)
         end_operations(rows, status=Status.UNKNOWN, message=message, ended_at=restore.now, seq=number)
         yield f"{row.cluster.slug}: the operation {legible(str(row))} does not continue. Its result is unknown."
+
+
+def end_bulk_edits(restore: Restore) -> Iterator[str]:
+    """Also delete the previews: they may have been confirmed after the backup."""
+    BulkEdit.objects.filter(confirmed_at=None).delete()
+    for part in BulkEdit.objects.filter(idle_since=None).select_related("cluster").order_by("pk"):
+        end_after_restore(part, restore.now)
+        yield f"{part.cluster.slug}: a bulk edit of {legible(part.requested_by_name)} does not continue."
 
 
 def hold_patching_runs(restore: Restore) -> Iterator[str]:

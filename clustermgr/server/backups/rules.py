@@ -33,6 +33,7 @@ CHANGED: dict[str, Rule] = {
     "clusters.PatchingSchedule": open_work.hold_patching_schedules,
     "clusters.ValidationRun": open_work.cancel_validation_runs,
     "clusters.ActionTestRun": open_work.end_action_tests,
+    "clusters.BulkEdit": open_work.end_bulk_edits,
     "clusters.Approval": open_work.end_requests,
     "clusters.AlertMessage": open_work.give_up_alerts,
     "clusters.Silence": open_work.delete_unconfirmed_silences,

@@ -14,6 +14,7 @@ from clusters.domain.commands import CLUSTER
 from clusters.domain.values.priorities import BY_NAME
 from clusters.presenters.words.action_descriptions import FIELD_DESCRIPTIONS
 from clusters.presenters.words.actions import CHOICES, choice_label, question_label
+from clusters.presenters.words.sentences import sentence
 
 MAX_OBJECTS = 1000
 MAX_NAME = 255
@@ -120,6 +121,8 @@ def _accepted_type(question: Question) -> Any:
 
 def _as_typed(question: Question, value: object) -> object:
     """Accept what a dialog accepts, such as "8 GB", and a choice as a number or in other letter case."""
+    if type(value) in (int, str) and question.kind and (refusal := question.refusal(str(value).strip())):
+        raise ValueError(sentence(refusal))
     if question.name == "priority":
         value = as_number(value)
     if question.name == PROPERTY_VALUE and type(value) is int:

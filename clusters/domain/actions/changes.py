@@ -26,7 +26,7 @@ def change(action: Action, key: Key, answers: Mapping[str, str]) -> Command:
     questions = {question.name: question for question in action.questions}
     for name, text in answers.items():
         if not questions[name].accepts(text) or not (text or questions[name].clears):
-            raise Unanswered(name, action.name)
+            raise Unanswered(name, action.name, questions[name].refusal(text))
     return action.make(key, {name: questions[name].read(text) for name, text in answers.items()})
 
 

@@ -9,6 +9,8 @@ from enum import IntEnum, StrEnum
 from functools import cached_property
 
 from clusters.domain.commands import Command, InjectFault, StartUpdating
+from clusters.domain.commands.role_settings import MAX_INT
+from clusters.domain.commands.setting_values import Number, Text, ValueKind
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
@@ -97,10 +99,7 @@ class Submenu:
     icon: str
 
 
-MAX_INT = 2**31 - 1
-"""The largest integer in a PostgreSQL column. In seconds it is 68 years, so that dates stay valid."""
-
-
+MAX_DIGITS = 20
 UNITS_OF = {"seconds": "s", "percent": "%"}
 """Units of the questions whose names do not end in theirs."""
 
@@ -125,11 +124,12 @@ LISTS = frozenset({AnswerKind.NODES, AnswerKind.RESOURCES})
 
 
 class Unanswered(ValueError):
-    """The answer to the question `name` is missing or invalid."""
+    """The answer to the question `name` is missing or invalid. For a setting, `why` is the reason of its row."""
 
-    def __init__(self, name: str, action: str = "") -> None:
+    def __init__(self, name: str, action: str = "", why: Message = NOTHING) -> None:
         super().__init__(f"{action} needs a valid answer for {name}")
         self.name = name
+        self.why = why
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +147,20 @@ class Question:
     least: int = 0  # of a number
     most: int = MAX_INT
     ordered: bool = False  # of nodes: the first is tried first
+    kind: ValueKind | None = None  # of the setting that it asks for
+
+    @classmethod
+    def of_number(cls, name: str, kind: ValueKind, *, optional: bool = False) -> "Question":
+        """Return the question for a setting, with the limits of its row."""
+        assert isinstance(kind, Number)
+        return cls(name, AnswerKind.NUMBER, (), optional, kind.may_be_empty, kind.least, kind.most, kind=kind)
+
+    def refusal(self, text: str) -> Message:
+        """Return which limit of its row an answer exceeds, or NOTHING."""
+        text = self.read(text)
+        if isinstance(self.kind, Number):
+            return self.kind.against(int(text)) if text.isdecimal() and len(text) < MAX_DIGITS else NOTHING
+        return self.kind.against(text) if isinstance(self.kind, Text) else NOTHING
 
     def accepts(self, text: str) -> bool:
         """Return whether the text is a valid answer."""

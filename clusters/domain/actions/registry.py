@@ -141,9 +141,9 @@ def against_series(action: Action, state: State, wanted: Sequence[Command]) -> M
 
 
 def _read(action: Action, answers: Mapping[str, str]) -> dict[str, str]:
-    wrong = [question.name for question in action.questions if not question.accepts(answers.get(question.name, ""))]
-    if wrong:
-        raise Unanswered(wrong[0], action.name)
+    for question in action.questions:
+        if not question.accepts(text := answers.get(question.name, "")):
+            raise Unanswered(question.name, action.name, question.refusal(text))
     # Ignore posted values that no question asks for.
     questions = {question.name: question for question in action.questions}
     asked = {name: text for name, text in answers.items() if name in questions and (text or questions[name].clears)}

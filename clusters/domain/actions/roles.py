@@ -7,14 +7,13 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
 from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, always, first, kinds
 from clusters.domain.actions.submenus import MOVES, POWER, PROPERTIES
-from clusters.domain.commands import Values
+from clusters.domain.commands import Values, role_settings
 from clusters.domain.editing.dependencies import dependents
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.values.priorities import PRIORITIES
 from clusters.domain.values.traits import Trait
 
 ROLE = kinds("role", "vm")
@@ -24,9 +23,14 @@ POLICIES = (
     "restart_action", "restart_threshold", "restart_period_s", "restart_delay_ms", "retry_period_s",
     "pending_timeout_s", "looks_alive_ms",
 )  # fmt: skip
-MAX_FAILOVER_PERIOD_H = 1193
-"""Windows stores the period in milliseconds, in 32 bits."""
-PRIORITY_CHOICES = tuple(map(str, PRIORITIES))
+
+
+def _wrong_value(state: State, command: commands.Command) -> Message:
+    return role_settings.against_values(role_settings.ROLE_SETTINGS, commands.values_in(command))
+
+
+def _number(name: str) -> Question:
+    return Question.of_number(name, role_settings.ROLE_SETTINGS[name].kind)
 
 
 def is_not_machine(state: State, key: Key) -> bool:
@@ -146,7 +150,8 @@ ACTIONS = (
         make=set_role("priority"),
         check=always,
         effects=lambda state, key: (say("priority-orders-starts"),),
-        questions=(Question("priority", AnswerKind.CHOICE, PRIORITY_CHOICES),),
+        questions=(Question("priority", AnswerKind.CHOICE, role_settings.PRIORITY.offered),),
+        refuses=_wrong_value,  # asked for all commands of this class
         submenu=PROPERTIES,
     ),
     Action(
@@ -176,11 +181,11 @@ ACTIONS = (
         check=always,
         effects=lambda state, key: (say("failback-needs-preferred-owner"),),
         questions=(
-            Question("failover_threshold", AnswerKind.NUMBER, clears=True),
-            Question("failover_period_h", AnswerKind.NUMBER, most=MAX_FAILOVER_PERIOD_H),
+            _number("failover_threshold"),
+            _number("failover_period_h"),
             Question("failback", AnswerKind.FLAG, optional=True),
-            Question("failback_from_h", AnswerKind.HOUR, clears=True),
-            Question("failback_to_h", AnswerKind.HOUR, clears=True),
+            Question("failback_from_h", AnswerKind.HOUR, clears=True, kind=role_settings.HOUR),
+            Question("failback_to_h", AnswerKind.HOUR, clears=True, kind=role_settings.HOUR),
         ),
         applies=counts_failures_per_role,
         submenu=PROPERTIES,

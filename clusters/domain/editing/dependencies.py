@@ -4,11 +4,12 @@ A resource comes online after what it needs, and goes offline before it. Of the 
 is online is enough.
 """
 
-from collections.abc import Collection, Iterable, Mapping, Set
+from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from dataclasses import replace
 
 from clusters.domain.commands import Command, SetDependencies
 from clusters.domain.items import Resource
+from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.observing.lifecycle import role_state
 from clusters.domain.state import State
@@ -54,6 +55,19 @@ def dependents(resource: str, resources: Iterable[Resource]) -> tuple[Resource, 
         affected += more
         lost |= {part.id for part in more}
     return tuple(affected)
+
+
+def main_resources(state: State, roles: Sequence[Key]) -> tuple[Key, ...]:
+    """Return the resource of each role that needs all others, such as the virtual machine itself.
+
+    A role that has several such resources is omitted.
+    """
+    members: dict[str, list[Resource]] = {role.id: [] for role in roles}
+    for resource in state.all(Resource):
+        if resource.role in members:
+            members[resource.role].append(resource)
+    main = ([one for one in resources if not dependents(one.id, resources)] for resources in members.values())
+    return tuple(Key("resource", found[0].id) for found in main if len(found) == 1)
 
 
 def _needs_one_of(resource: Resource, lost: Set[str], online: Set[str]) -> bool:

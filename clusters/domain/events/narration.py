@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.commands import PauseNode, SetResource, SetRole
+from clusters.domain.commands import PauseNode, SetResource, SetRole, role_settings
 from clusters.domain.items import ClusterInfo, Item, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason, Level, LogEntry, Transition, field_text
@@ -38,7 +38,7 @@ RECORDED_FIELDS: Table[str, tuple[str, ...]] = Table(
         "disk": ("state", "owner", "use"),
         "access": ("state",),
         "witness": ("state",),
-        "role": ("owner", "status", "priority"),
+        "role": ("owner", "status", *role_settings.RECORDED),
         "resource": ("state",),
     }
 )

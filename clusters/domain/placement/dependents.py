@@ -6,7 +6,7 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 
 DEPENDENCY_CODES = frozenset({"why-after-must", "why-together-must"})  # codes of messages that name a dependency
 
@@ -19,16 +19,20 @@ def dependent_roles(state: State, key: Key) -> tuple[Message, ...]:
 
 def depending_on(state: State, roles: Set[str]) -> tuple[Role, ...]:
     """Return the other running roles that depend on these, directly or through others."""
-    running = {role.id: role for role in state.all(Role) if role.state not in INACTIVE}
-    needs = {role.id: needed for role in running.values() if (needed := _needed(role))}
-    if not needs:
-        return ()
-    role_of_resource = {resource.id: resource.role for resource in state.all(Resource)}
-    needs = {role: {role_of_resource.get(identity, identity) for identity in needed} for role, needed in needs.items()}
+    needs = _needs(state)
     affected = set(roles)
     while more := {role for role, needed in needs.items() if role not in affected and needed & affected}:
         affected |= more
-    return tuple(running[role] for role in sorted(affected - roles))
+    return tuple(found for role in sorted(affected - roles) if (found := state.find(Role, role)))
+
+
+@for_last_state
+def _needs(state: State) -> dict[str, set[str]]:
+    """Return the roles that each running role depends on, if there are any."""
+    running = (role for role in state.all(Role) if role.placement_reasons and role.state not in INACTIVE)
+    needs = {role.id: needed for role in running if (needed := _needed(role))}
+    role_of_resource = {resource.id: resource.role for resource in state.all(Resource)} if needs else {}
+    return {role: {role_of_resource.get(identity, identity) for identity in needed} for role, needed in needs.items()}
 
 
 def _needed(role: Role) -> set[str]:

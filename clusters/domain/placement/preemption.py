@@ -1,7 +1,7 @@
 """Chooses roles that are taken offline to free memory for a role of higher priority (C08, event 1251)."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 
 from clusters.domain.bookings import INACTIVE
@@ -36,21 +36,29 @@ def preempt(
     Only nodes that refuse the role for lack of memory are considered. Roles to take offline have a lower priority than
     the role. The node where these have the lowest priority is chosen, then the node with the fewest of them.
     """
+    hosted = defaultdict[str, list[Role]](list)
+    for other in roles:
+        if other.owner not in exclude:
+            hosted[other.owner].append(other)
+    return preempt_among(role, hosted, capacity, never_from, may_from)
+
+
+def preempt_among(
+    role: Role, hosted: Mapping[str, Iterable[Role]], capacity: Capacity, never_from: int, may_from: int
+) -> Preemption | None:
+    """Return the same for the roles of each node, whatever their field `owner` says."""
     if role.priority < may_from:
         return None
     # Never for a role of the same priority, or both would take turns.
     limit = min(role.priority, never_from)
-    lower = defaultdict(list)
-    for other in roles:
-        if other.priority < limit and other.state not in INACTIVE:
-            lower[other.owner].append(other)
     preemptions = []
     for node in capacity.nodes:
+        lower = [other for other in hosted.get(node.id, ()) if other.priority < limit and other.state not in INACTIVE]
         # A node with another reason would refuse the role even with enough memory.
-        if node.id in exclude or node.id not in lower or refusal(role, node.id, capacity).code != "not-enough-memory":
+        if not lower or refusal(role, node.id, capacity).code != "not-enough-memory":
             continue
         missing_mb = role.known_memory_mb - capacity.free_for(role, node)
-        victims = _victims(lower[node.id], missing_mb)
+        victims = _victims(lower, missing_mb)
         if victims:
             preemptions.append(Preemption(node.id, victims))
     return min(preemptions, key=_cost, default=None)

@@ -11,7 +11,7 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
-from clusters.domain.placement.preemption import MAY_PREEMPT_FROM, NEVER_PREEMPTED_FROM, preempt
+from clusters.domain.placement.preemption import MAY_PREEMPT_FROM, NEVER_PREEMPTED_FROM, preempt_among
 from clusters.domain.placement.recovery import by_priority, starts_by_itself
 from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain
 from clusters.domain.state import State
@@ -182,16 +182,20 @@ class Failover:
         if not (version and version.priorities) or role.priority <= self._lowest_priority:
             return "", ()
         properties = self.state.cluster.properties
-        running = (
-            other if other.owner == node.id else replace(other, owner=node.id, target="")
+        running = {
+            node.id: [
+                other
+                for other in self.hosted[node.id]
+                if other.priority < role.priority and (not other.target or other.id in self.moved)
+            ]
             for node in self.capacity.accepting_nodes
-            for other in self.hosted[node.id]
-            if other.priority < role.priority and (not other.target or other.id in self.moved)
-        )
+        }
         never_from = number(properties, "MinimumNeverPreemptPriority", NEVER_PREEMPTED_FROM)
         may_from = number(properties, "MinimumPreemptorPriority", MAY_PREEMPT_FROM)
-        found = preempt(role, running, self.capacity, never_from=never_from, may_from=may_from)
-        return (found.node, found.victims) if found else ("", ())
+        if not (found := preempt_among(role, running, self.capacity, never_from, may_from)):
+            return "", ()
+        node = found.node
+        return node, tuple(one if one.owner == node else replace(one, owner=node, target="") for one in found.victims)
 
     def _place(self, role: Role, target: str, findings: _Findings, way: Way = Way.STARTS) -> None:
         doubts = choice.doubts(role, target, self.capacity, way)

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Tier
+from clusters.domain.editing.dependencies import main_resources
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.observing.lifecycle import WARNING
@@ -16,7 +17,6 @@ from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.tables import Table
 from clusters.presenters.actions.links import action_title, address, properties_address
-from clusters.presenters.actions.property_parts import main_resources
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
 

@@ -8,8 +8,7 @@ from django.http import QueryDict
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import LISTS, Action, Question
 from clusters.domain.actions.submenus import PROPERTIES
-from clusters.domain.editing.dependencies import dependents
-from clusters.domain.items import Resource
+from clusters.domain.editing.dependencies import main_resources
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.cluster_settings import property_actions
@@ -47,19 +46,6 @@ def is_setting(action: Action) -> bool:
     has_list = any((action.name, question.name) in KNOWN for question in action.questions)
     has_target = any(question.answer in UNCOMPARED for question in action.questions)
     return action.submenu is PROPERTIES and action.name not in PAGES and not has_list and not has_target
-
-
-def main_resources(state: State, roles: Sequence[Key]) -> tuple[Key, ...]:
-    """Return the resource of each role that needs all others, such as the virtual machine itself.
-
-    A role that has several such resources is omitted.
-    """
-    members: dict[str, list[Resource]] = {role.id: [] for role in roles}
-    for resource in state.all(Resource):
-        if resource.role in members:
-            members[resource.role].append(resource)
-    main = ([one for one in resources if not dependents(one.id, resources)] for resources in members.values())
-    return tuple(Key("resource", found[0].id) for found in main if len(found) == 1)
 
 
 def changed_answers(part: PropertyPart, posted: QueryDict) -> dict[str, str]:

@@ -6,7 +6,6 @@ from functools import cached_property
 from typing import Protocol
 
 from django.http import QueryDict
-from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.actions.changes import change, merge
@@ -14,7 +13,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import Command
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message
+from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.text.amounts import amount
 from clusters.domain.values.tables import Rows
@@ -30,6 +29,7 @@ from clusters.presenters.as_command.calls import property_calls
 from clusters.presenters.as_command.texts import Call
 from clusters.presenters.properties.sections import Section, with_unit
 from clusters.presenters.words.answers import expected_answer
+from clusters.presenters.words.sentences import sentence
 
 MEMORY = "memory_mb"
 IN_GIGABYTES = "in-gigabytes"
@@ -93,10 +93,10 @@ class Edit:
                 try:
                     change(part.action, part.keys[0], {name: text})
                 except ValueError as wrong:
-                    is_amount = name == MEMORY
-                    errors[name] = (
-                        _("Enter an amount such as 8 GB.") if is_amount else expected_answer(part.action, wrong)
-                    )
+                    if name == MEMORY:  # its question has another unit
+                        errors[name] = sentence(getattr(wrong, "why", None) or say("enter-an-amount"))
+                    else:
+                        errors[name] = expected_answer(part.action, wrong)
         return errors
 
     @cached_property

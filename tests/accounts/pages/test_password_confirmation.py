@@ -9,14 +9,14 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django.fixtures import Settings
 
+from clustermgr.bulk.admin.selecting import POWER
+from clustermgr.bulk.forms import released
 from clusters.access import signin
-from clusters.admin.observed import ROLE_ACTIONS
 from clusters.domain import codec
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import SetRole
 from clusters.models import Cluster, Operation, WrongTries
 from tests.accounts.factors.steps import code, enter_password, give_app, make_old
-from vms.admin import MACHINE_ACTIONS
 
 TURN_OFF = "/clusters/ams/do/turn-off?kind=role&key=dc-02"
 PRIORITY = "/clusters/ams/do/set-priority?kind=role&key=dc-02"
@@ -92,7 +92,7 @@ def test_a_reader_is_refused_without_a_password(bob: Client) -> None:
     assert bob.post(TURN_OFF, ANSWER).status_code == 403
 
 
-@pytest.mark.parametrize("name", [*ROLE_ACTIONS, *MACHINE_ACTIONS])
+@pytest.mark.parametrize("name", sorted({*POWER["vm"], *released.NAMES["vm"], *released.NAMES["role"]}))
 def test_bulk_actions_are_not_destructive(name: str) -> None:
     assert not ACTIONS[name].wants_name
 

@@ -8,7 +8,6 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.admin.bulk import PREFIX
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope
@@ -110,7 +109,7 @@ def test_a_bulk_edit_waits_if_it_turns_one_machine_off(root, cluster, only_destr
     rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
     fields = {"action": "stop-machine", "_selected_action": rows}
     assert "DC-02: the offline action is Turn off" in root.post("/admin/vms/virtualmachine/", fields).text
-    fields |= {"agreed": "1", "token": "click", "rows": ",".join(map(str, rows)), f"{PREFIX}-reason": "maintenance"}
+    fields |= {"agreed": "1", "token": "click", "rows": ",".join(map(str, rows)), "ask-reason": "maintenance"}
     root.post("/admin/vms/virtualmachine/", fields)
     assert (Approval.objects.get().names, Operation.objects.count()) == (["DC-01", "DC-02"], 0)
 

@@ -10,7 +10,6 @@ from django.utils import timezone
 from clustermgr.maintenance.domain.validation.failover import NAME, movable_disks
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching
-from clusters.admin.bulk import PREFIX
 from clusters.domain import protections
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import risk_of
@@ -126,7 +125,7 @@ def test_an_undo_that_interrupts_needs_approval(alice, olga, together):
 def test_a_bulk_edit_of_the_administration_says_that_it_waits(root):
     rows = list(VirtualMachine.objects.filter(key__in=["dc-01", "dc-02"]).values_list("pk", flat=True))
     fields = {"action": "stop-machine", "_selected_action": rows, "agreed": "1", "token": "click"}
-    fields |= {"rows": ",".join(map(str, rows)), f"{PREFIX}-reason": "maintenance"}
+    fields |= {"rows": ",".join(map(str, rows)), "ask-reason": "maintenance"}
     answer = root.post("/admin/vms/virtualmachine/", fields, follow=True)
     assert "A second person must approve" in answer.text
     assert (Approval.objects.count(), Operation.objects.exclude(status="refused").count()) == (1, 0)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from django.apps import apps
 from django.contrib import admin
-from django.contrib.auth.models import Permission, User
+from django.contrib.auth.models import User
 from django.db.models import Model
 from django.test import Client
 from django.urls import reverse
@@ -62,7 +62,7 @@ def test_no_column_and_no_filter_shows_a_raw_value(root: Client, model: type[Mod
         (models.Transition, "owner|Manual"),
         (models.LogEntry, "Error"),
         (models.WrongTries, "User name and address"),
-        (VirtualMachine, "Off|Copying memory|Save"),
+        (VirtualMachine, "Off|Medium|Save"),
     ],
 )
 def test_columns_use_the_words_of_the_console(root: Client, model: type[Model], words: str) -> None:
@@ -124,34 +124,3 @@ def test_the_start_page_leads_to_the_machines_with_an_offline_action(root):
     listed = root.get(href).context
     assert listed["title"] == "Select machines to change"
     assert {machine.offline_action for machine in listed["cl"].result_list} == {1}
-
-
-def test_the_latest_bulk_edits_are_shown_to_those_who_may_read_their_cluster(root, client):
-    rows = list(VirtualMachine.objects.filter(name__startswith="VDI").values_list("pk", flat=True)[:2])
-    edit = {"action": "set-priority", "_selected_action": rows, "rows": ",".join(map(str, rows)), "token": "a" * 32}
-    root.post("/admin/vms/virtualmachine/", {**edit, "ask-priority": "0", "agreed": "1"})
-    (shown,) = root.get("/admin/").context["edits"]
-    assert (shown.roles, shown.who) == (2, "root")
-    assert root.get(shown.href).context["cl"].result_count == 2
-
-    stranger = User.objects.create_user("stranger", is_staff=True)
-    stranger.user_permissions.add(Permission.objects.get(codename="view_operation"))
-    client.force_login(stranger)
-    assert not client.get("/admin/").context["edits"]
-
-
-@pytest.mark.parametrize(
-    ("entered", "changes"),
-    [
-        ({"ask-notes": "Moves in May"}, {"notes": "Moves in May"}),
-        ({"ask-notes": "Moves in May", "ask-remove_tags": "on"}, {"notes": "Moves in May", "tags": ""}),
-        ({"ask-tags": "test", "ask-remove_tags": "on"}, None),
-        ({}, None),
-    ],
-)
-def test_an_empty_field_of_a_bulk_edit_removes_nothing(root, entered, changes):
-    row = VirtualMachine.objects.get(name="VDI-01").pk
-    edit = {"action": "configure-machine", "_selected_action": row, "rows": row, "token": "a" * 32, "agreed": "1"}
-    root.post("/admin/vms/virtualmachine/", {**edit, "ask-notes": "", "ask-tags": "", **entered})
-    operation = models.Operation.objects.filter(batch="a" * 32).first()
-    assert (operation and dict(operation.command["values"])) == changes

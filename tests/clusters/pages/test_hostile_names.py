@@ -10,14 +10,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.html import escape
 
-from clusters.admin.observed import ROLE_ACTIONS
+from clustermgr.bulk.admin.selecting import action_labels
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import StopRole
 from clusters.models import Cluster, Role
 from clusters.operations import services
 from tests.clusters.pages.access.test_permissions import CLUSTER_ADDRESSES, address
 from tests.support import sample_cluster
-from vms.admin import MACHINE_ACTIONS
 from vms.models import VirtualMachine
 
 HOSTILE = "\"'--></script></title><img src=x onerror=alert(1)><svg/onload=alert(2)>{{7*7}}`"
@@ -119,13 +118,11 @@ def test_names_are_escaped_in_the_administration(root: Client) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("model", "actions"), [(VirtualMachine, MACHINE_ACTIONS), (Role, ROLE_ACTIONS)])
-def test_names_are_escaped_in_the_preview_of_bulk_actions(
-    root: Client, model: type[Model], actions: tuple[str, ...]
-) -> None:
+@pytest.mark.parametrize(("model", "kind"), [(VirtualMachine, "vm"), (Role, "role")])
+def test_names_are_escaped_in_the_preview_of_bulk_actions(root: Client, model: type[Model], kind: str) -> None:
     path = reverse(f"admin:{model._meta.app_label}_{model._meta.model_name}_changelist")
     selection = {"_selected_action": [row.pk for row in model._default_manager.all()], "index": "0"}
-    for name in actions:
-        page = root.post(path, {**selection, "action": name}).content.decode()
+    for name in action_labels(kind, with_released=True):
+        page = root.post(path, {**selection, "action": name}, follow=True).content.decode()
         assert escape(HOSTILE) in page
         assert dangerous_markup(page) == []

@@ -7,6 +7,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
+from clustermgr.bulk.forms.settings_sheet import SettingsSheet
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.registration import Registration
 from clustermgr.rehearsals.services import copies
@@ -24,7 +25,6 @@ from tests.fixtures.pages import cluster, pretend  # noqa: F401 (fixtures)
 from tests.rehearsals.copies.originals import browser_of
 from tests.support import sample_cluster, sample_incident
 from tests.support.api_client import ApiClient
-from vms.forms.settings_sheet import read_lines
 from vms.models import VirtualMachine
 
 MACHINES = "/admin/vms/virtualmachine/"
@@ -159,8 +159,8 @@ def test_files_of_settings_have_a_copy_only_on_request(copy, browser):
     assert "Trial" not in browser.get(f"{MACHINES}export/").text
     assert "hv-ams" not in browser.get(f"{MACHINES}export/?cluster__id__exact={copy.pk}").text
     clusters = list(Cluster.objects.all())
-    lines = read_lines("Name,Cluster,Startup priority\nDC-02,,Low\nDC-02,Trial,Low", clusters)
-    assert [line.cluster.slug for line in lines] == ["ams", "trial"]
+    read = SettingsSheet("Name,Cluster,Startup priority\nDC-02,,Low\nDC-02,Trial,Low", clusters)
+    assert [one.slug for one in read.selection] == ["ams", "trial"]
 
 
 def test_programs_get_copies_with_a_mark(copy, root):

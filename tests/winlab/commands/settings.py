@@ -14,6 +14,7 @@ from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, Firmware, SecureBoot
 from vms.domain.items import HostOffer, Power, StartAction, StopAction, UnclusteredMachine, VirtualMachine
 from vms.domain.live_changes import waits_for_start
+from vms.domain.setting_rows import READERS
 
 MB = 1024 * 1024
 START_ACTIONS = {"Nothing": StartAction.NOTHING, "StartIfRunning": StartAction.IF_IT_RAN, "Start": StartAction.ALWAYS}
@@ -26,7 +27,7 @@ ONLY_WHILE_OFF = frozenset({"stop_action", "has_tpm", "processor_compatibility"}
 def set_machine(call: Call, machine: VirtualMachine, **wanted: Any) -> None:
     """Change fields of a machine; None leaves one as it is. Hyper-V stores nothing for the next start."""
     values = {name: value for name, value in wanted.items() if value not in (None, getattr(machine, name))}
-    texts = {name: setting_text(value) for name, value in values.items() if name in settings.READERS}
+    texts = {name: setting_text(value) for name, value in values.items() if name in READERS}
     waits = any(waits_for_start(call.facts, machine, name, text) for name, text in texts.items())
     if waits or ONLY_WHILE_OFF & values.keys():
         need_off(machine)

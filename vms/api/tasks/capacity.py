@@ -15,6 +15,7 @@ from clusters.api.schemas import MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.bookings import memory_in_use
+from clusters.domain.commands.setting_values import GB
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.requests.scopes import Scope
@@ -26,9 +27,8 @@ from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.domain.verdicts.votes import Votes, witness_nodes
 from clusters.presenters.words.names import names_of
 from vms.domain import capacity
+from vms.domain.setting_rows import MAX_MEMORY_GB
 from vms.forms.capacity import DEFAULT_MEMORY_MB, MAX_MACHINES
-from vms.forms.fields import GB
-from vms.forms.new_machine import MAX_MEMORY_GB
 
 
 class CapacityQuestions(BaseModel):

@@ -15,6 +15,7 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input
 from clusters.api.tasks.form_problems import require_valid
 from clusters.api.tasks.form_requests import FORM_ROUTE, ChangeLine, Wanted, request_form
+from clusters.domain.commands.setting_values import GB
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
@@ -22,9 +23,9 @@ from clusters.operations import services
 from vms.api.tasks.choices import OFFLINE_ACTIONS, OfflineActionName, amount_text, file_id, spelled_as
 from vms.domain import sizing
 from vms.domain.commands import CreateMachine, DiskSource
-from vms.forms.fields import GB
+from vms.domain.setting_rows import MAX_CPUS, MAX_MEMORY_GB
 from vms.forms.machine_summary import present_new_machine
-from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB, NewMachineForm, choices_of, defaults
+from vms.forms.new_machine import MAX_DISK_GB, NewMachineForm, choices_of, defaults
 from vms.forms.windows_setup import SETUP_TEXTS
 from vms.services import guest_passwords
 

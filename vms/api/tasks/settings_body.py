@@ -2,23 +2,31 @@
 
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import Field, ValidationInfo, field_validator
 
 from clusters.api.priorities import ChangedPriority
 from clusters.api.schemas import Input
+from clusters.domain.commands.setting_values import GB, Number, ValueKind
+from clusters.presenters.words.sentences import sentence
 from vms.api.tasks.choices import OfflineActionName
 from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import StartAction, StopAction
-from vms.domain.vlans import MAX_VLAN
-from vms.forms.fields import GB
-from vms.forms.hyperv_options import MAX_DELAY_SECONDS
-from vms.forms.new_machine import MAX_CPUS, MAX_DISK_GB, MAX_MEMORY_GB
+from vms.domain.setting_rows import MACHINE_SETTINGS, MAX_CPUS, MAX_DELAY_SECONDS, MAX_MEMORY_GB
+from vms.domain.vlans import MAX_VLAN, VLAN_NUMBER
+from vms.forms.new_machine import MAX_DISK_GB
 
 Text = Annotated[str, Field(max_length=1000)]
 Texts = Annotated[list[Text], Field(max_length=100)]
 Memory = Annotated[int, Field(ge=0, le=MAX_MEMORY_GB * GB)]
 Size = Annotated[int, Field(ge=1, le=MAX_DISK_GB * GB)]
 Vlan = Annotated[int, Field(ge=0, le=MAX_VLAN)]
+
+
+def _within(kind: ValueKind, value: object) -> object:
+    """Refuse a value with the reason that the pages give."""
+    if type(value) is (int if isinstance(kind, Number) else str) and (refusal := kind.against(value)):
+        raise ValueError(sentence(refusal))
+    return value
 
 
 class ChangedDisk(Input):
@@ -33,6 +41,11 @@ class ChangedAdapter(Input):
     vlan: Vlan | None = Field(None, description="0: none.")
     mac: Text | None = Field(None, description="Only on Hyper-V.")
     remove: bool = False
+
+    @field_validator("vlan", mode="before")
+    @classmethod
+    def _check_vlan(cls, value: object) -> object:
+        return value and _within(VLAN_NUMBER, value)
 
 
 class AddedDisk(Input):
@@ -89,3 +102,8 @@ class ChangedSettings(Input):
     new_disk: AddedDisk | None = None
     new_adapter: AddedAdapter | None = None
     reason: str = Field("", max_length=500)
+
+    @field_validator("memory_mb", "memory_min_mb", "memory_max_mb", "cpus", "start_delay_s", "notes", mode="before")
+    @classmethod
+    def _check_limits(cls, value: object, info: ValidationInfo) -> object:
+        return _within(MACHINE_SETTINGS[info.field_name or ""].kind, value)

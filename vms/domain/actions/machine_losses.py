@@ -18,7 +18,7 @@ from vms.domain.commands import ApplyCheckpoint, DeleteCheckpoint, LiveMigrate, 
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.settings import READERS
+from vms.domain.setting_rows import READERS
 
 
 def moves_live(state: State, role: Role) -> bool:

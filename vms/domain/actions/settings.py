@@ -14,10 +14,12 @@ from vms.domain import conditions as vm
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.replicas import guards
+from vms.domain.setting_rows import MACHINE_SETTINGS, OFFLINE_ACTION
 
 SETTINGS = ("memory_mb", "cpus")
 MONITORING = ("monitor_heartbeat", "monitor_applications", "protected_network")
 TEXTS = ("notes", "tags")
+SIZES = tuple(Question.of_number(name, MACHINE_SETTINGS[name].kind, optional=True) for name in SETTINGS)
 
 
 def refresh_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -60,7 +62,9 @@ ACTIONS = (
         icon="settings",
         command=commands.SetMachine,
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, TEXTS)),
-        questions=tuple(Question(name, AnswerKind.TEXT, clears=True) for name in TEXTS),
+        questions=tuple(
+            Question(name, AnswerKind.TEXT, clears=True, kind=MACHINE_SETTINGS[name].kind) for name in TEXTS
+        ),
         refuses=lambda state, command: guards.against_settings(state, command) or settings.refusal(state, command),
         in_console=lambda command: isinstance(command, commands.SetMachine) and command.changes_only_tags,
         applies=is_machine,
@@ -77,8 +81,7 @@ ACTIONS = (
         make=set_offline_action,
         check=always,
         effects=lambda state, key: (say("offline-action-scope"),),
-        # In the order of FCM's tab: the default (save) first, turning off last.
-        questions=(Question("action", AnswerKind.CHOICE, tuple(str(int(action)) for action in (1, 2, 3, 0))),),
+        questions=(Question("action", AnswerKind.CHOICE, OFFLINE_ACTION.offered),),
         applies=is_machine,
         submenu=PROPERTIES,
     ),
@@ -93,7 +96,7 @@ ACTIONS = (
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("no-refresh-needed"),),
-        questions=tuple(Question(name, AnswerKind.NUMBER, optional=True, least=1) for name in SETTINGS),
+        questions=SIZES,
         applies=is_machine,
         submenu=PROPERTIES,
     ),
@@ -167,7 +170,7 @@ ACTIONS = (
         make=lambda key, answers: commands.ChangeOutside(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("changed-outside-cluster"),),
-        questions=tuple(Question(name, AnswerKind.NUMBER, optional=True, least=1) for name in SETTINGS),
+        questions=SIZES,
         applies=is_machine,
     ),
 )

@@ -11,11 +11,10 @@ from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 from vms.domain.live_changes import waits_for_start
+from vms.domain.setting_rows import Applied, applied
 from vms.domain.windows.windows_paths import name_refusal
 
 MEMORY = ("memory_mb", "memory_min_mb", "memory_max_mb")
-OFF_ONLY = frozenset({"stop_action", "has_tpm", "processor_compatibility", "macs"})
-"""Besides those that other clusters store for the next start."""
 OFF_OR_RUNNING = frozenset({*MEMORY, "disks", "adapters"})
 NOT_IN_HYPERV = ("dirty_mb_s",)
 MAC = re.compile(r"[0-9A-F][02468ACE][0-9A-F]{10}")  # an odd first byte is for multicast
@@ -30,7 +29,8 @@ def needs_off(state: State, machine: VirtualMachine, name: str, text: str = "") 
     if not is_real_windows(state) or machine.power is Power.OFF:
         return False
     is_frozen = name in OFF_OR_RUNNING and machine.power is not Power.RUNNING
-    return is_frozen or name in OFF_ONLY or waits_for_start(state, machine, name, text)
+    is_off_only = name == "macs" or applied(name) is Applied.WHILE_OFF_ON_HYPERV
+    return is_frozen or is_off_only or waits_for_start(state, machine, name, text)
 
 
 def mac_digits(text: str) -> str:
@@ -48,6 +48,9 @@ def windows_refusals(
     state: State, machine: VirtualMachine, command: SetMachine, wanted: Mapping[str, Any]
 ) -> Iterator[Message]:
     """Yield why the machine cannot be changed like that. `wanted` has the values of its fields."""
+    sizes = [value for name, value in wanted.items() if name in MEMORY and value != getattr(machine, name)]
+    if Trait.MACHINE_FILES not in state.cluster.traits:  # also in the simulator
+        yield from (say("memory-is-odd", figure=figure) for figure in sizes if figure % 2)
     if not is_real_windows(state):
         if command.needs_windows:
             yield say("setting-only-on-windows")
@@ -75,7 +78,6 @@ def _value_refusals(machine: VirtualMachine, changed: Mapping[str, Any]) -> Iter
         yield say("generation-is-fixed")
     if changed.get("has_tpm") and machine.firmware is Firmware.BIOS:
         yield say("tpm-needs-generation-2")
-    yield from (say("memory-is-odd", figure=changed[name]) for name in MEMORY if changed.get(name, 0) % 2)
     if changed.get("memory_min_mb") and not changed.get("memory_max_mb", machine.memory_max_mb):
         yield say("minimum-needs-dynamic-memory")
 

@@ -13,7 +13,7 @@ from clusters.presenters.properties.sections import Setting, with_unit
 from clusters.presenters.words import values
 from vms.forms.dialog.entries import Entries
 from vms.forms.dialog.times import time_of_field
-from vms.forms.fields import GigabytesField
+from vms.forms.fields import GigabytesField, NumberField
 from vms.forms.settings import MachineSettingsForm
 from vms.words.hardware import FIRMWARE, SECURE_BOOT
 from vms.words.settings import FIELDS, FieldText
@@ -23,6 +23,7 @@ WIDGETS: Mapping[type, str] = {
     forms.ChoiceField: "select",
     forms.MultipleChoiceField: "ordered",
     forms.IntegerField: "number",
+    NumberField: "number",
     GigabytesField: "number",
 }
 

@@ -11,7 +11,7 @@ from typing import TypeVar
 from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import ChangeReason, Level, LogEntry, Transition, field_text
-from vms.domain import settings
+from vms.domain.setting_rows import RECORDED
 
 T = TypeVar("T")
 
@@ -25,7 +25,7 @@ RECORDED_FIELDS: dict[str, tuple[str, ...]] = {
     "witness": ("state", "vote"),
     "role": ("owner", "status"),
     "resource": ("state", "depends_on", "depends_on_any"),
-    "vm": ("power", "owner", *settings.RECORDED),
+    "vm": ("power", "owner", *RECORDED),
     "guest-service": ("state", "owner"),
 }
 """The fields of each kind of item whose changes are recorded."""

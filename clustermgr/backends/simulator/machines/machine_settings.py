@@ -19,7 +19,8 @@ from vms.domain.drift import changes
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import StoredFile, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.settings import READERS, pending_after
+from vms.domain.setting_rows import READERS
+from vms.domain.settings import pending_after
 
 
 @handles(SetMachine)

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import TypeVar
 
-from clusters.domain.actions.definition import MAX_INT
+from clusters.domain.commands.role_settings import MAX_INT
 from clusters.domain.text.amounts import amount, is_between
 
 RULE = "----"

@@ -6,7 +6,7 @@ from typing import Any
 
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.state.records import UNLIMITED
-from clusters.domain.actions.roles import MAX_FAILOVER_PERIOD_H
+from clusters.domain.commands.role_settings import MAX_FAILOVER_PERIOD_H
 from clusters.domain.commands.values import setting_text
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import say

@@ -10,7 +10,6 @@ SETTINGS = {
     "setting-not-in-hyperv": lazy("Hyper-V does not have this setting: %(setting)s."),
     "setting-only-on-windows": lazy("Only real Windows clusters have this setting."),
     "generation-is-fixed": lazy("Hyper-V cannot change the generation of a virtual machine."),
-    "memory-is-odd": lazy("Hyper-V needs memory in steps of 2 MB, so %(figure)s MB is not possible."),
     "minimum-needs-dynamic-memory": lazy("Only dynamic memory has a minimum."),
     "monitored-services-not-read": lazy(
         "The monitored services are not read from Windows. Start or stop monitoring single services in Settings."

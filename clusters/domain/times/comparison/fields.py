@@ -4,6 +4,7 @@ from collections.abc import Callable
 from enum import StrEnum
 from typing import Any
 
+from clusters.domain.commands import role_settings
 from clusters.domain.items import ClusterInfo, Disk, Item, Node
 from clusters.domain.states import NodeState
 from clusters.domain.values.tables import Table
@@ -51,8 +52,7 @@ COMPARED: Table[str, dict[str, Topic]] = Table({
     "virtual-disk": topics(settings="name", states="health"),
     "physical-disk": topics(states="health"),
     "role": topics(
-        settings="name priority preferred_owners failover_threshold failover_period_h retry_period_s failback "
-        "failback_from_h failback_to_h anti_affinity apart_always shares replication_mode",
+        settings=" ".join(("name", *role_settings.OF_THE_ROLE, "shares", "replication_mode")),
         states="status", owners="owner",
     ),
     "resource": topics(

@@ -22,7 +22,7 @@ from tests.support.small_cluster import FILES, N1, N2, VM, WEB, cluster
 from vms.domain import commands as machines
 from vms.domain.hardware import NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import OfflineAction, Power
-from vms.domain.settings import READERS
+from vms.domain.setting_rows import READERS
 
 ALL = (*commands.COMMANDS, *machines.COMMANDS)
 REVERSIBLE, INTERRUPTS, DESTROYS = Risk.REVERSIBLE, Risk.INTERRUPTS, Risk.DESTROYS

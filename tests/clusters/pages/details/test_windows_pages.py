@@ -7,6 +7,8 @@ from html import unescape
 import pytest
 from django.urls import reverse
 
+from clustermgr.bulk.domain.planning import Selected
+from clustermgr.bulk.presenters.settings_sheet import sheet
 from clustermgr.walls.models import Wall
 from clusters.domain.items import Network, key_of
 from clusters.domain.keys import Key
@@ -19,7 +21,6 @@ from tests.clusters.pages.access.test_permissions import CLUSTER_ADDRESSES, addr
 from tests.support import sample_windows
 from tests.support.responses import text
 from tests.support.sample_windows import IDS, READ_MACHINE, UNREAD_MACHINE, UNREAD_NODE
-from vms.forms.settings_sheet import sheet
 
 GUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}")
 SAMPLE_ID = re.compile(r"(dc|csv|ams-hv|app-prod)-?0\d|sofs-01|\b(data|second)\b")
@@ -90,7 +91,8 @@ def test_a_machine_that_was_not_read_claims_nothing(alice, cluster):
     assert "Memory and processors unknown" in settings
     assert re.search("Protected network[^.]* Not read from Windows", settings)
     assert alice.post(reverse("machine-settings", args=["ams", IDS[UNREAD_MACHINE]])).status_code == 409
-    assert next(row for row in sheet([cluster]) if row[1] == UNREAD_MACHINE.upper())[2:4] == ["", ""]
+    _headings, row = sheet("vm", {cluster: [Selected(IDS[UNREAD_MACHINE], UNREAD_MACHINE)]})
+    assert row[2:4] == ["", ""]
 
 
 def test_a_machine_shows_what_hyper_v_reports(bob):

@@ -45,7 +45,7 @@ from clusters.domain.commands import SetRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
-from vms.domain.settings import READERS
+from vms.domain.setting_rows import READERS
 from vms.domain.vlans import OPEN_VSWITCH
 
 LIVE = frozenset({"notes", "tags", "dvd", "memory_min_mb"})

@@ -11,7 +11,7 @@ from typing import Any, get_args, get_origin
 from clustermgr.backends.simulator.scenario.language import size_mb
 from clustermgr.backends.simulator.scenario.observed.names import Names
 from clustermgr.backends.simulator.scenario.observed.texts import ALL, NONE, UNKNOWN, escaped, unescaped
-from clusters.domain.actions.definition import MAX_INT
+from clusters.domain.commands.role_settings import MAX_INT
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.text.amounts import is_between
 

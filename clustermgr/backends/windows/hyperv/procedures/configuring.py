@@ -30,6 +30,7 @@ from clusters.domain.versions.features import not_in_version
 from vms.domain import settings
 from vms.domain.commands import SetMachine
 from vms.domain.items import VirtualMachine
+from vms.domain.setting_rows import READERS
 
 TABLES = ("machines", "drives", "adapters", "checkpoints", "dvds", "services", "options", "boot")
 OF_ROLE = frozenset({"priority", "offline_action", "monitor_heartbeat", "monitor_applications", "tags"})
@@ -205,7 +206,7 @@ def _is_removed(role: str, call: Call) -> Check[bool | None] | None:
 
 
 def _wanted(command: SetMachine) -> Wanted:
-    return {name: settings.READERS[name](text) for name, text in command.values}
+    return {name: READERS[name](text) for name, text in command.values}
 
 
 def _refuse(command: SetMachine, now: Found, state: State) -> None:

@@ -1,0 +1,91 @@
+"""Measures a bulk edit of 8,000 virtual machines in five clusters: its pages, and storing its operations.
+
+The peer of each page is the list of machines in the same run. While operations are stored, the page "Roles" is loaded
+again and again.
+"""
+
+import re
+import sys
+import time
+from argparse import Namespace
+from collections.abc import Callable
+from contextlib import closing
+from functools import partial
+from pathlib import Path
+from statistics import median
+from typing import TypeVar
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+from benchmarks.support.report import Figures, arguments, report
+from benchmarks.support.server import Server, Visitor
+
+T = TypeVar("T")
+
+NODES = 64
+MACHINES = "/admin/vms/virtualmachine/"
+ROLES = "/clusters/bench001/roles/"
+SETTLE_SECONDS = 5
+MORE_MEMORY = {"how-memory_mb": "increase", "value-memory_mb": "1", "how-tags": "add", "value-tags": "ring-2"}
+TARGETS = {**{f"{page}, s": 2 for page in ("list", "form", "preview", "button")}, "1,000 operations stored, s": 20}
+
+
+def measure(options: Namespace, checkout: Path) -> Figures:
+    with Server(checkout, options.clusters, NODES // options.clusters, options.machines // options.clusters) as server:
+        time.sleep(SETTLE_SECONDS)
+        visitor = Visitor(server)
+        visitor.get(MACHINES), visitor.get(ROLES)
+        _, listed = _timed(partial(visitor.get, MACHINES))
+        selection = {"action": "change-settings", "select_across": "1", "_selected_action": "1"}
+        form, opened = _timed(partial(visitor.post, MACHINES, **selection))
+        preview, previewed = _timed(partial(visitor.post, MACHINES, **_fields(form), **MORE_MEMORY, preview="1"))
+        confirmation = {**_fields(preview), "confirm": "1", "ask-reason": "benchmark"}
+        ticks = re.findall(r'name="accept" value="(\w+)"', preview)
+        _, confirmed = _timed(partial(visitor.post, MACHINES, **confirmation, accept=ticks))
+        first, first_loads = _until_stored(server, visitor, 1000)
+        second, second_loads = _until_stored(server, visitor, 2000)
+    return {
+        "list, s": listed,
+        "form, s": opened,
+        "preview, s": previewed,
+        "button, s": confirmed,
+        "preview, compared with the list": previewed / listed,
+        "1,000 operations stored, s": first,
+        "the next 1,000, s": second,
+        "roles page meanwhile, median s": median(first_loads + second_loads),
+        "roles page meanwhile, longest s": max(first_loads + second_loads),
+    }
+
+
+def _fields(page: str) -> dict[str, str]:
+    return dict(re.findall(r'<input type="hidden" name="([\w-]+)" value="([^"]*)"', page))
+
+
+def _timed(call: Callable[[], T]) -> tuple[T, float]:
+    began = time.monotonic()
+    return call(), time.monotonic() - began
+
+
+def _until_stored(server: Server, visitor: Visitor, count: int) -> tuple[float, list[float]]:
+    """Return the seconds until so many operations are stored, and those of each page that was loaded meanwhile."""
+    loads = []
+    with closing(server.database()) as database:
+
+        def is_stored() -> bool:
+            loads.append(_timed(partial(visitor.get, ROLES))[1])
+            return bool(database.execute("SELECT count(*) FROM clusters_operation").fetchone()[0] >= count)
+
+        return _timed(partial(server.wait_until, is_stored, pause_seconds=0.5))[1], loads
+
+
+def main() -> None:
+    parser = arguments(str(__doc__))
+    parser.add_argument("--machines", type=int, default=8000)
+    parser.add_argument("--clusters", type=int, default=5)
+    options = parser.parse_args()
+    name = f"{options.machines:,} machines in {options.clusters} clusters"
+    report(name, options, partial(measure, options), TARGETS)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,166 @@
+"""The lasting address of a bulk edit: its preview, and after the confirmation its result."""
+
+from collections.abc import Sequence
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.core.paginator import Paginator
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.template.response import TemplateResponse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST, require_safe
+
+from clustermgr.bulk.admin import frame
+from clustermgr.bulk.domain.lines import Origin
+from clustermgr.bulk.forms import released
+from clustermgr.bulk.models import BulkEdit
+from clustermgr.bulk.presenters import each_line
+from clustermgr.bulk.presenters.consequences import Consequences
+from clustermgr.bulk.presenters.parts import Part, address, summary
+from clustermgr.bulk.presenters.preview import Preview
+from clustermgr.bulk.presenters.result import Result, recent_edits
+from clustermgr.bulk.services import edits
+from clustermgr.bulk.services.edits import Plan
+from clustermgr.bulk.services.sending import Sender
+from clusters.access import permissions
+from clusters.access.permissions import Denied
+from clusters.audit.origin import note_refusal
+from clusters.presenters.words.sentences import sentence
+
+REASON = f"{released.PREFIX}reason"
+BUTTON = "confirm"
+"""Without it, a program has posted the confirmation of a released version."""
+RECENT = 6
+LINES_PER_PAGE = 500
+
+
+def parts_or_404(request: HttpRequest, key: str) -> list[Part]:
+    if not (rows := edits.parts_of(request.user, key)):
+        raise Http404
+    return list(map(Part, rows))
+
+
+def page(request: HttpRequest, key: str) -> HttpResponse:
+    parts = parts_or_404(request, key)
+    if parts[0].row.confirmed_at is None:
+        return _preview(request, parts, _consequences(request, parts))
+    result = Result(parts, request.user)
+    content = {"result": result, "key": key, "recent": recent_edits(request.user, RECENT)}
+    return frame.render(request, result.row.kind, "result", result.title, content)
+
+
+@require_safe
+def progress(request: HttpRequest, key: str) -> HttpResponse:
+    """Return the part of the result that changes."""
+    result = Result(parts_or_404(request, key), request.user)
+    content = {"result": result, "key": key, "recent": recent_edits(request.user, RECENT)}
+    return TemplateResponse(request, "bulk/_result.html", content)
+
+
+def _consequences(request: HttpRequest, parts: Sequence[Part]) -> list[Consequences]:
+    audience = permissions.audience(request.user)
+    return [Consequences(part, audience) for part in parts]
+
+
+def _preview(
+    request: HttpRequest, parts: Sequence[Part], consequences: Sequence[Consequences], error: str = ""
+) -> HttpResponse:
+    preview, row = Preview(parts, consequences), parts[0].row
+    content = {
+        "preview": preview,
+        "key": row.key,
+        "has_form": bool(row.wishes) and row.origin in (Origin.FORM, Origin.RELEASED_FORM),
+        "error": error,
+        "errors": bool(error),
+        "reason": request.POST.get(REASON, ""),
+        "ticked": request.POST.getlist("accept"),
+    }
+    return frame.render(request, row.kind, "preview", preview.title, content)
+
+
+def confirm(request: HttpRequest, key: str) -> HttpResponse:
+    """Start the edit, if the user has accepted all that it would do now."""
+    parts = parts_or_404(request, key)
+    row = parts[0].row
+    if row.confirmed_at is not None:
+        return redirect(address(key))
+    consequences = _consequences(request, parts)
+    is_released = BUTTON not in request.POST and row.origin in (Origin.RELEASED_FORM, Origin.FILE)
+    _note_refusals(request, parts)
+    if error := _missing(request, Preview(parts, consequences), row, is_released):
+        return _preview(request, parts, consequences, error)
+    reason = request.POST.get(REASON, "").strip() or (_("CSV file") if row.origin == Origin.FILE else "")
+    edits.confirm([part.row for part in parts], reason, {one.part.row.pk: one.accepted for one in consequences})
+    for sent in edits.parts_of(request.user, key) if is_released else ():  # programs expect the operations to exist
+        Sender(sent).send_all()
+    return redirect(address(key))
+
+
+def _missing(request: HttpRequest, preview: Preview, row: BulkEdit, is_released: bool) -> str:
+    if is_released and row.origin == Origin.FILE:
+        return ""
+    if not preview.changing:
+        return _("Nothing would change.")
+    if is_released:
+        is_complete = released.has_consent(row.action, preview.changing, request.POST)
+        return "" if is_complete else _("Check the preview, and confirm it again.")
+    if preview.needs_reason and not request.POST.get(REASON, "").strip():
+        return _("Enter a reason.")
+    is_accepted = {harm.name for harm in preview.harms} <= set(request.POST.getlist("accept"))
+    return "" if is_accepted else _("Accept each consequence. They may have changed since the preview was shown.")
+
+
+def _note_refusals(request: HttpRequest, parts: Sequence[Part]) -> None:
+    """The audit log says who has tried to change what they may not."""
+    audience = permissions.audience(request.user)
+    for part in parts:
+        is_limited = not audience.may_operate(part.row.cluster_id)
+        for refusal in dict.fromkeys(line.refusal for line in part.lines if line.refusal):
+            note_refusal(refusal, is_about_rights=is_limited)
+
+
+@require_POST
+def leave_out(request: HttpRequest, key: str) -> HttpResponse:
+    """Remove one cluster from a preview."""
+    parts = parts_or_404(request, key)
+    chosen = [part.row.pk for part in parts if str(part.row.cluster_id) == request.POST.get("cluster")]
+    if len(parts) > 1:
+        BulkEdit.objects.filter(pk__in=chosen, confirmed_at=None).delete()
+    return redirect(address(key))
+
+
+@require_POST
+def stop(request: HttpRequest, key: str) -> HttpResponse:
+    try:
+        edits.stop([part.row for part in parts_or_404(request, key)], request.user)
+    except Denied as denied:
+        raise PermissionDenied(sentence(denied.message)) from denied
+    return redirect(address(key))
+
+
+@require_POST
+def follow_up(request: HttpRequest, key: str, origin: Origin) -> HttpResponse:
+    """Show the preview of an undo, or of another attempt."""
+    rows = [part.row for part in parts_or_404(request, key) if part.row.confirmed_at and part.row.idle_since]
+    select = edits.to_undo if origin is Origin.UNDO else edits.to_try_again
+    if not (selection := {row.cluster: selected for row in rows if (selected := select(row))}):
+        messages.warning(request, _("Nothing would change."))
+        return redirect(address(key))
+    row = rows[0]
+    plan = Plan(
+        kind=row.kind, origin=origin, action=row.action, answers=row.answers, wishes=edits.wishes_of(row), source=key
+    )
+    edits.preview(request.user, plan, selection)
+    return redirect(address(plan.key))
+
+
+@require_safe
+def lines(request: HttpRequest, key: str) -> HttpResponse:
+    """List each role with its values before and after."""
+    parts = parts_or_404(request, key)
+    shown = each_line.shown_lines(parts, request.GET.dict())
+    if request.GET.get("format") == "csv":
+        return frame.download("bulk-edit", each_line.sheet(shown))
+    content = {"key": key, "page": Paginator(shown, LINES_PER_PAGE).get_page(request.GET.get("page"))}
+    return frame.render(request, parts[0].row.kind, "lines", summary(parts[0]), content)

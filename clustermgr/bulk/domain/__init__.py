@@ -1,0 +1,1 @@
+"""What a bulk edit changes for each role, and what became of it."""

@@ -1,0 +1,41 @@
+"""What the commands of a bulk edit interrupt or destroy, and what their cluster survives afterwards."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from clusters.domain.actions import side_effects
+from clusters.domain.actions.command_risks import NAMES
+from clusters.domain.actions.definition import Risk
+from clusters.domain.commands import Command
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.state import State
+from clusters.domain.verdicts.margin import Margin
+
+Accepted = Mapping[str, Sequence[str]]
+"""By the code of an effect: the roles for which the user has accepted it."""
+
+
+def harms(commands_by_role: Mapping[str, Sequence[Command]], state: State) -> dict[Message, list[str]]:
+    """Return each harmful effect, without its parameter for names, and the roles that cause it."""
+    roles = defaultdict[Message, dict[str, None]](dict)
+    for role, commands in commands_by_role.items():
+        for effect in _harmful(commands, state):
+            params = tuple(param for param in effect.params if param[0] != NAMES)
+            roles[Message(effect.code, params)][role] = None
+    return {effect: list(found) for effect, found in roles.items()}
+
+
+def unaccepted(role: str, commands: Sequence[Command], state: State, accepted: Accepted) -> Message:
+    """Return that the commands would now do harm that the preview has not shown, or NOTHING."""
+    new = [effect for effect in _harmful(commands, state) if role not in accepted.get(effect.code, ())]
+    return say("risk-has-risen", why=to_parameter(new)) if new else NOTHING
+
+
+def _harmful(commands: Iterable[Command], state: State) -> Iterator[Message]:
+    for command in commands:
+        yield from (one.message for one in side_effects.effects(command, state) if one.risk >= Risk.INTERRUPTS)
+
+
+def loses_spare_node(before: Margin, after: Margin) -> bool:
+    """Return whether the cluster could lose a node before, and then cannot, or no longer certainly."""
+    return bool((before.nodes and not after.nodes) or (before.certain and not after.certain))

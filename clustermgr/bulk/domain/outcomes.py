@@ -1,0 +1,100 @@
+"""What became of a line. It is done only when the cluster reports the new values."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Any, NamedTuple
+
+from clustermgr.bulk.domain.lines import Line, message_json, read_message
+from clustermgr.bulk.domain.shared_settings import PresentValues, is_reached
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.operations import OPEN, Status
+from clusters.domain.times import pauses
+
+TIME_TO_REPORT = timedelta(minutes=5)
+"""How long after its operation a value may appear. Some backends read the settings of machines separately."""
+LEFT_OUT = frozenset({"bulk-changed-meanwhile", "role-was-replaced"})
+
+
+class Stage(StrEnum):
+    """The values are stored."""
+
+    WAITING = "waiting"
+    APPROVAL = "approval"
+    WORKING = "working"
+    DONE = "done"
+    NEXT_START = "next-start"
+    FAILED = "failed"
+    PARTLY = "partly"
+    UNKNOWN = "unknown"
+    STOPPED = "stopped"
+    LEFT_OUT = "left-out"
+    REFUSED = "refused"  # in the preview
+    UNCHANGED = "unchanged"
+
+
+OPEN_STAGES = frozenset({Stage.WAITING, Stage.APPROVAL, Stage.WORKING})
+SUCCESSES = frozenset({Stage.DONE, Stage.NEXT_START})
+NEVER_SENT = frozenset({Stage.REFUSED, Stage.UNCHANGED})
+MAY_HAVE_CHANGED = SUCCESSES | {Stage.PARTLY, Stage.UNKNOWN, Stage.FAILED}
+"""A failed operation may have changed a part that the cluster reported later."""
+
+
+class Outcome(NamedTuple):
+    stage: Stage
+    why: Message = NOTHING
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The state of one operation."""
+
+    status: Status
+    message: Message
+    ended_at: datetime | None
+
+
+def first_outcome(line: Line) -> Outcome:
+    if line.refusal:
+        return Outcome(Stage.REFUSED, line.refusal)
+    return Outcome(Stage.UNCHANGED if line.is_unchanged else Stage.WAITING)
+
+
+def outcome_of(line: Line, reports: Collection[Report], values: PresentValues, now: datetime) -> Outcome:
+    """Return the outcome of a line that has operations."""
+    statuses = {report.status for report in reports}
+    if statuses & OPEN:
+        return Outcome(Stage.WAITING if statuses <= {Status.QUEUED, Status.WAITING} else Stage.WORKING)
+    why = next((report.message for report in reports if report.status is not Status.SUCCEEDED), NOTHING)
+    if statuses == {Status.REFUSED}:
+        return Outcome(Stage.LEFT_OUT if why.code in LEFT_OUT else Stage.FAILED, why)
+    reached = [is_reached(name, values.of(name, line.role), after) for name, _before, after in line.changes]
+    if statuses == {Status.SUCCEEDED}:
+        if all(reached):
+            return Outcome(Stage.NEXT_START if _waits(line, values) else Stage.DONE)
+        is_late = all(pauses.is_over(TIME_TO_REPORT, report.ended_at or now, now) for report in reports)
+        return Outcome(Stage.UNKNOWN, say("bulk-not-reported")) if is_late else Outcome(Stage.WORKING)
+    if statuses & {Status.UNKNOWN, Status.LOST}:
+        return Outcome(Stage.UNKNOWN, why)
+    if Status.SUCCEEDED in statuses or any(reached):
+        return Outcome(Stage.PARTLY, why)
+    return Outcome(Stage.STOPPED if statuses == {Status.CANCELLED} else Stage.FAILED, why)
+
+
+def _waits(line: Line, values: PresentValues) -> bool:
+    machine = values.machine(line.role)
+    return machine is not None and not dict(machine.pending).keys().isdisjoint(name for name, *_ in line.changes)
+
+
+def repeatable(has_settings: bool) -> frozenset[Stage]:
+    """Return the stages that *Try again* takes. A move or a shutdown with an unknown result may have happened."""
+    return frozenset({Stage.FAILED, Stage.PARTLY, Stage.STOPPED, *([Stage.UNKNOWN] if has_settings else [])})
+
+
+def outcome_json(outcome: Outcome) -> list[Any]:
+    return [outcome.stage.value, *message_json(outcome.why)]
+
+
+def read_outcome(stored: list[Any]) -> Outcome:
+    return Outcome(Stage(stored[0]), read_message(stored[1:]))

@@ -1,0 +1,13 @@
+"""What the app for bulk edits adds to the core."""
+
+from clustermgr.bulk import admin, words
+from clustermgr.bulk.services import edits
+from clusters.extending import Extension
+from clusters.operations.retention import OLD_ROWS
+from clusters.presenters.words.sentences import catalogue_plus
+
+EXTENSION = Extension(
+    rules=(OLD_ROWS.plus_new({"bulk edits": edits.old_edits}),),
+    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
+    workers=("clustermgr.bulk.worker.BulkWorker",),
+)

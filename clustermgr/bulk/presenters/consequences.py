@@ -1,0 +1,119 @@
+"""What a bulk edit does to each cluster as a whole, and the harms that the user must accept."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from hashlib import blake2s
+
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from clustermgr.bulk.domain import harms
+from clustermgr.bulk.presenters import texts
+from clustermgr.bulk.presenters.parts import Part
+from clustermgr.bulk.services.checks import Checks
+from clusters.access.permissions import Audience
+from clusters.domain.actions import registry
+from clusters.domain.actions.command_risks import NAMES
+from clusters.domain.commands import Command
+from clusters.domain.editing.weakening import changed_items
+from clusters.domain.items import key_of
+from clusters.domain.keys import Key
+from clusters.domain.messages import Message
+from clusters.domain.state import State
+from clusters.domain.verdicts.margin import Margin, margin
+from clusters.operations import approvals
+from clusters.operations.verdicts import verdict_now
+from clusters.presenters.forecasts.present_verdicts import state_with_age
+from clusters.presenters.lists.margins import margin_now, margin_words
+from clusters.presenters.words.verdicts import MARKS
+
+MAX_EFFECTS = 8
+
+
+@dataclass(frozen=True, slots=True)
+class Harm:
+    """`name` is the value of its check box. It changes with the roles, so that each new one must be accepted."""
+
+    name: str
+    text: str
+
+
+class Consequences:
+    """For one part, in the present state of its cluster."""
+
+    def __init__(self, part: Part, audience: Audience) -> None:
+        row = part.row
+        self.part = part
+        self.state = state = state_with_age(row.cluster)
+        checks = Checks(row.cluster, part.state, audience, row.action, row.answers)
+        self._names = {line.role: line.name for line in part.lines if line.is_sent}
+        by_role = {line.role: checks.commands(line) for line in part.lines if line.is_sent}
+        self.count = len(by_role)
+        self._commands = [command for commands in by_role.values() for command in commands]
+        self._effects = harms.harms(by_role, part.state)
+        before = margin_now(row.cluster_id, state)
+        self.now = margin_text(before, state)
+        self.afterwards, self.warning = self._of_action() if row.action else self._of_settings(before)
+
+    @property
+    def harms(self) -> list[Harm]:
+        found = [self._harm(self.warning, "")] if self.warning else []
+        for effect, roles in self._effects.items():
+            names = texts.first_names([self._names[role] for role in roles])
+            text = self.part.sentence(replace(effect, params=(*effect.params, (NAMES, names))))
+            found.append(self._harm(text, " ".join(roles), effect))
+        return found
+
+    @property
+    def accepted(self) -> dict[str, list[str]]:
+        """What is stored when the user accepts all harms."""
+        roles = defaultdict[str, list[str]](list)
+        for effect, found in self._effects.items():
+            roles[effect.code] += found
+        return dict(roles)
+
+    @property
+    def needs_approval(self) -> bool:
+        return approvals.is_needed_for(self.part.row.cluster, self._commands)
+
+    def usual_effects(self) -> Iterator[str]:
+        """Yield what the dialog of the action says, as far as it is the same for many roles."""
+        if action := registry.ACTIONS.get(self.part.row.action):
+            keys = [Key("role", role) for role in self._names]
+            yield from map(self.part.sentence, registry.consequences(action, self.part.state, keys))
+
+    def _harm(self, text: str, roles: str, effect: Message | None = None) -> Harm:
+        digest = blake2s(f"{self.part.row.cluster_id} {effect} {roles}".encode(), digest_size=8).hexdigest()
+        return Harm(digest, text)
+
+    def _of_settings(self, before: Margin) -> tuple[str, str]:
+        """Return the margin afterwards, or "" if it is the same, and a warning."""
+        if not (changed := changed_items(self._commands, self.state)):
+            return "", ""
+        state = self.state.with_changes((key_of(item), item) for item in changed)
+        after = margin(state)
+        text = margin_text(after, state)
+        warning = ""
+        if harms.loses_spare_node(before, after):
+            wording = (
+                _("Afterwards, it is unknown whether %(cluster)s can lose a node.")
+                if after.nodes
+                else _("Afterwards, %(cluster)s cannot lose a node.")
+            )
+            warning = wording % {"cluster": self.part.cluster_name}
+        return "" if text == self.now else text, warning
+
+    def _of_action(self) -> tuple[str, str]:
+        """Return whether all commands together are safe, and a warning."""
+        commands: list[Command] = self._commands
+        if not commands:
+            return "", ""
+        verdict = verdict_now(self.part.row.cluster_id, self.state, commands, timezone.now())
+        text = _("Safe: %(answer)s") % {"answer": MARKS[verdict.answer][2]}
+        why = next((self.part.sentence(one.message) for one in (*verdict.reasons, *verdict.missing)), "")
+        return f"{text}. {why}".strip(), f"{self.part.cluster_name}: {why}" if verdict.reasons else ""
+
+
+def margin_text(found: Margin, state: State) -> str:
+    return f"{margin_words(found, state).sentence}."

@@ -1,0 +1,1 @@
+"""Stores bulk edits, requests their operations, and follows these."""

@@ -1,0 +1,151 @@
+"""Stores the preview of a bulk edit, and what users then decide about it."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from clustermgr.bulk.domain.harms import Accepted
+from clustermgr.bulk.domain.lines import Line, Origin, line_json, read_line
+from clustermgr.bulk.domain.outcomes import (
+    MAY_HAVE_CHANGED,
+    Outcome,
+    first_outcome,
+    outcome_json,
+    read_outcome,
+    repeatable,
+)
+from clustermgr.bulk.domain.planning import Selected
+from clustermgr.bulk.domain.wishes import How, Wish
+from clustermgr.bulk.models import BulkEdit
+from clustermgr.bulk.services.checks import Checks
+from clusters.access import permissions
+from clusters.access.permissions import User
+from clusters.audit import origin
+from clusters.domain import codec
+from clusters.domain.messages import say
+from clusters.ledger import snapshots
+from clusters.models import Cluster
+
+PREVIEWS_KEPT = timedelta(days=1)
+
+Selection = Mapping[Cluster, Sequence[Selected]]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Plan:
+    """What all parts of an edit have in common. `BulkEdit` explains the fields."""
+
+    kind: str
+    origin: Origin
+    action: str = ""
+    answers: Mapping[str, str] = field(default_factory=dict)
+    wishes: Sequence[Wish] = ()
+    source: str = ""
+    remarks: Sequence[str] = ()
+    key: str = field(default_factory=lambda: uuid4().hex)
+    batch: str = ""
+
+
+def preview(user: User, plan: Plan, selection: Selection) -> list[BulkEdit]:
+    """Store what each role would get. Nothing is sent to a cluster. If the edit exists, it stays as it is."""
+    now, audience = timezone.now(), permissions.audience(user)
+    parts = []
+    for cluster, selected in selection.items():
+        checks = Checks(cluster, snapshots.current(cluster.pk).state, audience, plan.action, plan.answers)
+        lines = checks.lines(selected)
+        part = BulkEdit(
+            key=plan.key, cluster=cluster, batch=plan.batch or plan.key, kind=plan.kind, action=plan.action,
+            answers=dict(plan.answers), wishes=[[one.setting, one.how.value, one.text] for one in plan.wishes],
+            origin=plan.origin.value, source=plan.source[:255], remarks=list(plan.remarks),
+            lines=[line_json(line) for line in lines], requested_by_id=user.pk, requested_by_name=user.get_username(),
+            created_at=now, idle_since=now, **outcome_fields([first_outcome(line) for line in lines]),
+        )  # fmt: skip
+        parts.append(part)
+    with transaction.atomic():
+        BulkEdit.objects.filter(confirmed_at=None, created_at__lt=now - PREVIEWS_KEPT).delete()
+        BulkEdit.objects.bulk_create(parts, ignore_conflicts=True)
+    return parts
+
+
+def visible(user: User) -> QuerySet[BulkEdit]:
+    """Return the parts in clusters that the user may read. A preview belongs to its author."""
+    reads = permissions.audience(user).reads
+    rows = BulkEdit.objects.filter(confirmed_at__isnull=False) | BulkEdit.objects.filter(requested_by=user.pk)
+    return (rows if reads is None else rows.filter(cluster__in=reads)).select_related("cluster")
+
+
+def parts_of(user: User, key: str) -> list[BulkEdit]:
+    return list(visible(user).filter(key=key).order_by("cluster__name", "pk"))
+
+
+def lines_of(part: BulkEdit) -> list[Line]:
+    return list(map(read_line, part.lines))
+
+
+def outcomes_of(part: BulkEdit) -> list[Outcome]:
+    return list(map(read_outcome, part.outcomes))
+
+
+def wishes_of(part: BulkEdit) -> list[Wish]:
+    return [Wish(setting, How(how), text) for setting, how, text in part.wishes]
+
+
+def outcome_fields(outcomes: Sequence[Outcome]) -> dict[str, Any]:
+    counts = Counter(outcome.stage.value for outcome in outcomes)
+    return {"outcomes": list(map(outcome_json, outcomes)), "counts": dict(counts)}
+
+
+@transaction.atomic
+def confirm(parts: Sequence[BulkEdit], reason: str, accepted: Mapping[int, Accepted]) -> None:
+    """Let the worker send the lines. `accepted` is by the id of the part. A second confirmation changes nothing."""
+    now = timezone.now()
+    for part in parts:
+        BulkEdit.objects.filter(pk=part.pk, confirmed_at=None).update(
+            confirmed_at=now, seen_at=now, idle_since=None, reason=reason[:500], accepted=accepted.get(part.pk, {}),
+            address=origin.current().address,
+        )  # fmt: skip
+
+
+def may_stop(user: User, part: BulkEdit) -> bool:
+    return part.requested_by_id == user.pk or permissions.audience(user).may_operate(part.cluster_id)
+
+
+def stop(parts: Sequence[BulkEdit], user: User) -> None:
+    """Send no further line, and let the worker cancel the operations that have not started. Raises Denied."""
+    if not (own := [part.pk for part in parts if may_stop(user, part)]):
+        permissions.require_operator(user, parts[0].cluster)
+    reason = codec.encode(say("bulk-stopped", user=user.get_username()))
+    BulkEdit.objects.filter(pk__in=own, idle_since=None, stopped_by=None).update(stopped_by=user.pk, stop_reason=reason)
+
+
+def to_try_again(part: BulkEdit) -> list[Selected]:
+    """Return the roles that did not get all their changes, with the same values."""
+    stages = repeatable(has_settings=not part.action)
+    return [
+        Selected(
+            line.role, line.name, [Wish(name, How.SET, after, before) for name, before, after in line.changes], line
+        )
+        for line, outcome in zip(lines_of(part), outcomes_of(part), strict=True)
+        if outcome.stage in stages
+    ]
+
+
+def to_undo(part: BulkEdit) -> list[Selected]:
+    """Return the roles that may have changed, each with its own earlier values, as far as these were known."""
+    selection = []
+    for line, outcome in zip(lines_of(part), outcomes_of(part), strict=True):
+        wishes = [Wish(name, How.SET, before, after) for name, before, after in line.changes if before is not None]
+        if wishes and outcome.stage in MAY_HAVE_CHANGED:
+            selection.append(Selected(line.role, line.name, wishes, line))
+    return selection
+
+
+def old_edits(cluster_id: int, before: datetime) -> QuerySet[BulkEdit]:
+    return BulkEdit.objects.filter(cluster_id=cluster_id, idle_since__lt=before)

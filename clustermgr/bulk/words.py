@@ -1,0 +1,30 @@
+"""The sentences of bulk edits."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.fields import field_word
+from clusters.presenters.words.sentences import Sentences
+
+REFUSALS = {
+    "bulk-not-offered": lazy("This cluster or role does not have the setting."),
+    "bulk-not-read": lazy("The present value has not been read yet. Try again in a few minutes."),
+    "bulk-has-no-number": lazy("There is no number to increase or decrease. Choose “Set to”."),
+    "bulk-needs-one-adapter": lazy("Only for virtual machines with one network adapter. Use Settings for the others."),
+    "bulk-needs-an-owner": lazy("At least one node must stay a possible owner."),
+    "bulk-no-room": lazy(
+        "%(node)s has too little free memory for all these changes. Move virtual machines to other nodes first."
+    ),
+    "bulk-changed-meanwhile": lazy("Left out, because somebody has changed this setting meanwhile: %(setting)s."),
+}
+ENDINGS = {
+    "bulk-not-reported": lazy("The operation has succeeded, but the cluster does not report the new value."),
+    "bulk-stopped": lazy("Stopped by %(user)s."),
+    "bulk-not-approved": lazy("The request was not approved."),
+    "bulk-restored": lazy("The console was restored from a backup. The result is unknown."),
+    "bulk-operation-missing": lazy("The operation is no longer stored. The result is unknown."),
+}
+
+SENTENCES = Sentences(
+    {**REFUSALS, **ENDINGS},
+    {("bulk-changed-meanwhile", "setting"): field_word},
+)
