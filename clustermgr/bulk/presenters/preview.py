@@ -13,6 +13,7 @@ from clustermgr.bulk.domain.shared_settings import SHARED
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import MAX_EFFECTS, Consequences, Harm
 from clustermgr.bulk.presenters.parts import Group, Part, group_of, short, summary
+from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands.setting_values import Names
 from clusters.domain.text.name_lists import split_names
 from vms.domain.items import VirtualMachine
@@ -62,7 +63,7 @@ class Preview:
         self.objects = texts.counted(row.kind, self.changing)
         self.summary = summary(parts[0])
         self.remarks: list[str] = row.remarks
-        self.needs_reason = self.changing > REASON_ABOVE
+        self.needs_reason = self.changing > REASON_ABOVE or (bool(row.action) and ACTIONS[row.action].wants_reason)
         figures = {"count": self.changing, "objects": texts.counted(row.kind, counts.total()), "what": self.summary}
         wording = _("%(what)s: %(count)s of %(objects)s") if row.action else _("Changes for %(count)s of %(objects)s")
         self.title = wording % figures

@@ -282,3 +282,7 @@ def test_the_administration_lists_recent_edits_for_those_who_may_read_their_clus
 def test_memory_must_fit_the_maximum_that_waits_for_the_next_start(office):
     office.apply(office.preview("VM-0001", memory_max_mb=("set", "9")))
     assert "must be between the minimum" in text_of(office.preview("VM-0001", memory_mb=MORE))
+
+
+def test_an_action_that_needs_a_reason_needs_it_for_one_machine_too(office):
+    assert "Enter a reason." in text_of(office.confirm(office.choose("stop-machine", "VM-0001"), reason=""))

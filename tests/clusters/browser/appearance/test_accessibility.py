@@ -7,6 +7,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page, expect
 
+from tests.bulk.browser import pages as bulk
 from tests.fixtures.browser import APPEARANCES, NARROW, WIDE
 from tests.support.browser.choosing import choose
 from tests.support.chromium import PATIENCE_MILLISECONDS
@@ -169,18 +170,18 @@ def test_the_choice_of_columns_is_accessible(sign_in: Callable[..., Page], all_c
     expect(heads).to_have_count(7)
 
 
-def test_the_preview_of_a_bulk_action_is_accessible(sign_in: Callable[..., Page]) -> None:
+def test_the_pages_of_a_bulk_edit_are_accessible(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
-    page.goto("/admin/vms/virtualmachine/?q=SQL-PROD")
-    page.locator("#action-toggle").check()
-    page.locator("select[name=action]").select_option("set-offline-action")
-    page.locator("button[name=index]").click()
-    page.locator("#bulk-accepted").wait_for()
+    bulk.open_form(page, "SQL-PROD")
+    bulk.enter(page, notes=("add", "Checked"))
     assert not _violations(page)
-    page.locator("[name=ask-action]").select_option("3")
     page.get_by_role("button", name="Preview changes").click()
-    expect(page.locator("#bulk-accepted")).to_contain_text("→ Shut down (forced)")
+    expect(page.locator("#changed")).to_contain_text("Add Checked")
     assert not _violations(page)
+    bulk.confirm(page)
+    bulk.ends_with(page, "Done")
+    assert not _violations(page)
+    bulk.undo(page, "Done")
 
 
 @pytest.mark.parametrize("size", SIZES)
