@@ -150,10 +150,10 @@ class Question:
     kind: ValueKind | None = None  # of the setting that it asks for
 
     @classmethod
-    def of_number(cls, name: str, kind: ValueKind, *, optional: bool = False) -> "Question":
+    def of_number(cls, name: str, kind: ValueKind) -> "Question":
         """Return the question for a setting, with the limits of its row."""
         assert isinstance(kind, Number)
-        return cls(name, AnswerKind.NUMBER, (), optional, kind.may_be_empty, kind.least, kind.most, kind=kind)
+        return cls(name, AnswerKind.NUMBER, clears=kind.may_be_empty, least=kind.least, most=kind.most, kind=kind)
 
     def refusal(self, text: str) -> Message:
         """Return which limit of its row an answer exceeds, or NOTHING."""

@@ -4,7 +4,8 @@ from collections.abc import Mapping
 
 from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, always
 from clusters.domain.actions.submenus import PROPERTIES, REPORTS
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, values_in
+from clusters.domain.commands.role_settings import against_values
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -19,7 +20,10 @@ from vms.domain.setting_rows import MACHINE_SETTINGS, OFFLINE_ACTION
 SETTINGS = ("memory_mb", "cpus")
 MONITORING = ("monitor_heartbeat", "monitor_applications", "protected_network")
 TEXTS = ("notes", "tags")
-SIZES = tuple(Question.of_number(name, MACHINE_SETTINGS[name].kind, optional=True) for name in SETTINGS)
+SIZES = tuple(
+    Question(name, AnswerKind.NUMBER, optional=True, least=1, kind=MACHINE_SETTINGS[name].kind) for name in SETTINGS
+)
+"""These take the numbers of released versions. The command has the limits of the rows."""
 
 
 def refresh_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -170,6 +174,7 @@ ACTIONS = (
         make=lambda key, answers: commands.ChangeOutside(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("changed-outside-cluster"),),
+        refuses=lambda state, command: against_values(MACHINE_SETTINGS, values_in(command)),
         questions=SIZES,
         applies=is_machine,
     ),

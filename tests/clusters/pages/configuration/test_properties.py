@@ -187,7 +187,7 @@ def test_an_impossible_property_of_a_cluster_is_refused_with_the_reason(alice: C
     assert commands() == []
 
 
-ANSWERS = {AnswerKind.NUMBER: "64", AnswerKind.HOUR: "2", AnswerKind.FLAG: "on"}
+ANSWERS = {AnswerKind.NUMBER: "2", AnswerKind.HOUR: "2", AnswerKind.FLAG: "on"}
 
 
 @pytest.mark.parametrize(
