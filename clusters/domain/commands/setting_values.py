@@ -180,12 +180,11 @@ class Names(ValueKind):
     is_ordered: bool = False
 
     def read(self, text: str) -> tuple[Any, ...]:
-        names: dict[str, str] = {}
-        for name in split_names(text):
-            if len(name) > self.longest:
-                raise ValueError(name)
-            names.setdefault(self.compared(name), name)
-        return tuple(names.values())
+        """Of two spellings of a name, the first one stays, in the place of the last."""
+        names = {self.compared(name): name for name in reversed(dict.fromkeys(split_names(text)))}
+        if too_long := next((name for name in names.values() if len(name) > self.longest), ""):
+            raise ValueError(too_long)
+        return tuple(reversed(names.values()))
 
     def understood(self, text: str) -> str:
         return ValueKind.understood(self, text.replace("\n", ","))

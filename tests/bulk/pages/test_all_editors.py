@@ -76,7 +76,7 @@ CASES = [
     Case("start_delay_s", "2 min", "120", kinds=(WINDOWS,)),
     Case("start_delay_s", "1000000000", reason="Enter a whole number from 0 to 999999999.", kinds=(WINDOWS,)),
     Case("stop_action", "shut-down", "shut-down", kinds=HYPER_V),
-    Case("tags", "b, a ,B", "b,a"),
+    Case("tags", "b, a ,B", "a,b"),
     Case("tags", "x" * 51),
     Case("notes", "=1+1; <b>", "=1+1; <b>"),
     Case("notes", "x" * 12_000, reason="Enter at most 10000 characters."),

@@ -38,7 +38,7 @@ def test_ansible_describes_the_same_actions():
         ("save", {"cpu": 1}, "cpu is not valid: This address has no such field."),
         ("save", {"reason": "\0"}, "body is not valid: a text contains a NUL"),
         ("set-machine", {"cpus": "many"}, "cpus is not valid: Send a whole number."),
-        ("set-machine", {"cpus": 0}, "cpus is not valid: The lowest possible value is 1."),
+        ("set-machine", {"cpus": 0}, "cpus is not valid: Enter a whole number from 1 to 2048."),
         ("set-priority", {"priority": 7}, "priority is not valid: Possible values: 3000, 2000"),
     ],
 )
