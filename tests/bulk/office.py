@@ -46,7 +46,9 @@ class Office:
     def add(self, name, *, nodes=3, machines=4, profile="2025"):
         options = {"sample": "sized", "began": str(self.now), "profile": profile, "nodes": nodes, "machines": machines}
         cluster = services.add_cluster(name.lower(), name, "simulator", options)
-        self.clusters[name] = SimulatedCluster(cluster, samples.sized(self.now, name, profile, nodes, machines), timedelta())
+        self.clusters[name] = SimulatedCluster(
+            cluster, samples.sized(self.now, name, profile, nodes, machines), timedelta()
+        )
         self.clusters[name].observe(self.now)
         return self.clusters[name]
 
@@ -56,7 +58,9 @@ class Office:
     def memory(self):
         """Return the memory of all machines in GB, as the clusters have it."""
         engines = {name: cluster.engine for name, cluster in self.clusters.items()}
-        return {(name, vm.id): vm.memory_mb / 1024 for name, one in engines.items() for vm in one.facts.all(VirtualMachine)}
+        return {
+            (name, vm.id): vm.memory_mb / 1024 for name, one in engines.items() for vm in one.facts.all(VirtualMachine)
+        }
 
     def observe(self, seconds=2):
         self.now += timedelta(seconds=seconds)
