@@ -29,6 +29,6 @@ def test_machines_are_changed_and_changed_back(lab, restored_settings, admin):
     pages.preview(page, ",".join(NAMES), cpus=("set", "2"), notes=("add", "May"), priority="=3000")
     pages.confirm(page)
     pages.ends_with(page, "Done: 2 of 2")
-    assert on_nodes(lab) == [("1000", "2", "May")] * 2
+    assert on_nodes(lab) == [("1000", "2", f"{notes}\nMay".strip()) for *_, notes in before]
     pages.undo(page, "Done: 2 of 2")
     assert on_nodes(lab) == before
