@@ -1,7 +1,7 @@
 """Export and import of settings as a CSV file."""
 
 from copy import copy
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.contrib.admin import ModelAdmin
@@ -41,7 +41,7 @@ def export(page: "ModelAdmin[Any]", kind: str, request: HttpRequest) -> HttpResp
     """Return the settings of the roles that the list shows with the same search and filters."""
     known = FILTERS | {field.name for field in page.model._meta.fields}
     listed = copy(request)
-    listed.GET = query = request.GET.copy()  # type: ignore[assignment]
+    listed.GET = query = request.GET.copy()  # type: ignore[assignment]  # the stubs allow only an immutable query
     for name in [name for name in query if name.partition("__")[0] not in known]:
         del query[name]
     try:
@@ -62,7 +62,7 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
         return pages.confirm(request, request.POST["edit"])
     clusters = {str(cluster.pk): cluster for cluster in _clusters(request)}
     form = FileForm(request.POST or None, request.FILES or None, label_suffix="")
-    form.fields["cluster"].choices = [  # type: ignore[attr-defined]
+    cast(forms.ChoiceField, form.fields["cluster"]).choices = [
         ("", _("Find it by the name")),
         *((number, marked_name(cluster)) for number, cluster in clusters.items()),
     ]

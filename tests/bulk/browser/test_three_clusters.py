@@ -41,6 +41,7 @@ def settings(visitor):
 
 
 def count(console, condition):
+    """Count operations. `condition` is SQL from this file, never input."""
     with closing(sqlite3.connect(f"file:{console.folder / 'console.sqlite3'}?mode=ro", uri=True)) as database:
         return database.execute(f"SELECT count(*) FROM clusters_operation WHERE {condition}").fetchone()[0]  # noqa: S608
 

@@ -107,3 +107,10 @@ def test_an_empty_cell_removes_only_tags_and_notes(office):
 def test_only_staff_has_these_pages(office):
     type(office.user).objects.update(is_staff=False)
     assert {office.client.get(f"{MACHINES}{page}/").status_code for page in ("export", "import")} == {302}
+
+
+def test_the_file_of_a_result_can_be_edited_and_imported(office):
+    result = office.apply(office.preview("VM-0001", "VM-0002", notes=("set", "ours")))
+    raw = office.client.get(f"{result.request['PATH_INFO']}lines/?format=csv").content
+    office.upload(raw.replace(b"ours", b"other", 1))
+    assert changes() == {"VM-0001": {"notes": "other"}}
