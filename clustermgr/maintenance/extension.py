@@ -20,8 +20,8 @@ from clusters.ledger.ledger import WITHOUT_CONTROLLER
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.models.run import RUN_MODELS, SCHEDULE_MODELS
+from clusters.operations.availability import UPDATING_REFUSALS
 from clusters.operations.retention import OLD_ROWS
-from clusters.operations.services import UPDATING_REFUSALS
 from clusters.operations.verdicts import NODES_IN_WORK
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.pages.overview import FURTHER_FACTS

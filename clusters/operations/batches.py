@@ -23,8 +23,9 @@ from clusters.ledger import ledger, notify, snapshots
 from clusters.ledger.endings import operation_ended
 from clusters.models import Cluster, Operation
 from clusters.operations import approvals, notify_once, repeating, services, undoing
+from clusters.operations.storing import Refused, Wanted, by_token, store_each
 
-IN_ONE_TRANSACTION = 25
+IN_ONE_TRANSACTION = 50
 """Other writers wait meanwhile."""
 
 
@@ -57,9 +58,7 @@ def request_cleared(
     refused = list[CommandRequest]()
     for first in range(0, len(requests), IN_ONE_TRANSACTION):
         with storing_together(cluster):
-            some = requests[first : first + IN_ONE_TRANSACTION]
-            refusals = [_request_one(cluster, request, user, reason, batch) for request in some]
-        refused += [replace(request, refusal=why) for request, why in zip(some, refusals, strict=True) if why]
+            refused += _request_some(cluster, requests[first : first + IN_ONE_TRANSACTION], user, reason, batch)
     return _refused_by_token(cluster, refused, user, reason, batch)
 
 
@@ -71,17 +70,18 @@ def storing_together(cluster: Cluster) -> Iterator[None]:
         yield
 
 
-def _request_one(cluster: Cluster, request: CommandRequest, user: User, reason: str, batch: str) -> Message:
-    """Return why it is refused, or NOTHING. A repeated request succeeds, although its operation is in progress."""
-    try:
-        if not request.refusal:
-            command, token, if_safe = request.command, request.token, request.only_if_safe
-            services.request(cluster, command, user, reason, token, batch, is_cleared=True, only_if_safe=if_safe)
-        elif not _exists(cluster, request):
-            raise services.Refused(request.refusal)
-    except services.Refused as refusal:
-        return refusal.message
-    return NOTHING
+def _request_some(
+    cluster: Cluster, requests: Sequence[CommandRequest], user: User, reason: str, batch: str
+) -> Iterator[CommandRequest]:
+    """Yield those that are refused. A repeated request succeeds, although its operation is in progress."""
+    if wanted := [Wanted(one.token, one.command, only_if_safe=one.only_if_safe) for one in requests if not one.refusal]:
+        permissions.require_any_action(user, cluster)
+    results = store_each(cluster, wanted, user, reason, batch)
+    results |= by_token(cluster, (one.token for one in requests if one.refusal))
+    for request in requests:
+        result = results.get(request.token) or Refused(request.refusal)
+        if isinstance(result, Refused):
+            yield replace(request, refusal=result.message)
 
 
 def reuses_a_token(cluster: Cluster, requests: Sequence[CommandRequest]) -> bool:
@@ -143,8 +143,8 @@ def _refused_by_token(
     refusals = _refusals(cluster, refused, user, reason, batch, timezone.now())
     if refusals and batch:
         refusals = _store(cluster, refusals, batch)
-    by_token = {refusal.token: refusal for refusal in refusals}
-    return {request.token: by_token[_token(request)] for request in refused}
+    stored = {refusal.token: refusal for refusal in refusals}
+    return {request.token: stored[_token(request)] for request in refused}
 
 
 def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User) -> list[tuple[Operation, Message]]:
@@ -161,9 +161,9 @@ def undo(operations: Sequence[Operation], reasons: Mapping[str, str], user: User
     for operation in operations:
         try:
             if operation.key in denied:
-                raise services.Refused(denied[operation.key])
+                raise Refused(denied[operation.key])
             services.request_undo(operation, user, reasons[operation.key], now)
-        except services.Refused as refusal:
+        except Refused as refusal:
             refused.append((operation, refusal.message))
     if refused and len(operations) > 1:
         refusals = list[Operation]()
@@ -264,6 +264,5 @@ def _store(cluster: Cluster, refusals: Sequence[Operation], batch: str) -> list[
         for new in (refusal for refusal in refusals if refusal.key in keys):
             operation_ended.send(Operation, operation=new)
         transaction.on_commit(partial(notify.position_changed_from_thread, cluster.pk, number))
-    tokens = {refusal.token for refusal in refusals}
-    stored = Operation.objects.filter(cluster=cluster, batch=batch, status=Status.REFUSED).order_by("pk")
-    return [operation for operation in stored.select_related("cluster") if operation.token in tokens]
+    stored = Operation.objects.filter(cluster=cluster, token__in={refusal.token for refusal in refusals})
+    return list(stored.filter(batch=batch, status=Status.REFUSED).order_by("pk").select_related("cluster"))

@@ -4,62 +4,42 @@ Each request is checked and stored in one transaction that locks the cluster's l
 interfere. The controller carries the operations out; a notification after the commit wakes it.
 """
 
-from collections.abc import Callable
 from datetime import datetime
 from uuid import uuid4
 
-from django.db import IntegrityError, transaction
+from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from clusters.access import copies, permissions
 from clusters.access.permissions import User
 from clusters.audit import recording
-from clusters.audit.origin import note_refusal
-from clusters.contract.backend import MAIN_SOURCE
 from clusters.domain import codec, protections
-from clusters.domain.actions.command_risks import immediate_risk, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.commands import CLUSTER, Command, PatchNode, RenameCluster, StartUpdating
-from clusters.domain.commands.proof import needing_proof
+from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.requests import undo
-from clusters.domain.requests.claims import SETTINGS, claims, is_shared
-from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
 from clusters.ledger import clocks, lease, ledger, snapshots
-from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.endings import end_operations
 from clusters.ledger.protections import with_stored
-from clusters.models import Claim, Cluster, Ledger, Operation, Source
-from clusters.operations import admitting, approvals, notify_once, repeating, undoing
-from clusters.operations.superseding import end_superseded, find_superseded
+from clusters.models import Claim, Cluster, Ledger, Operation
+from clusters.operations import approvals, notify_once, repeating, undoing
+from clusters.operations.availability import (
+    UPDATING_REFUSALS,
+    against_updating,
+    connection_error,
+    unavailable_reason,
+    unfinished_updates,
+)
+from clusters.operations.storing import Busy, Refused, Wanted, expected_refusal, name_of, store_each
 
-UPDATING_REFUSALS: Rows[Callable[[Cluster], Message]] = Rows()
-"""Functions that return why Cluster-Aware Updating must not start on a cluster now, or NOTHING."""
-
-
-class Refused(Exception):
-    """The request cannot be accepted now. The message says why. The audit log gets it, also if this is caught."""
-
-    def __init__(self, message: Message) -> None:
-        super().__init__(message.code)
-        self.message = message
-        note_refusal(message)
-
-
-class Busy(Refused):
-    """Another open operation uses one of the objects. The message names it."""
-
-    def __init__(self, other: Operation, key: Key) -> None:
-        action = other.action
-        subject = other.subject_name
-        user = other.requested_by_name
-        super().__init__(say("operation-in-progress", action=action, subject=subject, by=user, object=key.id))
-        self.other = other
+__all__ = (
+    "UPDATING_REFUSALS", "Busy", "Refused", "add_cluster", "against_updating", "cancel", "connection_error",
+    "expected_refusal", "name_of", "record", "remove_cluster", "repeat", "request", "request_undo",
+    "require_unprotected", "reset_events", "store", "unavailable_reason", "unfinished_updates",
+)  # fmt: skip
 
 
 def request(
@@ -81,41 +61,14 @@ def request(
     """
     permissions.require_any_action(user, cluster)
     token = token or uuid4().hex
-    # Before all checks: otherwise a second click would be refused because of the operation that the first one created.
-    if existing := _find_request(cluster, token):
-        return existing
-    if not is_cleared and approvals.is_needed_for(cluster, [command]):
+    if not is_cleared and approvals.is_needed_for(cluster, [command]) and not _find_request(cluster, token):
         state = snapshots.current(cluster.pk).state
         permissions.require_command(user, cluster, command, state)
         if refusal := expected_refusal(cluster, command, state):
             raise Refused(refusal)
         proposal = approvals.of_commands({token: command}, batch, state, only_if_safe=only_if_safe)
         raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
-    try:
-        with transaction.atomic():
-            return store(cluster, command, user, reason, token, batch, accepted, only_if_safe)
-    except (IntegrityError, Busy):
-        # The same click may have arrived twice at the same time.
-        existing = _find_request(cluster, token)
-        if existing is None:
-            raise
-        return existing
-
-
-def expected_refusal(cluster: Cluster, command: Command, state: State) -> Message:
-    """Return why `request` would refuse the command in this state, or NOTHING. Nothing is stored."""
-    if refusal := _against_admission(cluster, command, state):
-        return refusal
-    if isinstance(command, StartUpdating) and (refusal := against_updating(cluster)):
-        return refusal
-    if isinstance(command, RenameCluster) and (refusal := name_in_use(command.new_name, cluster.pk)):
-        return refusal
-    claimed = claims(command, state)
-    superseded = find_superseded(cluster, command)
-    for key, other in _claimed_by_others(cluster, claimed):
-        if other != superseded and not is_shared(key, command, other.action, other.subject):
-            return Busy(other, key).message
-    return NOTHING
+    return store(cluster, command, user, reason, token, batch, accepted, only_if_safe)
 
 
 def record(cluster: Cluster, subject: Key, action: str, user: User, *, has_ended: bool = True) -> None:
@@ -141,7 +94,7 @@ def record(cluster: Cluster, subject: Key, action: str, user: User, *, has_ended
             token=uuid4().hex,
             seq=number,
         )
-        _notify_after_commit(cluster.pk, number)
+        notify_once.after_commit(cluster.pk, number)
 
 
 def reset_events(cluster: Cluster, user: User, now: datetime) -> None:
@@ -167,7 +120,7 @@ def cancel(operation: Operation, user: User) -> None:
         recording.record(AuditEvent.CANCEL_REQUESTED, user, operation.subject_name, operation.cluster, **named)
         if not open_.filter(cluster__enabled=True).exists():
             _end_queued(open_)
-        _notify_after_commit(operation.cluster_id, number)
+        notify_once.after_commit(operation.cluster_id, number)
 
 
 def request_undo(operation: Operation, user: User, reason: str, now: datetime) -> Operation:
@@ -204,7 +157,7 @@ def add_cluster(slug: str, name: str, backend: str, options: dict[str, object] |
     with transaction.atomic():
         cluster = Cluster.objects.create(slug=slug, name=name, backend=backend, options=options or {}, **fields)
         ledger.create(cluster)
-        _notify_after_commit(cluster.pk, 0)
+        notify_once.after_commit(cluster.pk, 0)
     return cluster
 
 
@@ -218,7 +171,7 @@ def remove_cluster(cluster: Cluster, *, is_approved: bool = False) -> None:
         require_unprotected(cluster)
         if not is_approved and approvals.is_needed(cluster, Risk.DESTROYS):
             raise Refused(say("approval-for-removal"))
-        _notify_after_commit(cluster.pk, 0)
+        notify_once.after_commit(cluster.pk, 0)
         transaction.on_commit(snapshots.forget_removed)
         copies.withdraw_ineffective(cluster)
         copies.pass_on_copies(cluster)
@@ -259,66 +212,11 @@ def store(
     accepted: Risk,
     only_if_safe: bool,
 ) -> Operation:
-    """Call this in a transaction. If `by` is an operation, the command cleans up after it, and needs no rights."""
-    # Before a new number is taken: if this transaction is rolled back, another commit gets the same number, and a
-    # snapshot cached under it would lack that commit.
-    state = snapshots.current(cluster.pk).state
-    if not isinstance(by, Operation):
-        permissions.require_command(by, cluster, command, state)
-    if refusal := _against_admission(cluster, command, state):
-        raise Refused(refusal)
-    number = ledger.next_seq(cluster.pk)
-    _check_under_lock(cluster, command, state)
-    claimed = claims(command, state)
-    if superseded := find_superseded(cluster, command):
-        end_superseded(superseded, command, number)
-    _require_no_conflict(cluster, claimed, command, batch)
-    subject = command.subject
-    operation = Operation.objects.create(
-        key=f"{cluster.key_prefix}{uuid4().hex}",
-        cluster=cluster,
-        subject_kind=subject.kind,
-        subject=subject.id,
-        # Both names are stored as text, so that the record stays readable when object and user are deleted.
-        subject_name=name_of(state, subject),
-        action=command.name,
-        command=codec.encode(needing_proof(command) if only_if_safe else command),
-        # From the present state, because the command replaces the values that undo restores.
-        undo=codec.encode(undo.undo_command(command, state)),
-        accepted_risk=max(accepted, risk_of(command, state)),
-        accepted_immediate_risk=max(accepted, immediate_risk(command, state)),
-        only_if_safe=only_if_safe,
-        reason=reason[:500],
-        message={},
-        requested_by_id=by.requested_by_id if isinstance(by, Operation) else by.pk,
-        requested_by_name=by.requested_by_name if isinstance(by, Operation) else by.get_username(),
-        token_name=by.token_name if isinstance(by, Operation) else permissions.token_name(by),
-        requested_at=timezone.now(),
-        token=token,
-        batch=batch,
-        seq=number,
-    )
-    rows = (Claim(operation=operation, cluster=cluster, kind=key.kind, key=key.id) for key in sorted(claimed))
-    Claim.objects.bulk_create(rows)
-    _notify_after_commit(cluster.pk, number)
-    return operation
-
-
-def _check_under_lock(cluster: Cluster, command: Command, state: State) -> None:
-    """Raise Refused for what another request may have changed since the state was read."""
-    if isinstance(command, StartUpdating) and (refusal := against_updating(cluster)):
-        raise Refused(refusal)
-    if isinstance(command, RenameCluster) and (refusal := name_in_use(command.new_name, cluster.pk)):
-        raise Refused(refusal)
-    if type(command) in protections.LOSSES and (
-        refusal := protections.refusal(with_stored(cluster.pk, state), command)
-    ):
-        raise Refused(refusal)
-
-
-def _against_admission(cluster: Cluster, command: Command, state: State) -> Message:
-    needs_response = not admitting.context_of(state).refusals.is_exempt(type(command))
-    return unavailable_reason(cluster, needs_response=needs_response) or admitting.refusal(cluster, command, state)
+    """If `by` is an operation, the command cleans up after it, and needs no rights. Raises Denied, Refused, Busy."""
+    result = store_each(cluster, [Wanted(token, command, accepted, only_if_safe)], by, reason, batch)[token]
+    if isinstance(result, Refused):
+        raise result
+    return result
 
 
 def _end_queued(open_: QuerySet[Operation]) -> None:
@@ -332,59 +230,3 @@ def _end_queued(open_: QuerySet[Operation]) -> None:
         message = codec.encode(say("cancelled-before-start"))
         end_operations(open_, status=Status.CANCELLED, message=message, ended_at=timezone.now())
         Claim.objects.filter(operation=row).delete()
-
-
-def unavailable_reason(cluster: Cluster, *, needs_response: bool = True) -> Message:
-    """Return why the cluster cannot carry out commands now, or NOTHING.
-
-    Such commands are refused: carried out hours later, when the cluster responds again, users would not expect them.
-    """
-    if not Cluster.objects.filter(pk=cluster.pk, enabled=True).exists():
-        return say("cluster-disabled")
-    return connection_error(cluster) if needs_response else NOTHING
-
-
-def against_updating(cluster: Cluster) -> Message:
-    """Return that Cluster-Aware Updating must wait for the console's own patching run, or NOTHING."""
-    refusals = (refusal(cluster) for refusal in UPDATING_REFUSALS)
-    return next(filter(None, refusals), NOTHING) or unfinished_updates(cluster)
-
-
-def unfinished_updates(cluster: Cluster) -> Message:
-    """Return that a node is still being patched, or NOTHING. Its operation continues after *End the run now*."""
-    is_open = Operation.objects.filter(cluster=cluster, action=PatchNode.name, status__in=list(OPEN)).exists()
-    return say("patching-node-still-installs") if is_open else NOTHING
-
-
-def connection_error(cluster: Cluster) -> Message:
-    """Return why the cluster did not respond to the last observation, or NOTHING."""
-    failing = Source.objects.filter(cluster=cluster, name=MAIN_SOURCE, failing_since__isnull=False).first()
-    return codec.decode(failing.error) if failing else NOTHING
-
-
-def _require_no_conflict(cluster: Cluster, claimed: frozenset[Key], command: Command, batch: str) -> None:
-    """Raise Busy if an open operation uses one of the objects. The lock on the ledger row prevents new claims.
-
-    Changes of settings in the same request do not conflict. Each has its own claims, so that the object stays reserved
-    until the last of them has ended, in whatever order they end. The same command twice for one object does conflict.
-    """
-    for key, other in _claimed_by_others(cluster, claimed):
-        is_part = batch and other.batch == batch and {command.name, other.action} <= SETTINGS
-        is_twice = other.action == command.name and Key(other.subject_kind, other.subject) == command.subject
-        if (is_twice or not is_part) and not is_shared(key, command, other.action, other.subject):
-            raise Busy(other, key)
-
-
-def _claimed_by_others(cluster: Cluster, keys: frozenset[Key]) -> list[tuple[Key, Operation]]:
-    rows = Claim.objects.filter(cluster=cluster, key__in={key.id for key in keys}).select_related("operation")
-    return [(key, row.operation) for row in rows.order_by("pk") if (key := Key(row.kind, row.key)) in keys]
-
-
-def name_of(state: State, key: Key) -> str:
-    """Return the name of an object as operations store it."""
-    item = state.get(key)
-    return (item.name if item else key.id)[:255]
-
-
-def _notify_after_commit(cluster_id: int, number: int) -> None:
-    notify_once.after_commit(cluster_id, number)

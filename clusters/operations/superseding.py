@@ -17,11 +17,13 @@ def find_superseded(cluster: Cluster, command: Command) -> Operation | None:
 
     A queued operation does not end: the controller would still start it.
     """
+    if not isinstance(command, ResumeNode) and command.name not in SUPERSEDED:
+        return None
     begun = Operation.objects.filter(cluster=cluster, status__in=list(OPEN - {Status.QUEUED}))
     if isinstance(command, ResumeNode):
         return begun.filter(action=PauseNode.name, command__drain=True, subject=command.node).first()
     on_subject = begun.filter(subject_kind=command.subject.kind, subject=command.subject.id)
-    return on_subject.filter(action__in=SUPERSEDED.get(command.name, ())).first()
+    return on_subject.filter(action__in=SUPERSEDED[command.name]).first()
 
 
 def end_superseded(superseded: Operation, by: Command, number: int) -> None:
