@@ -10,7 +10,8 @@ from collections.abc import Sequence, Set
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from functools import partial
+from operator import attrgetter
+from typing import Any
 from uuid import uuid4
 
 from django.db import transaction
@@ -57,7 +58,9 @@ WITHOUT_CONTROLLER: Members[str] = Members()
 
 MAX_CLOCK_DEVIATION = timedelta(seconds=5)  # wall time; a slow observation alone stays below this
 KEYS_PER_STATEMENT = 500  # some builds of SQLite accept only 999 values in a statement
+CONTROLLER_COLUMNS = ("status", "progress", "message", "deadline", "submitted_at", "cancel_sent_at", "cancellable")
 
+_columns_of = attrgetter(*CONTROLLER_COLUMNS)
 _seq = Prepared(lambda cluster: Ledger.objects.filter(cluster_id=cluster).values_list("seq"))
 _open = Prepared(lambda cluster: Operation.objects.filter(cluster_id=cluster, status__in=list(OPEN)).order_by("id"))
 
@@ -351,8 +354,7 @@ def _write(
     lasting = [change for change in content.changes if not is_volatile(change)]
     history.save_changes(cluster_id, number, at, now, lasting)
     change_counts.count_commit(cluster_id, number, at, _kept(lasting), content.transitions)
-    for operation in content.updated:
-        _write_operation(number, operation, now)
+    _write_operations(number, content.updated, now)
     history.save_transitions(cluster_id, number, now, content.transitions)
     history.save_causes(cluster_id, content.explained)
     history.save_events(cluster_id, number, content.events)
@@ -376,23 +378,22 @@ def _write_rows(cluster_id: int, number: int, kind: str, changes: Sequence[ItemC
         objects.filter(cluster_id=cluster_id, key__in=batch).update(gone=True, seq=number)
 
 
-def _write_operation(number: int, operation: operations.Operation, now: datetime) -> None:
-    """Write the columns that belong to the controller, unless a request has ended the operation meanwhile. Requests
-    write `cancel_requested`."""
-    ended = operation.status not in OPEN
-    rows = Operation.objects.filter(key=operation.key, status__in=list(OPEN))
-    write = partial(end_operations, rows) if ended else rows.update
-    write(
-        status=operation.status,
-        progress=operation.progress,
-        message=codec.encode(operation.message),
-        deadline=operation.deadline,
-        submitted_at=operation.submitted_at,
-        cancel_sent_at=operation.cancel_sent_at,
-        cancellable=operation.cancellable,
-        ended_at=now if ended else None,
-        seq=number,
-    )
-    # In the same transaction, so that an ended operation never blocks others.
-    if ended:
-        Claim.objects.filter(operation__key=operation.key).delete()
+def _write_operations(number: int, updated: Sequence[operations.Operation], now: datetime) -> None:
+    """Write the columns that belong to the controller, unless a request has ended an operation meanwhile. Requests
+    write `cancel_requested`. The operations of a bulk edit mostly get the same values, and so share a statement."""
+    keys = defaultdict[tuple[object, ...], list[str]](list)
+    for operation in updated:
+        keys[_columns_of(operation)].append(operation.key)
+    for values, same in keys.items():
+        columns: dict[str, Any] = dict(zip(CONTROLLER_COLUMNS, values, strict=True))
+        has_ended = columns["status"] not in OPEN
+        columns |= {"message": codec.encode(columns["message"]), "ended_at": now if has_ended else None, "seq": number}
+        for start in range(0, len(same), KEYS_PER_STATEMENT):
+            batch = same[start : start + KEYS_PER_STATEMENT]
+            rows = Operation.objects.filter(key__in=batch, status__in=list(OPEN))
+            if has_ended:
+                end_operations(rows.order_by("pk"), **columns)
+                # In the same transaction, so that an ended operation never blocks others.
+                Claim.objects.filter(operation__key__in=batch).delete()
+            else:
+                rows.update(**columns)
