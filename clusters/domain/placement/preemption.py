@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
+from itertools import takewhile
 
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Role
@@ -40,34 +41,43 @@ def preempt(
     for other in roles:
         if other.owner not in exclude:
             hosted[other.owner].append(other)
-    return preempt_among(role, hosted, capacity, never_from, may_from)
+    ordered = {node: in_order_of_preemption(others) for node, others in hosted.items()}
+    return preempt_among(role, ordered, capacity, never_from, may_from)
 
 
 def preempt_among(
     role: Role, hosted: Mapping[str, Iterable[Role]], capacity: Capacity, never_from: int, may_from: int
 ) -> Preemption | None:
-    """Return the same for the roles of each node, whatever their field `owner` says."""
+    """Return the same for the roles of each node, whatever their field `owner` says.
+
+    The roles must be `in_order_of_preemption`. Only as many are read as are needed.
+    """
     if role.priority < may_from:
         return None
     # Never for a role of the same priority, or both would take turns.
     limit = min(role.priority, never_from)
     preemptions = []
     for node in capacity.nodes:
-        lower = [other for other in hosted.get(node.id, ()) if other.priority < limit and other.state not in INACTIVE]
         # A node with another reason would refuse the role even with enough memory.
-        if not lower or refusal(role, node.id, capacity).code != "not-enough-memory":
+        if node.id not in hosted or refusal(role, node.id, capacity).code != "not-enough-memory":
             continue
         missing_mb = role.known_memory_mb - capacity.free_for(role, node)
-        victims = _victims(lower, missing_mb)
+        lower = takewhile(lambda other: other.priority < limit, hosted[node.id])
+        victims = _victims((other for other in lower if other.state not in INACTIVE), missing_mb)
         if victims:
             preemptions.append(Preemption(node.id, victims))
     return min(preemptions, key=_cost, default=None)
 
 
-def _victims(candidates: list[Role], missing_mb: int) -> tuple[Role, ...]:
-    """Return the roles to take offline, lowest priority first, then largest. Empty if all together are not enough."""
+def in_order_of_preemption(roles: Iterable[Role]) -> list[Role]:
+    """Return the roles with the lowest priority first, and among these the largest."""
+    return sorted(roles, key=lambda role: (role.priority, -role.known_memory_mb, role.id))
+
+
+def _victims(candidates: Iterable[Role], missing_mb: int) -> tuple[Role, ...]:
+    """Return the first roles that free so much memory. Empty if all together are not enough."""
     chosen = []
-    for other in sorted(candidates, key=lambda other: (other.priority, -other.known_memory_mb, other.id)):
+    for other in candidates:
         if missing_mb <= 0:
             break
         chosen.append(other)

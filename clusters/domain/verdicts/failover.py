@@ -11,7 +11,12 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
-from clusters.domain.placement.preemption import MAY_PREEMPT_FROM, NEVER_PREEMPTED_FROM, preempt_among
+from clusters.domain.placement.preemption import (
+    MAY_PREEMPT_FROM,
+    NEVER_PREEMPTED_FROM,
+    in_order_of_preemption,
+    preempt_among,
+)
 from clusters.domain.placement.recovery import by_priority, starts_by_itself
 from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain
 from clusters.domain.state import State
@@ -60,6 +65,7 @@ class Failover:
                 self.unmonitored[role.owner].append(role)
             else:
                 self._offline[role.owner].append(role)
+        self._sorted: dict[str, tuple[list[Role], list[Role]]] = {}
         self._lowest_priority = min((role.priority for roles in self.hosted.values() for role in roles), default=0)
 
     def copy(self) -> "Failover":
@@ -182,20 +188,20 @@ class Failover:
         if not (version and version.priorities) or role.priority <= self._lowest_priority:
             return "", ()
         properties = self.state.cluster.properties
-        running = {
-            node.id: [
-                other
-                for other in self.hosted[node.id]
-                if other.priority < role.priority and (not other.target or other.id in self.moved)
-            ]
-            for node in self.capacity.accepting_nodes
-        }
+        running = {node.id: self._preemptible(node.id) for node in self.capacity.accepting_nodes}
         never_from = number(properties, "MinimumNeverPreemptPriority", NEVER_PREEMPTED_FROM)
         may_from = number(properties, "MinimumPreemptorPriority", MAY_PREEMPT_FROM)
         if not (found := preempt_among(role, running, self.capacity, never_from, may_from)):
             return "", ()
         node = found.node
         return node, tuple(one if one.owner == node else replace(one, owner=node, target="") for one in found.victims)
+
+    def _preemptible(self, node: str) -> Iterator[Role]:
+        """Yield the roles that are not moving. They are sorted again only after the roles of the node have changed."""
+        hosted = self.hosted[node]
+        if self._sorted.get(node, (None,))[0] != hosted:
+            self._sorted[node] = list(hosted), in_order_of_preemption(hosted)
+        yield from (role for role in self._sorted[node][1] if not role.target or role.id in self.moved)
 
     def _place(self, role: Role, target: str, findings: _Findings, way: Way = Way.STARTS) -> None:
         doubts = choice.doubts(role, target, self.capacity, way)
