@@ -36,9 +36,10 @@ def measure(options: Namespace, checkout: Path) -> Figures:
         visitor = Visitor(server)
         visitor.get(MACHINES), visitor.get(ROLES)
         _, listed = _timed(partial(visitor.get, MACHINES))
-        selection = {"action": "change-settings", "select_across": "1", "_selected_action": "1"}
+        action, wishes = ("move", {"way": "live-migrate"}) if options.migrate else ("change-settings", MORE_MEMORY)
+        selection = {"action": action, "select_across": "1", "_selected_action": "1"}
         form, opened = _timed(partial(visitor.post, MACHINES, **selection))
-        preview, previewed = _timed(partial(visitor.post, MACHINES, **_fields(form), **MORE_MEMORY, preview="1"))
+        preview, previewed = _timed(partial(visitor.post, MACHINES, **_fields(form), **wishes, preview="1"))
         confirmation = {**_fields(preview), "confirm": "1", "ask-reason": "benchmark"}
         ticks = re.findall(r'name="accept" value="(\w+)"', preview)
         _, confirmed = _timed(partial(visitor.post, MACHINES, **confirmation, accept=ticks))
@@ -82,6 +83,7 @@ def main() -> None:
     parser = arguments(str(__doc__))
     parser.add_argument("--machines", type=int, default=8000)
     parser.add_argument("--clusters", type=int, default=5)
+    parser.add_argument("--migrate", action="store_true", help="live migrate them instead")
     options = parser.parse_args()
     name = f"{options.machines:,} machines in {options.clusters} clusters"
     report(name, options, partial(measure, options), TARGETS)

@@ -117,13 +117,13 @@ class ByVolume(_Listed):
 
 
 class ByEdit(admin.SimpleListFilter):
-    """The roles of a bulk edit that are in one stage. Only the result of the edit leads here."""
+    """The roles of a bulk edit that are in one stage. Only the pages of the edit lead here."""
 
     title = lazy("bulk edit")
     parameter_name = "edit"
 
     def lookups(self, request: HttpRequest, model_admin: Any) -> list[tuple[str, str]]:
-        return [(wanted, _("From its result"))] if (wanted := self.value()) else []
+        return [(wanted, _("From its preview or result"))] if (wanted := self.value()) else []
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
         if not (wanted := self.value()):

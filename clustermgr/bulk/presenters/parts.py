@@ -10,7 +10,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.lines import Line, Origin
-from clustermgr.bulk.domain.outcomes import Outcome
+from clustermgr.bulk.domain.outcomes import Outcome, Stage
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.services import edits
@@ -75,6 +75,11 @@ def group_of(names: Sequence[str], key: str, **query: object) -> Group:
 
 def address(key: str, page: str = "page") -> str:
     return reverse(f"admin:bulk_{page}", args=[key])
+
+
+def address_in_list(row: BulkEdit, stage: Stage) -> str:
+    """Return the address of the list that has only the roles in this stage, ready for another action."""
+    return f"{reverse(LISTS[row.kind])}?edit={row.key}-{stage}"
 
 
 def summary(part: Part) -> str:

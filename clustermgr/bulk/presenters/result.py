@@ -22,7 +22,7 @@ from clustermgr.bulk.domain.outcomes import (
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import margin_text
-from clustermgr.bulk.presenters.parts import LISTS, Part, address, summary
+from clustermgr.bulk.presenters.parts import Part, address, address_in_list, summary
 from clustermgr.bulk.presenters.preview import Reason, reasons
 from clustermgr.bulk.services import edits
 from clusters.access import permissions
@@ -121,7 +121,7 @@ class Result:
 
     def sections(self) -> Iterator[Section]:
         for stage in (stage for stage in EXPLAINED if self.counts.by_stage[stage]):
-            select = f"{reverse(LISTS[self.row.kind])}?edit={self.row.key}-{stage}"
+            select = address_in_list(self.row, stage)
             yield Section(stage_mark(stage), self.counts.by_stage[stage], reasons(self._parts, stage), select)
 
     def clusters(self) -> Iterator[tuple[str, Counts, str, bool]]:

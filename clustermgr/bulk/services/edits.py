@@ -28,7 +28,9 @@ from clustermgr.bulk.services.checks import Checks
 from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.audit import origin
+from clusters.audit.recording import record
 from clusters.domain import codec
+from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import say
 from clusters.ledger import snapshots
 from clusters.models import Cluster
@@ -117,12 +119,16 @@ def may_stop(user: User, part: BulkEdit) -> bool:
     return part.requested_by_id == user.pk or permissions.audience(user).may_operate(part.cluster_id)
 
 
+@transaction.atomic
 def stop(parts: Sequence[BulkEdit], user: User) -> None:
     """Send no further line, and let the worker cancel the operations that have not started. Raises Denied."""
-    if not (own := [part.pk for part in parts if may_stop(user, part)]):
+    if not (own := [part for part in parts if may_stop(user, part)]):
         permissions.require_operator(user, parts[0].cluster)
     reason = codec.encode(say("bulk-stopped", user=user.get_username()))
-    BulkEdit.objects.filter(pk__in=own, idle_since=None, stopped_by=None).update(stopped_by=user.pk, stop_reason=reason)
+    for part in own:
+        row = BulkEdit.objects.filter(pk=part.pk, idle_since=None, stopped_by=None)
+        if row.update(stopped_by=user.pk, stop_reason=reason):
+            record(AuditEvent.RUN_DECIDED, user, f"bulk edit {part.key}", part.cluster, decision="cancel")
 
 
 def to_try_again(part: BulkEdit) -> list[Selected]:

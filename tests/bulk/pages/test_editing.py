@@ -1,18 +1,23 @@
 """From the form through the preview to the result, and back with an undo."""
 
+import re
 from datetime import timedelta
 
 import pytest
 from django.contrib.auth.models import Permission, User
 
 from clustermgr.bulk.models import BulkEdit
+from clustermgr.bulk.services import sending
 from clustermgr.bulk.services.following import end_after_restore
 from clustermgr.bulk.worker import BulkWorker
 from clusters.domain.commands import SetRole
 from clusters.domain.items import Role
-from clusters.models import Approval, ApprovalRule, Grant, Operation
+from clusters.models import Approval, ApprovalRule, Copy, Grant, Operation
+from clusters.models.cluster import COPY_SAMPLE
 from clusters.operations import services
+from tests.auditlog.stored import new_entries
 from tests.bulk.office import MACHINES, ROLES, hidden_fields, text_of
+from tests.clusters.pages.limits.people import Given, give
 from vms.domain.commands import SetMachine
 from vms.domain.items import OfflineAction, Power
 from vms.models import VirtualMachine as StoredMachine
@@ -99,6 +104,8 @@ def test_the_room_of_a_node_is_judged_for_all_changes_together(office):
     preview = office.preview("VM-0001", "VM-0002", memory_mb=("increase", str(most)))
     assert BulkEdit.objects.get(cluster=single.cluster).counts == {"waiting": 1, "refused": 1}
     assert "has too little free memory for all these changes" in text_of(preview)
+    listed = office.client.get(re.search(r'href="([^"]+-refused)"', preview.text)[1]).context["cl"].result_list
+    assert [(row.cluster.name, row.name) for row in listed][-1] == ("B", "VM-0002")
 
 
 def test_a_cluster_that_could_no_longer_lose_a_node_must_be_accepted(office):
@@ -162,8 +169,9 @@ def test_a_cluster_can_be_left_out(office):
 
 
 @pytest.fixture
-def halfway(office):
+def halfway(office, monkeypatch):
     """The first 25 of 34 lines are sent."""
+    monkeypatch.setattr(sending, "IN_ONE_TRANSACTION", 25)
     office.add("B", machines=30)
     result = office.confirm(office.preview(notes=("set", "ours")))
     office.worker.step()
@@ -187,7 +195,9 @@ def test_nothing_more_is_sent_after_a_long_interruption(office, halfway):
 
 
 def test_what_waits_can_be_stopped(office, halfway):
-    office.press(halfway, "stop")
+    with new_entries() as entries:
+        office.press(halfway, "stop")
+    assert {(entry.event, entry.person) for entry in entries} == {("run-decided", "root")}
     office.worker.step()
     office.work()
     assert (Operation.objects.count(), office.machine("VM-0030", "B").notes) == (29, "")
@@ -246,6 +256,33 @@ def test_readers_see_only_the_results_of_their_clusters_and_change_nothing(offic
     assert office.client.get(unconfirmed.request["PATH_INFO"]).status_code == 404
     assert office.press(result, "stop").status_code == 403
     assert "Nothing would change." in text_of(office.confirm(office.press(result, "undo")))
+
+
+def test_a_limited_permission_covers_only_its_machines_and_cannot_be_widened_with_tags(office):
+    change(office, "VM-0001", tags="web")
+    user = User.objects.create_user("web", is_staff=True)
+    user.user_permissions.set(Permission.objects.filter(codename__startswith="view_"))
+    give(user, Given("tag", "web", "operate-machines", cluster="a"))
+    before = office.memory()
+    office.client.force_login(user)
+    office.apply(office.preview(memory_mb=MORE))
+    assert office.memory() == before | {("A", "VM-0001"): before["A", "VM-0001"] + 4}
+    assert 'name="confirm"' not in office.preview("VM-0002", tags=("add", "web")).text
+
+
+def test_a_copy_is_changed_only_under_its_own_filter_and_is_marked(office):
+    original = office.clusters["A"].cluster
+    copy = office.add("B").cluster
+    copy.options["sample"] = COPY_SAMPLE
+    copy.save()
+    Copy.objects.create(cluster=copy, original=original, original_name="A", taken_at=office.now)
+    ids = list(StoredMachine.objects.filter(cluster=copy).values_list("pk", flat=True))
+    chosen = {"action": "save", "_selected_action": ids, "index": "0"}
+    assert 'name="confirm"' not in office.client.post(MACHINES, chosen, follow=True).text
+    preview = office.client.post(f"{MACHINES}?cluster__id__exact={copy.pk}", chosen, follow=True)
+    assert "B (copy)" in text_of(preview)
+    assert "Done: 4 of 4" in text_of(office.apply(preview))
+    assert (office.machine("VM-0001", "B").power, office.machine("VM-0001").power) == (Power.SAVED, Power.RUNNING)
 
 
 def test_the_form_shows_the_present_values_and_the_preview_leaves_out_what_is_set_already(office):
