@@ -95,6 +95,7 @@ MIDDLEWARE = [
     "clustermgr.server.middleware.api.serve_api",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.locale.LocaleMiddleware",
+    "clustermgr.server.middleware.time_zone.use_browser_zone",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from clustermgr.rehearsals.services import copies
 from clusters.domain.times.moments import parse_moment
 from clusters.forms.host_addresses import parse_name
+from clusters.forms.time_zones import is_zone
 from clusters.models import Cluster
 from clusters.operations.services import Refused
 from clusters.presenters.words.sentences import sentence
@@ -37,7 +38,7 @@ class CopyName(forms.CharField):
 
 
 class ChoicesForm(forms.Form):
-    """The moment and the names of a copy. A moment without an offset is in the time zone of the cluster."""
+    """The moment and the names of a copy. A moment without an offset is in `zone`, or else in that of the cluster."""
 
     state = forms.CharField(required=False)
     moment = forms.CharField(required=False, max_length=64)
@@ -46,7 +47,7 @@ class ChoicesForm(forms.Form):
 
     def __init__(self, original: Cluster, data: Mapping[str, Any]) -> None:
         super().__init__(data)
-        self._zone = ZoneInfo(original.time_zone)
+        self._zone = ZoneInfo(data["zone"] if is_zone(data.get("zone", "")) else original.time_zone)
 
     def clean_moment(self) -> datetime | None:
         """Return None for the present."""

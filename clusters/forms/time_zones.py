@@ -15,6 +15,16 @@ def zones() -> tuple[str, ...]:
     return (UTC, *sorted(name for name in available_timezones() if name.partition("/")[0] in places))
 
 
+def is_zone(name: str) -> bool:
+    """Return whether a zone has this name. Browsers still report some old names."""
+    return name in _all_names()
+
+
+@cache
+def _all_names() -> frozenset[str]:
+    return frozenset(available_timezones())
+
+
 def zones_with(present: str) -> tuple[str, ...]:
     """Return the zones and the present one of a cluster, because the administration accepts more of them."""
     return tuple(dict.fromkeys((*zones(), present)))

@@ -16,11 +16,12 @@ from django.utils.translation import gettext as _
 
 from clusters.live.fragment_cache import render_cached
 from clusters.presenters.moment_addresses import record_address
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.states import StateMark
 
 register = template.Library()
 
-_AGES = ("age", "wall-age", "left")
+_AGES = ("age", "brief", "wall-age", "left")
 
 MAX_UNBROKEN = 24  # letters: more would not fit on a phone
 _ICON = '<svg class="icon" aria-hidden="true"><use href="#i-{}"/></svg>'
@@ -85,6 +86,9 @@ def moment_address(slug: str, at: datetime) -> str:
 def include_cached(path: str, name: str, value: Hashable) -> SafeString:
     """Render another template that depends only on this value. It is cached, so it is faster than an include."""
     return render_cached(path, name, value)
+
+
+register.filter(shown_zone)
 
 
 @register.filter

@@ -14,6 +14,7 @@ from clusters.presenters.as_command.texts import Call
 from clusters.presenters.incidents.listing import PERIODS, earlier_incidents_href, parse_filter, present_incidents
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.past_records import incident_then
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.moments import moment_text
 from clusters.views.acting.form_commands import (
@@ -50,7 +51,7 @@ def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
     stored = get_object_or_404(Incident, cluster=visit.cluster, pk=number)
     row = incident_then(visit.cluster, stored)
     if row is None:
-        words = {"number": number, "moment": moment_text(stored.began_at, visit.cluster.time_zone)}
+        words = {"number": number, "moment": moment_text(stored.began_at, shown_zone(visit.cluster))}
         link = _("Show that moment"), with_moment(request.path, stored.began_at)
         raise NotThen(_("Incident %(number)s began on %(moment)s") % words, "", link)
     details = present_incident(visit.cluster, row)

@@ -15,6 +15,7 @@ from clusters.domain.times.moments import PARAMETER, parse_moment, with_moment
 from clusters.ledger.past import states as past
 from clusters.models import Cluster
 from clusters.presenters.current_state import at_moment
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.moments import moment_text
 from clusters.views.moment_addresses import (
     OF_READINGS,
@@ -102,7 +103,7 @@ def _before_history(request: HttpRequest, cluster: Cluster) -> NotThen:
     first = past.first_moment(cluster.pk)
     if first is None:
         return NotThen(_("This cluster has no history yet"), _("The history begins when the cluster first responds."))
-    title = _("The history begins on %(moment)s") % {"moment": moment_text(first, cluster.time_zone)}
+    title = _("The history begins on %(moment)s") % {"moment": moment_text(first, shown_zone(cluster))}
     link = _("Show the first moment"), with_moment(request.get_full_path(), first)
     return NotThen(title, _("The console has no record of %(name)s before then.") % {"name": cluster.name}, link)
 

@@ -33,6 +33,7 @@ from clusters.operations.services import Refused
 from clusters.presenters.as_command.texts import Call, deleting_call, filled, no_confirmation_note
 from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.lists.summary import contact_of
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.form_commands import (
@@ -143,7 +144,7 @@ def _first_values(request: UserRequest, visit: Visit) -> dict[str, str]:
 
 
 def _local(visit: Visit, at: datetime | None) -> str:
-    return f"{at.astimezone(ZoneInfo(visit.cluster.time_zone)):%Y-%m-%dT%H:%M:%S}" if at else ""
+    return f"{at.astimezone(ZoneInfo(shown_zone(visit.cluster))):%Y-%m-%dT%H:%M:%S}" if at else ""
 
 
 def _add_error(form: ChoicesForm, refused: Refused) -> None:

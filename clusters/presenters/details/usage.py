@@ -21,6 +21,7 @@ from clusters.presenters.details import curves
 from clusters.presenters.details.lanes import Lane, lanes
 from clusters.presenters.details.readings import is_old, is_stopped, measured_item
 from clusters.presenters.details.usage_events import UsageEvent, events_of
+from clusters.presenters.person_zone import shown_zone
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +114,7 @@ def usage(cluster: Cluster, key: Key, now: datetime, period: str = "") -> Usage 
         periods=tuple(Choice(other, str(PERIODS[other].label), other == name) for other in PERIODS),
         lanes=shown,
         width=curves.WIDTH * (span.count - 1),
-        ticks=tuple(_ticks(start, length, chosen.distance, ZoneInfo(cluster.time_zone))),
+        ticks=tuple(_ticks(start, length, chosen.distance, ZoneInfo(shown_zone(cluster)))),
         show=chosen.show,
         markers=tuple(Marker(event, _place(event.at, start, span)) for event in events),
         at=found.at,
@@ -127,7 +128,7 @@ def _place(at: datetime, start: datetime, span: Span) -> float:
 
 
 def _ticks(start: datetime, length: timedelta, distance: timedelta, zone: ZoneInfo) -> Iterator[Tick]:
-    """Yield the round times of the axis, in the time zone of the cluster."""
+    """Yield the round times of the axis."""
     at = start.astimezone(zone).replace(hour=0, minute=0, second=0, microsecond=0)
     while at <= start + length:
         if at >= start:

@@ -14,6 +14,7 @@ from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.rows import Row
 from clusters.presenters.lists.specification import ListSpec
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.moments import short_time
 
 UNTIL = "until"
@@ -30,7 +31,7 @@ def with_until(cluster: Cluster, spec: ListSpec, rows: Sequence[Row], items: Map
     assert moment
     ends = ends_of_states(cluster.pk, moment.snapshot.seq, spec.kind, (items[row.id] for row in rows))
     page = reverse(KINDS[spec.kind].page, args=[cluster.slug]) + spec.url()
-    times = {at: short_time(at, moment.at, cluster.time_zone) for at in set(ends.values())}
+    times = {at: short_time(at, moment.at, shown_zone(cluster)) for at in set(ends.values())}
     cells = {at: Cell(text, UNTIL, href=with_moment(page, at)) for at, text in times.items()}
     return tuple(
         replace(row, cells=(*row.cells, cells[ends[row.id]] if row.id in ends else Cell(css=UNTIL))) for row in rows

@@ -11,6 +11,7 @@ from clusters.access import selectors
 from clusters.access.copies import may_know_original
 from clusters.access.permissions import Audience
 from clusters.models import Cluster, Copy
+from clusters.presenters.person_zone import shown_zone
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +47,7 @@ def origin_of(cluster: Cluster, audience: Audience) -> Origin | None:
     slug = original.slug if original and original.enabled and audience.may_read(original.pk) else ""
     name = copy.original_name if may_know_original(copy, audience) else ""
     return Origin(
-        name, slug, copy.taken_at.astimezone(ZoneInfo(cluster.time_zone)), copy.names_replaced, copy.file_name
+        name, slug, copy.taken_at.astimezone(ZoneInfo(shown_zone(cluster))), copy.names_replaced, copy.file_name
     )
 
 

@@ -13,6 +13,7 @@ from clusters.models import Change, Cluster
 from clusters.presenters.current_state import at_moment, state_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.moments import clock_text, moment_text
 from clusters.presenters.words.states import StateMark
 
@@ -60,8 +61,8 @@ def present_band(cluster: Cluster, moment: PastMoment) -> Band:
     is_recent = now - moment.at < timedelta(minutes=1)
     ago = _("%(time)s ago.") % {"time": timesince(moment.at, now, depth=1)}
     return Band(
-        moment_text(moment.at, cluster.time_zone),
-        clock_text(moment.at, cluster.time_zone),
+        moment_text(moment.at, shown_zone(cluster)),
+        clock_text(moment.at, shown_zone(cluster)),
         _("Less than a minute ago.") if is_recent else ago,
         present_state(cluster),
     )
@@ -84,11 +85,11 @@ def absence(cluster: Cluster, moment: PastMoment, key: Key) -> Absence | None:
     removal = before.last()
     last = before.filter(after__isnull=False).last()
     if removal and last and last.after:
-        words = {"name": last.after["name"], "moment": moment_text(removal.at, cluster.time_zone)}
+        words = {"name": last.after["name"], "moment": moment_text(removal.at, shown_zone(cluster))}
         at = max(last.at, removal.at - timedelta(seconds=1))
         return Absence(_("%(name)s was removed on %(moment)s") % words, _("Show it just before"), at)
     first = changes.filter(seq__gt=moment.snapshot.seq, after__isnull=False).first()
     if first and first.after:
-        words = {"name": first.after["name"], "moment": moment_text(first.at, cluster.time_zone)}
+        words = {"name": first.after["name"], "moment": moment_text(first.at, shown_zone(cluster))}
         return Absence(_("%(name)s was created on %(moment)s") % words, _("Show that moment"), first.at)
     return None

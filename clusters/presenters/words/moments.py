@@ -1,4 +1,4 @@
-"""Writes earlier moments as text, in the time zone of their cluster."""
+"""Writes earlier moments as text."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo

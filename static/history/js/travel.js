@@ -63,7 +63,7 @@
   };
   const writeAddress = () => history.replaceState(history.state, '', addressOf(figure('at')));
 
-  /* Pages of the present show times in the zone of the browser, so a click on 03:12 can lead to another hour. */
+  /* The first page of a browser is in the zone of the cluster, because the server did not know the person's yet. */
   const writeBrowserTime = () => {
     const note = element('browser-time'),
       at = figure('at') * 1e3;

@@ -35,4 +35,4 @@ def add(webhook):
         patch.multiple(first_hour, REQUESTS=requests, IDLE_STEP=STEP, REQUESTER="operator"),
         patch.object(backend, "MAX_STEP_SECONDS", STEP.total_seconds()),
     ):
-        first_hour.simulate(cluster, first_hour.acquire_lease(cluster), began)
+        first_hour.simulate({cluster: first_hour.acquire_lease(cluster)}, began, first_hour.HOUR)

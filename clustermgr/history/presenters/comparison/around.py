@@ -18,6 +18,7 @@ from clusters.ledger.past.later_changes import LaterChange, steps_around
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSpec, TabSubject
 from clusters.presenters.incidents.steps import subject_href
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words import states
 from clusters.presenters.words.comparison import Wording
 from clusters.presenters.words.durations import duration
@@ -63,7 +64,7 @@ def around(subject: TabSubject) -> Around:
     earlier = [settings[-1], *earlier[1 - BEFORE :]] if settings else earlier[-BEFORE:]
     happenings = (
         *(_happening(subject, steps, moment.at) for steps in earlier),
-        Happening(short_time(moment.at, moment.at, subject.cluster.time_zone)),
+        Happening(short_time(moment.at, moment.at, shown_zone(subject.cluster))),
         *(_happening(subject, steps, moment.at) for steps in later[:AFTER]),
     )
     return Around(happenings, bool(later))
@@ -109,7 +110,7 @@ def _happening(subject: TabSubject, steps: list[LaterChange], moment: datetime) 
         found = origins(Span(cluster.pk, first.seq - 1, first.seq), [setting])
         remarks += [author.name for author in authors(cluster, found, subject.names).values()]
     href = with_moment(subject_href(cluster, Key(subject.kind, subject.id)), first.at)
-    time = short_time(first.at, moment, cluster.time_zone)
+    time = short_time(first.at, moment, shown_zone(cluster))
     return Happening(time, href, mark, tuple(dict.fromkeys(texts)), " · ".join(remarks))
 
 

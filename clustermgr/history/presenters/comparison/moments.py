@@ -14,6 +14,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.past import states as past
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Change, Cluster, Incident
+from clusters.presenters.person_zone import shown_zone
 
 NOW = ("", "now")
 DEFAULT = "yesterday"
@@ -89,6 +90,6 @@ def before_incident(cluster: Cluster) -> datetime | None:
 
 def time_text(cluster: Cluster, at: datetime, pattern: str = "j F, H:i") -> str:
     """Return a time of the cluster. In the hour that occurs twice in autumn, it has the name of its zone."""
-    local = at.astimezone(ZoneInfo(cluster.time_zone))
+    local = at.astimezone(ZoneInfo(shown_zone(cluster)))
     is_repeated = local.replace(fold=0).utcoffset() != local.replace(fold=1).utcoffset()
     return format_date(local, pattern) + (f" {local.tzname()}" if is_repeated else "")

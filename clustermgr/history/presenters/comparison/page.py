@@ -18,6 +18,7 @@ from clusters.domain.times.comparison.fields import Topic
 from clusters.domain.times.moments import with_moment, write_moment
 from clusters.models import Cluster
 from clusters.presenters.incidents.steps import subject_href
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.comparison import TOPICS
 
 MAX_IN_TOPIC = 50
@@ -133,7 +134,7 @@ def present_comparison(cluster: Cluster, moments: Moments, choice: Choice) -> Co
 
 
 def _typed(cluster: Cluster, at: datetime) -> str:
-    return f"{at.astimezone(ZoneInfo(cluster.time_zone)):%Y-%m-%dT%H:%M:%S}"
+    return f"{at.astimezone(ZoneInfo(shown_zone(cluster))):%Y-%m-%dT%H:%M:%S}"
 
 
 def _chips(comparison: Comparison, choice: Choice) -> Iterator[Link]:

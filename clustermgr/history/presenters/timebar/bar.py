@@ -24,6 +24,7 @@ from clusters.ledger.change_counts import stored_tallies
 from clusters.ledger.past import states as past
 from clusters.models import Cluster
 from clusters.presenters.moment_addresses import LENGTH, START, page_of
+from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
@@ -101,7 +102,7 @@ def present_bar(cluster: Cluster, moment: past.PastMoment, address: str) -> Bar:
     at = moment.at
     first = past.first_moment(cluster.pk) or at
     now = past.present_moment(cluster.pk) or at
-    scene = scene_of(address, at, first, now, ZoneInfo(cluster.time_zone))
+    scene = scene_of(address, at, first, now, ZoneInfo(shown_zone(cluster)))
     window = scene.window
     known = (moment.snapshot.state, snapshots.current(cluster.pk).state)
     counts, stops = changes.read_changes(cluster, window, known)

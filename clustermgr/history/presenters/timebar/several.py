@@ -18,6 +18,7 @@ from clusters.ledger.change_counts import stored_tallies
 from clusters.ledger.past import states as past
 from clusters.models import Cluster
 from clusters.presenters.moment_addresses import Page
+from clusters.presenters.person_zone import person_zone
 from clusters.presenters.words.states import StateMark
 
 MAX_LANES = 5
@@ -55,7 +56,8 @@ def present_clusters(clusters: Sequence[Cluster], text: str, address: str) -> Cl
     zone = ZoneInfo(zones.pop() if len(zones) == 1 else "UTC")
     first = min(period[0] for period in periods.values())
     now = max(period[1] for period in periods.values())
-    scene = bar.scene_of(address, max(first, min(parse_moment(text, zone) or now, now)), first, now, zone)
+    at = max(first, min(parse_moment(text, zone) or now, now))
+    scene = bar.scene_of(address, at, first, now, ZoneInfo(person_zone() or zone.key))
     incidents = {cluster: _incidents(cluster, scene, periods[cluster][1]) for cluster in periods}
     ranked = sorted(periods, key=lambda cluster: -max((one.weight for one in incidents[cluster]), default=0))
     lines = [_line(cluster, scene, periods[cluster]) for cluster in ranked]

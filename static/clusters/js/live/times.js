@@ -11,7 +11,15 @@
   };
   const language = document.documentElement.lang === 'en' ? 'en-GB' : document.documentElement.lang;
   const timeZone =
-    document.documentElement.dataset.zone; /* only on status walls and earlier moments, otherwise that of the browser */
+    document.documentElement.dataset.zone; /* of a status wall or an earlier moment; otherwise that of the browser */
+  /* The server writes earlier moments as text, so it needs the zone too. An address gets a typed time in UTC. */
+  const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  document.cookie = `time_zone=${ownZone}; path=/; max-age=31536000; samesite=lax`;
+  document.addEventListener('formdata', ({ target: form, formData }) => {
+    if (form.dataset.typedZone !== ownZone) return;
+    for (const { name, value } of form.querySelectorAll('input[type="datetime-local"]'))
+      if (value) formData.set(name, new Date(value).toISOString().replace(/\.\d+/, ''));
+  });
   const clock = new Intl.DateTimeFormat(language, {
     hour: '2-digit',
     minute: '2-digit',
@@ -63,7 +71,7 @@
       ? `< ${STEP_SECONDS} s`
       : age(seconds < 60 ? Math.floor(seconds / STEP_SECONDS) * STEP_SECONDS : seconds);
   /* Status walls show only the largest unit */
-  const briefAge = (seconds) => (seconds < 60 ? `< 1 ${minute}` : age(seconds).split(' ').slice(0, 2).join(' '));
+  const briefAge = (seconds) => (seconds < 60 ? roughAge(seconds) : age(seconds).split(' ').slice(0, 2).join(' '));
   /* Heartbeats contain the time of the last observation of each cluster. Until the next one, it may look this much too old. */
   const FRESH_SECONDS = 20;
   const observationAge = (seconds) => (seconds < FRESH_SECONDS ? `< ${FRESH_SECONDS} s` : roughAge(seconds));
@@ -157,6 +165,7 @@
     now,
     setTime,
     age,
+    briefAge,
     clock,
     setText,
     everySecond,
