@@ -9,7 +9,7 @@ from clustermgr.maintenance.domain.patching.schedule import KIND, PatchingRoutin
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 from clustermgr.maintenance.presenters.patching.handover import patching_section
-from clustermgr.maintenance.presenters.patching.open_run import open_patching
+from clustermgr.maintenance.presenters.patching.open_run import expected_back, open_patching
 from clustermgr.maintenance.presenters.validation.last_result import validation_fact
 from clustermgr.maintenance.services import audit, patching, retention, schedules
 from clusters.domain import codec
@@ -23,6 +23,7 @@ from clusters.models.run import RUN_MODELS, SCHEDULE_MODELS
 from clusters.operations.availability import UPDATING_REFUSALS
 from clusters.operations.retention import OLD_ROWS
 from clusters.operations.verdicts import NODES_IN_WORK
+from clusters.presenters.lists.planned_restarts import RESTARTS_OF_RUNS
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.pages.overview import FURTHER_FACTS
 from clusters.presenters.pages.patching_link import PATCHING_LINKS
@@ -47,6 +48,7 @@ EXTENSION = Extension(
         LIVE_PAGES.plus_new(live.PAGES),
         REGIONS.plus_new(live.REGIONS),
         PATCHING_LINKS.plus(open_patching),
+        RESTARTS_OF_RUNS.plus(expected_back),
         FURTHER_FACTS.plus(validation_fact),
         FURTHER_SECTIONS.plus(patching_section, at=0),  # before the silenced alerts
     ),

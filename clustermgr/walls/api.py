@@ -43,6 +43,7 @@ class Wall(SelectedClusters):
     shows_roles: bool
     shows_capacity: bool
     shows_moves: bool
+    shows_accounts: bool
     language: str
     time_zone: str
     inches: int
@@ -62,6 +63,7 @@ class WallChange(ClusterSelection):
     shows_roles: bool | None = Field(None, description="Show the roles.")
     shows_capacity: bool | None = Field(None, description="Show the capacity.")
     shows_moves: bool | None = Field(None, description="Show moves and planned work.")
+    shows_accounts: bool | None = Field(None, description="Name who acknowledged a problem or started work.")
     language: str | None = Field(None, max_length=10, description=f"One of: {', '.join(dict(LANGUAGES))}.")
     time_zone: str | None = Field(None, max_length=64, description="Such as Europe/Amsterdam.")
     inches: int | None = Field(None, description="The diagonal of the screens.")
@@ -178,6 +180,7 @@ def _describe(wall: models.Wall) -> Wall:
         "shows_roles": wall.shows_roles,
         "shows_capacity": wall.shows_capacity,
         "shows_moves": wall.shows_moves,
+        "shows_accounts": wall.shows_accounts,
         "language": wall.language,
         "time_zone": wall.time_zone,
         "inches": wall.inches,

@@ -4,12 +4,14 @@ from django.db.models.signals import post_delete, post_save
 
 from clustermgr.alerts.models import Silence
 from clustermgr.walls import admin, live
+from clustermgr.walls.presenters.first_step import wall_step
 from clustermgr.walls.presenters.masked_search import find_masked
 from clustermgr.walls.services import planned_work
 from clusters.extending import Extension, on
 from clusters.live.page_views import OWN_VIEWS
 from clusters.live.regions import REGIONS
 from clusters.live.visitors import KEY_HOLDERS
+from clusters.presenters.pages.first_steps import FURTHER_STEPS
 from clusters.presenters.pages.search_results import MASKED_NAME_FINDERS
 
 EXTENSION = Extension(
@@ -19,6 +21,7 @@ EXTENSION = Extension(
         OWN_VIEWS.plus_new({"wall": live.find_view}),
         REGIONS.plus_new(live.WALL_REGIONS),
         MASKED_NAME_FINDERS.plus(find_masked),
+        FURTHER_STEPS.plus(wall_step),
     ),
     signals=(
         on(post_save, planned_work.show_change, sender=Silence),

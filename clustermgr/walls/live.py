@@ -8,13 +8,11 @@ from dataclasses import replace
 from typing import Any
 
 from clustermgr.walls.models import Screen, Wall
-from clustermgr.walls.presenters.board import Board, present_board
-from clustermgr.walls.presenters.footer import present_capacity, present_moves
-from clustermgr.walls.presenters.heading import present_heading
-from clustermgr.walls.presenters.planned_work import present_planned
-from clustermgr.walls.presenters.problems import present_problems
+from clustermgr.walls.presenters.answer import present_answer
+from clustermgr.walls.presenters.lines import present_lines
+from clustermgr.walls.presenters.map import Map, present_map
+from clustermgr.walls.presenters.outages import present_outage
 from clustermgr.walls.presenters.settings import WallSettings, decode, settings_of
-from clustermgr.walls.presenters.strips import present_strips
 from clustermgr.walls.services import screens
 from clustermgr.walls.services.access import audience_of, cluster_ids, find_wall
 from clusters.access.permissions import Audience
@@ -24,6 +22,7 @@ from clusters.live.addresses import match_of
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View, by_name
 from clusters.live.visitors import Cookies, KeyHolder
 from clusters.models import Cluster
+from clusters.presenters.lists.node_order import name_rank
 
 
 def view_of_wall(wall: Wall) -> View:
@@ -31,16 +30,13 @@ def view_of_wall(wall: Wall) -> View:
     audience = audience_of(wall)
     settings = settings_of(wall)
     # Walls share the regions whose settings are equal. Therefore each region has only those on which it depends.
-    naming = WallSettings(name="", time_zone="", scale=1.0, masked=settings.masked)
-    drawing = replace(naming, scale=settings.scale)
+    content = settings.content
     shown = {
         "wall-counts": (settings, True),
-        "wall-strips": (drawing, True),
-        "wall-problems": (naming, settings.shows_problems),
-        "wall-board": (drawing, settings.shows_roles),
-        "wall-capacity": (naming, settings.shows_capacity),
-        "wall-moves": (naming, settings.shows_moves),
-        "wall-planned": (naming, settings.shows_moves),
+        "wall-answer": (content, True),
+        "wall-map": (content, True),
+        "wall-lines": (replace(content, scale=settings.scale), True),
+        "wall-outage": (content, settings.shows_problems),
     }
     parts = tuple(PageRegion(name, ALL_CLUSTERS, own.encode()) for name, (own, is_shown) in shown.items() if is_shown)
     return View(cluster_ids(wall, audience), parts, None, wall.language, audience)
@@ -91,29 +87,23 @@ def _presented(name: str, present: Callable[[Sequence[Cluster], WallSettings], o
     """Return the context of a region whose template finds the result of `present` under this name."""
 
     def context(clusters: list[Cluster], region: PageRegion, audience: Audience) -> Mapping[str, Any]:
-        listed = sorted(clusters, key=lambda cluster: (cluster.name, cluster.pk))
+        listed = sorted(clusters, key=lambda cluster: (name_rank(cluster.name), cluster.pk))
         return {name: present(listed, decode(region.subject))}
 
     return context
 
 
-def _split_board(context: Mapping[str, Any]) -> Split:
-    """Split the tiles by node. While the nodes keep their places, only changed ones are sent."""
-    board: Board = context["board"]
-    shape = (board.width, board.height, board.size, board.names, tuple(node.dom_id for node in board.nodes))
-    pieces = tuple(("walls/display/_node.svg", "node", node) for node in board.nodes)
-    summary = ("walls/display/_boardsummary.html", "summary", board.summary)
-    return Split(("walls/display/_board.html", "board", board), shape, (summary, *pieces))
+def _split_map(context: Mapping[str, Any]) -> Split:
+    """While the wall has the same clusters and nodes, only changed ones are sent."""
+    whole: Map = context["map"]
+    pieces = tuple(("walls/display/_piece.html", "piece", piece) for piece in whole.pieces)
+    return Split(("walls/display/_map.html", "map", whole), tuple(piece.dom_id for piece in whole.pieces), pieces)
 
 
 WALL_REGIONS = by_name(
-    Region("wall-counts", "walls/display/_counts.html", EVERY_KIND, _presented("heading", present_heading)),
-    Region("wall-strips", "walls/display/_strips.html", EVERY_KIND, _presented("strips", present_strips)),
-    Region("wall-problems", "walls/display/_problems.html", EVERY_KIND, _presented("problems", present_problems)),
-    Region(
-        "wall-board", "walls/display/_board.html", EVERY_KIND, _presented("board", present_board), split=_split_board
-    ),
-    Region("wall-capacity", "walls/display/_capacity.html", EVERY_KIND, _presented("meters", present_capacity)),
-    Region("wall-moves", "walls/display/_moves.html", EVERY_KIND, _presented("moves", present_moves)),
-    Region("wall-planned", "walls/display/_planned.html", EVERY_KIND, _presented("planned", present_planned)),
+    Region("wall-counts", "walls/display/_settings.html", EVERY_KIND, _presented("settings", lambda _, own: own)),
+    Region("wall-answer", "walls/display/_answer.html", EVERY_KIND, _presented("answer", present_answer)),
+    Region("wall-map", "walls/display/_map.html", EVERY_KIND, _presented("map", present_map), split=_split_map),
+    Region("wall-lines", "walls/display/_lines.html", EVERY_KIND, _presented("lines", present_lines)),
+    Region("wall-outage", "walls/display/_outage.html", EVERY_KIND, _presented("outage", present_outage)),
 )

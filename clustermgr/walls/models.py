@@ -9,7 +9,7 @@ from clusters.models.cluster import Cluster
 
 
 class Wall(models.Model):
-    """The picture of clusters that screens show. The strips of its clusters are always on it."""
+    """The picture of clusters that screens show. Its answer, clusters and nodes are always on it."""
 
     name = models.CharField(max_length=100, unique=True)
     slug = models.SlugField(max_length=100, unique=True)  # never changes, because screens open this address
@@ -19,6 +19,7 @@ class Wall(models.Model):
     shows_roles = models.BooleanField(default=True)
     shows_capacity = models.BooleanField(default=True)
     shows_moves = models.BooleanField(default=True)  # and planned work
+    shows_accounts = models.BooleanField(default=False, db_default=False)  # never together with masked names
     masked = models.BooleanField(default=False)  # names of clusters and objects are replaced
     language = models.CharField(max_length=10, default="en")
     time_zone = models.CharField(max_length=64, default="UTC")

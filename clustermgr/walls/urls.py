@@ -7,6 +7,7 @@ from clustermgr.walls.views import screens, wall, walls
 urlpatterns = [
     path("wall/", screens.screen, name="screen"),
     path("wall/<slug:slug>/", wall.wall, name="wall"),
+    path("wall/<slug:slug>/readings/", wall.readings, name="wall-readings"),
     path("walls/", walls.page, name="walls"),
     path("walls/save/", walls.save, name="walls-save"),
     path("walls/save/command/", walls.as_command, name="walls-save-command"),

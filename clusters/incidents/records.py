@@ -1,6 +1,7 @@
 """Converts incidents to rows of the table and back."""
 
 from collections.abc import Hashable
+from copy import copy
 from datetime import datetime
 from typing import Any
 
@@ -30,6 +31,13 @@ def incident_of(row: Row) -> Incident:
         number=row.pk,
         earlier=tuple(codec.decode_as(EarlierFailure, failure) for failure in row.earlier),
     )
+
+
+def without_roles(row: Row) -> Incident:
+    """Return the incident for its title. Decoding thousands of roles would take long."""
+    short = copy(row)
+    short.roles, short.earlier = [], []
+    return incident_of(short)
 
 
 def affected_roles(row: Row) -> tuple[AffectedRole, ...]:

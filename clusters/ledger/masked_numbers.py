@@ -5,6 +5,7 @@ An object gets its number when it is first observed, and keeps it, so that staff
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 
 from django.db.models import Max
 
@@ -13,6 +14,7 @@ from clusters.ledger.database.upsert import insert
 from clusters.models import MaskedNumber
 
 KINDS = frozenset({Disk.kind, Network.kind, Node.kind, Role.kind})
+MAX_KEPT = 2048
 
 
 def add_numbers(cluster_id: int, items: Iterable[Item]) -> None:
@@ -36,6 +38,20 @@ def numbers_of(cluster_id: int, kind: str, keys: Iterable[str]) -> Mapping[str, 
     """Return the numbers of these objects. Objects that were never observed have none."""
     rows = MaskedNumber.objects.filter(cluster_id=cluster_id, kind=kind, key__in=tuple(keys))
     return dict(rows.values_list("key", "number"))
+
+
+def kept_numbers(cluster_id: int, epoch: str, kind: str, keys: Iterable[str]) -> Mapping[str, int]:
+    """Return the numbers of at least these objects. Numbers never change, so only new objects need a query."""
+    known = _known(cluster_id, epoch, kind)
+    if any(key not in known[0] for key in keys):
+        known[0] = dict(MaskedNumber.objects.filter(cluster_id=cluster_id, kind=kind).values_list("key", "number"))
+    return known[0]
+
+
+@lru_cache(maxsize=MAX_KEPT)
+def _known(_cluster_id: int, _epoch: str, _kind: str) -> list[Mapping[str, int]]:
+    """Return the place of one mapping. It is replaced instead of changed, because other threads may be reading it."""
+    return [{}]
 
 
 def objects_with(cluster_id: int, number: int) -> Iterable[tuple[str, str]]:

@@ -14,7 +14,7 @@ SELECT operation.key, count(*) FROM clusters_transition AS move
 JOIN clusters_operation AS operation ON operation.id = move.operation_id
 WHERE move.kind = 'role' AND move.what = 'owner' GROUP BY operation.key
 """
-REGIONS = ("strip", "treebox", "wall-counts", "wall-strips", "node-count", "list-count")
+REGIONS = ("strip", "treebox", "wall-counts", "wall-map", "node-count", "list-count")
 
 
 def check_operations(company: Company, workload: Workload) -> None:

@@ -37,7 +37,7 @@ FEATURES = {
     "approvals": "alerts connections maintenance",
     "history": "maintenance",
     "rehearsals": "alerts connections maintenance replication",
-    "walls": "alerts accounts",
+    "walls": "alerts accounts maintenance",
 }
 MAY_IMPORT = {
     "clusters": set(),

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from clustermgr.walls.presenters.problems import present_problems
+from clustermgr.walls.presenters.problems import problems
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import lease
@@ -22,8 +22,8 @@ def test_a_wall_shows_only_the_replica_that_is_too_old(recovery):
     lease.acquire(recovery.pk, "a-test", now)
     IncidentWorker("a-test").evaluate(timezone.now())
     plain, masked = (
-        {row.name: row.text for row in present_problems([recovery], WallSettings("Wall", "UTC", 1, is_masked)).rows}
+        [row.title for row in problems(recovery, WallSettings("Wall", "UTC", 1, is_masked))]
         for is_masked in (False, True)
     )
-    assert "The replica is too old" in plain["db"]
-    assert ("app" in plain, "db" in masked, len(masked)) == (False, False, len(plain))
+    assert [title for title in plain if "replica" in title] == ["The replica of db is too old"]
+    assert (" db " in " ".join(masked), len(masked)) == (False, len(plain))

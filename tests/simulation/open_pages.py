@@ -16,9 +16,8 @@ from tests.clusters.live.simulated_browser import Browser, Element
 
 REGIONS = (
     "strip", "tray", "treebox", "chips", "list-count", "more", "start-head", "start-clusters", "main", "details",
-    "speed", "faults-on", "topology", "actions", "wall-counts", "wall-strips", "wall-problems", "wall-board",
-    "wall-capacity", "wall-moves", "incidents", "wall-planned", "machine", "handover", "node-board",
-    "node-count",
+    "speed", "faults-on", "topology", "actions", "wall-counts", "wall-answer", "wall-map", "wall-lines",
+    "wall-outage", "incidents", "machine", "handover", "node-board", "node-count",
 )  # fmt: skip
 
 

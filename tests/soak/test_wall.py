@@ -30,7 +30,9 @@ WALL = {
     **dict.fromkeys(SHOWN, "on"),
 }
 ADDRESS = "/wall/room/"
-PICTURE = "[...document.querySelectorAll('#wall-counts, main, footer')].map(part => part.outerHTML).join('\\n')"
+PICTURE = """[...document.querySelectorAll('#wall-answer .says, #wall-map, #wall-lines b, #wall-drawing .caption')]
+  .map(part => part.matches('.says') ? part.textContent : part.outerHTML).join('\\n')"""
+"""The order of the tiles on a node depends on how long the page has been open."""
 # A page that has been open for long has optimized code and the last frames in its memory.
 MAX_MORE_HEAP_KB, MAX_MORE_NODES, MAX_MORE_LISTENERS = 1500, 500, 5
 MAX_SERVER_GROWTH = 1.1
@@ -58,7 +60,7 @@ def test_a_wall_stays_correct_and_needs_no_more_memory(chromium: Browser, tmp_pa
         }
         run(page, jobs)
         cluster.fail(visitor)
-        expect(page.locator("#wall-problems .problem-row")).not_to_have_count(0)
+        expect(page.locator("#wall-answer")).not_to_have_attribute("data-cause", "")
         cluster.set_speed(visitor, "0")
         check_page(page, console)
         assert recorder.server_growth() < MAX_SERVER_GROWTH
@@ -71,7 +73,7 @@ def connect_screen(page: Page, visitor: Visitor) -> None:
     code = page.locator("#code .code").inner_text()
     visitor.post("/walls/approve/", code=code, wall="room", name="Door")
     page.wait_for_url(f"**{ADDRESS}")
-    expect(page.locator("#wall-age")).to_contain_text("live")
+    expect(page.locator("#wall-age")).to_contain_text("Live")
 
 
 def run(page: Page, jobs: dict[int, Callable[[], None]]) -> None:
@@ -92,7 +94,7 @@ def check_page(page: Page, console: Console) -> None:
     key = page.context.storage_state()
     new = page.context.browser.new_context(base_url=console.address, viewport=SCREEN, storage_state=key).new_page()
     new.goto(ADDRESS)
-    expect(new.locator("#wall-age")).to_contain_text("live")
+    expect(new.locator("#wall-age")).to_contain_text("Live")
     until = time.monotonic() + COMPARE_SECONDS
     while page.evaluate(PICTURE) != new.evaluate(PICTURE) and time.monotonic() < until:
         page.wait_for_timeout(LOOK_MILLISECONDS)

@@ -2,12 +2,14 @@
 
 from datetime import datetime, timedelta
 
+from django.utils import timezone
+
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.incidents.records import columns
-from clusters.models import Cluster
+from clusters.models import Cluster, Ledger
 from clusters.models import Incident as Row
 from tests.support.sample_cluster import NOON
 
@@ -45,3 +47,24 @@ def _role(name: str, outcome: IncidentOutcome, node: str, seconds: int, reason: 
 def store(cluster: Cluster, found: Incident) -> Row:
     """Store an incident."""
     return Row.objects.create(cluster=cluster, recorded_at=BEGAN, seq=1, **columns(found, BEGAN))
+
+
+def add(
+    cluster: Cluster,
+    rule: str,
+    key: str,
+    summary: Message,
+    minutes: int = 0,
+    acknowledged: bool = False,
+    **more: object,
+) -> Row:
+    """Store an incident as its service does."""
+    kind = {"node": "node", "role": "role", "volume": "disk", "no": "cluster"}[rule.partition("-")[0]]
+    level = IncidentLevel.WARNING if rule == "volume-redirected" else IncidentLevel.CRITICAL
+    began = NOON - timedelta(minutes=minutes)
+    incident = Incident(rule, Key(kind, key), key.upper(), level, level, began, summary, **more)
+    now = timezone.now()
+    Ledger.objects.filter(cluster=cluster).update(seq=Ledger.objects.get(cluster=cluster).seq + 1)
+    return Row.objects.create(
+        cluster=cluster, seq=0, recorded_at=now, acknowledged_at=now if acknowledged else None, **columns(incident, now)
+    )

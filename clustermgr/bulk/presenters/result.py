@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -29,6 +30,7 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.lists.margins import margin_now
+from clusters.presenters.person_zone import person_zone
 from clusters.presenters.words.states import StateMark
 
 STAGES: dict[Stage, tuple[str, str, Promise]] = {
@@ -118,6 +120,12 @@ class Result:
             width = 100 * self.counts.of(stages) / max(self.counts.total, 1)
             yield name, f"{begin:.2f}%", f"{width:.2f}%"
             begin += width
+
+    @property
+    def confirmed_at(self) -> datetime | None:
+        """In the zone of the person, which templates would change."""
+        at = self.row.confirmed_at
+        return at and at.astimezone(ZoneInfo(person_zone() or "UTC")).replace(tzinfo=None)
 
     def sections(self) -> Iterator[Section]:
         for stage in (stage for stage in EXPLAINED if self.counts.by_stage[stage]):

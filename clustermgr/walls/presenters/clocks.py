@@ -1,31 +1,19 @@
-"""Converts moments of a cluster's clock, which may run faster in a simulation, to compare them with those of others."""
+"""Converts moments of a cluster's clock, which may run faster in a simulation, to the clock of the wall."""
 
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from clusters.models import Cluster
 from clusters.presenters.lists.summary import summarize
 
-LONG_AGO = timedelta(days=365)
+SAME_CLOCK = timedelta(seconds=30)
 
 
-@dataclass(frozen=True, slots=True)
-class Clock:
-    """A reading of the cluster's clock at a moment of the console's, and its speed. The browser continues it."""
-
-    cluster_at: datetime | None
-    wall_at: datetime | None
-    speed: float
-
-    def wall_time(self, at: datetime) -> datetime:
-        """Return the console's time at this moment of the cluster's clock."""
-        if self.cluster_at is None or self.wall_at is None:
-            return at
-        age = (self.cluster_at - at) / self.speed if self.speed else LONG_AGO
-        return self.wall_at - age
-
-
-def clock_of(cluster: Cluster) -> Clock:
+def wall_time(cluster: Cluster, at: datetime) -> datetime:
+    """Return the console's time at this moment of the cluster, in whole seconds."""
     summary = summarize(cluster)
+    cluster_at, wall_at = summary.contact.cluster_at, summary.contact.wall_at
     speed = summary.info.speed if summary.info else 1.0
-    return Clock(summary.contact.cluster_at, summary.contact.wall_at, speed)
+    # Otherwise each commit could move the result by a second, and so cause a frame.
+    if cluster_at and wall_at and (speed != 1 or abs(cluster_at - wall_at) > SAME_CLOCK):
+        at = wall_at - (cluster_at - at) / (speed or 1)
+    return at.replace(microsecond=0)

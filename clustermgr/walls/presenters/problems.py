@@ -1,216 +1,131 @@
-"""The problems on a wall: one row for each open incident, and below it the roles that do not run because of it.
+"""What is wrong in one cluster, in the words of a wall. The core decides what is wrong, and in which order."""
 
-The newest incident comes first. Acknowledged ones are last, because the screen may not have room for all.
-"""
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from datetime import datetime
-
-from django.utils.functional import Promise
-from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.walls.presenters.clocks import Clock, clock_of
+from clustermgr.walls.presenters.clocks import wall_time
+from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.settings import WallSettings
-from clusters.domain.incidents.causes import by_cause, lost_paths
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, Incident, IncidentOutcome
+from clusters.domain.incidents.harm import Harm, rank
+from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
-from clusters.incidents.records import cause_of_row, incident_of
+from clusters.domain.items import Role
+from clusters.domain.observing.lifecycle import UNKNOWN
+from clusters.incidents.records import without_roles
 from clusters.models import Cluster
-from clusters.models import Incident as Row
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.incidents.texts import BY_SEVERITY, level_mark, role_outcome
-from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import summarize
+from clusters.presenters.lists.causes import Cause, restarting
+from clusters.presenters.lists.down import MAX_NAMES, are_down, failure_title
+from clusters.presenters.lists.issues import Issue
+from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.words.names import names_of
 
-MAX_ROWS = 40  # more lines than fit on any wall
-MAX_PARTS = 4  # roles below an incident
-
-SHAPES: Mapping[str, str] = {
-    RuleCode.NODE_DOWN: "down",
-    RuleCode.NODE_ISOLATED: "isolated",
-    RuleCode.VOLUME_REDIRECTED: "redirect",
-    RuleCode.NO_RESPONSE: "unknown",
-}
-"""The shapes of problems that have their own. Others have that of their level."""
-
-WORDS: Mapping[str, Promise] = {
-    RuleCode.QUORUM: lazy("Quorum is at risk"),
-    "incident-no-quorum": lazy("No quorum"),
-    RuleCode.WITNESS: lazy("The witness does not respond"),
-    RuleCode.NODE_DOWN: lazy("Down"),
-    RuleCode.NODE_ISOLATED: lazy("Isolated"),
-    RuleCode.NODE_QUARANTINED: lazy("Quarantined"),
-    RuleCode.NODE_TO_BE_FENCED: lazy("Will be fenced"),
-    RuleCode.ROLE_FAILED: lazy("Failed"),
-    RuleCode.RUNNING_TWICE: lazy("Running on several hosts"),
-    RuleCode.REPLICATION: lazy("Replication critical"),
-    "incident-replica-too-old": lazy("Replica too old"),
-    RuleCode.TEST_FORGOTTEN: lazy("Test failover not stopped"),
-    RuleCode.DRAIN_STUCK: lazy("The drain makes no progress"),
-    "incident-drain-failed": lazy("The drain stopped"),
-    RuleCode.VOLUME_FAILED: lazy("Failed"),
-    RuleCode.VOLUME_REDIRECTED: lazy("Redirected access"),
-    RuleCode.VOLUME_FULL: lazy("Nearly full"),
-    RuleCode.POOL_FAILED: lazy("Storage pool failed"),
-    RuleCode.VOLUME_UNHEALTHY: lazy("Virtual disk not healthy"),
-    RuleCode.DRIVE_FAILED: lazy("Physical disk not healthy"),
-    RuleCode.STORAGE_MAINTENANCE: lazy("Storage maintenance mode"),
-    RuleCode.NETWORK_FAILED: lazy("Interrupted"),
-    RuleCode.NO_RESPONSE: lazy("No response"),
-    RuleCode.DATA_MISSING: lazy("Data missing"),
-    RuleCode.LOGON_REFUSED: lazy("Logon refused"),
-    RuleCode.DRIFT: lazy("Changed outside the cluster"),
-    RuleCode.OPERATION_FAILED: lazy("An operation failed"),
-    RuleCode.PATCHING_WAITS: lazy("The patching run is waiting for an answer"),
-    RuleCode.PATCHING_MISSED: lazy("Scheduled patching needs attention"),
-    RuleCode.REHEARSAL_WORSE: lazy("Survives less than before"),
-}
-"""Short texts without names, by rule, or by summary if that is more exact."""
-
-
-@dataclass(frozen=True, slots=True)
-class Problem:
-    """A row of the list. `is_part`: a role below its incident. `count`: the roles that a row represents."""
-
-    cluster: int
-    tone: str
-    shape: str
-    name: str
-    text: str
-    at: datetime | None  # cluster time
-    clock: Clock
-    is_part: bool = False
-    count: int = 1
-    is_acknowledged: bool = False
-
-
-@dataclass(frozen=True, slots=True)
-class Problems:
-    """`more` and `more_acknowledged` count the incidents that are not listed. `calm_since` is the end of the last one
-    (wall time) if there is none now; `is_calm`: nothing else needs attention either."""
-
-    rows: tuple[Problem, ...]
-    more: int = 0
-    more_acknowledged: int = 0
-    is_calm: bool = False
-    calm_since: datetime | None = None
-
-
-def present_problems(clusters: Sequence[Cluster], settings: WallSettings) -> Problems:
-    """Return the open incidents of these clusters."""
-    groups = [group for cluster in clusters for group in _incidents(cluster, settings.masked)]
-    groups.sort(key=lambda group: (group[0].is_acknowledged, -_began(group[0]), group[0].name))
-    rows: list[Problem] = []
-    while groups and len(rows) + len(groups[0]) <= MAX_ROWS:
-        rows += groups.pop(0)
-    is_calm = not rows and all(summarize(cluster).severity < NEEDS_ATTENTION for cluster in clusters)
-    ends = [end for cluster in clusters if (end := _last_end(cluster))] if is_calm else []
-    more_acknowledged = sum(group[0].is_acknowledged for group in groups)
-    return Problems(tuple(rows), len(groups), more_acknowledged, is_calm, max(ends, default=None))
-
 
 @cached_until_change
-def acknowledged_roles(cluster: Cluster) -> frozenset[str]:
-    """Return the ids of the roles whose incidents are acknowledged."""
-    acknowledged = [incident_of(row) for row in _open(cluster) if row.acknowledged_at]
-    affected = {role.id for incident in acknowledged for role in incident.roles}
-    return frozenset(affected | {incident.subject.id for incident in acknowledged if incident.subject.kind == "role"})
+def problems(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
+    """Return the worst problems. `ClusterSummary.issues_by_harm` counts all."""
+    summary, names = summarize(cluster), settings.names(cluster)
+    found = [
+        _of_cause(cluster, issue.cause, settings) if issue.cause else _of_state(summary, issue, names)
+        for issue in summary.issues
+    ]
+    if summary.contact.old:
+        found = [one if one.harm is Harm.UNKNOWN else replace(one, title=f"[{one.title}]") for one in found]
+    return (*found, *_doubts(summary, names, found))
 
 
-def _open(cluster: Cluster) -> Iterable[Row]:
-    return Row.objects.filter(cluster=cluster, ended_at=None)
+def named_down(roles: Sequence[Role], names: WallNames) -> str:
+    """Return the sentence that names the first of these roles."""
+    shown = names.of_objects(Role.kind, {role.id: role.name for role in roles[:MAX_NAMES]})
+    return are_down([shown.get(role.id, "") for role in roles])
 
 
-@cached_until_change
-def _last_end(cluster: Cluster) -> datetime | None:
-    ended = Row.objects.filter(cluster=cluster, ended_at__isnull=False).order_by("-changed_at")
-    return ended.values_list("changed_at", flat=True).first()
-
-
-def _began(row: Problem) -> float:
-    return row.clock.wall_time(row.at).timestamp() if row.at else 0
-
-
-@cached_until_change
-def _incidents(cluster: Cluster, masked: bool) -> tuple[tuple[Problem, ...], ...]:
-    """Return the rows of each open incident."""
-    incidents = []
-    for same_cause in by_cause(_open(cluster), cause_of_row):
-        is_acknowledged = all(row.acknowledged_at for row in same_cause)
-        first = incident_of(same_cause[0])
-        count = len(same_cause)
-        has_lost_paths = count > 1 and lost_paths(first.rule, first.summary)
-        rows = _lost_paths(cluster, first, count, masked) if has_lost_paths else _rows(cluster, first, masked)
-        incidents.append(tuple(replace(problem, is_acknowledged=is_acknowledged) for problem in rows))
-    return tuple(incidents)
-
-
-def _lost_paths(cluster: Cluster, first: Incident, count: int, masked: bool) -> Iterator[Problem]:
-    """Return one row for the nodes that lost their path to several volumes."""
-    names = WallNames(cluster, masked)
-    real_names = names_of(state_of(cluster))
-    tone = level_mark(first.level).tone
-    ids = lost_paths(first.rule, first.summary)
-    nodes = names.of_objects("node", {node: real_names.get(node, node) for node in ids})
-    text = ngettext("No direct path to %(count)s volume", "No direct path to %(count)s volumes", count)
-    shape = SHAPES[RuleCode.VOLUME_REDIRECTED]
-    yield Problem(
-        cluster.pk, tone, shape, ", ".join(nodes.values()), text % {"count": count}, first.began_at, clock_of(cluster)
+def _of_cause(cluster: Cluster, cause: Cause, settings: WallSettings) -> Finding:
+    names, first = settings.names(cluster), cause.rows[0]
+    incident = without_roles(first)
+    title, detail = _lost_paths(cause, names) if cause.nodes else _texts(incident, cause, names)
+    since = wall_time(cluster, cause.began_at)
+    is_node_down = incident.rule == RuleCode.NODE_DOWN and not incident.cause_ended_at
+    return Finding(
+        cluster=cluster.pk,
+        rank=cause.rank._replace(began=since.timestamp()),
+        title=title,
+        detail=detail,
+        where="" if names.of_cluster in title else names.of_cluster,
+        since=since,
+        cause=cause.number,
+        who=settings.account(cause.seen_by),
+        acknowledged_at=first.acknowledged_at if cause.is_acknowledged else None,
+        progress=Progress(cause.restarted, restarting(cause.down), cause.affected) if cause.affected else None,
+        progress_label=_("Running again"),
+        is_node_down=is_node_down,
     )
 
 
-def _rows(cluster: Cluster, incident: Incident, masked: bool) -> Iterator[Problem]:
-    names = WallNames(cluster, masked)
-    clock = clock_of(cluster)
-    real_names = names_of(state_of(cluster))
+def _texts(incident: Incident, cause: Cause, names: WallNames) -> tuple[str, str]:
     kind = incident.subject.kind
-    tone = level_mark(incident.level).tone
-    is_cluster = kind in ("cluster", "witness", "rehearsals")
-    name = names.of_cluster if is_cluster else names.of_object(kind, incident.subject.id, incident.name)
-    text = _restarts(incident) or names.sentence(incident.summary, real_names) or _word(incident)
-    shape = SHAPES.get(incident.rule, tone)
-    yield Problem(cluster.pk, tone, shape, name, text, incident.began_at, clock)
-    stopped = sorted(
-        (role for role in incident.roles if role.state not in SETTLED and role.id != incident.subject.id),
-        key=lambda role: (BY_SEVERITY.index(role.state), role.name),
-    )
-    for role in stopped[:MAX_PARTS]:
-        yield _part(cluster, role, names, real_names, clock)
-    if (more := len(stopped) - MAX_PARTS) > 0:
-        text = ngettext("%(count)s more role", "%(count)s more roles", more) % {"count": more}
-        yield Problem(cluster.pk, "calm", "queued", text, "", None, clock, is_part=True, count=more)
+    title = failure_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
+    if incident.rule == RuleCode.NO_RESPONSE:
+        return title, _last_known(summarize(names.cluster))
+    if starting := restarting(cause.down):
+        text = ngettext("%(count)s is restarting.", "%(count)s are restarting.", starting) % {"count": starting}
+        return title, _("It is restarting.") if kind == Role.kind else text
+    if cause.down and kind != Role.kind:
+        return title, named_down(cause.down, names)
+    if cause.affected and cause.restarted == cause.affected:
+        text = ngettext("Its role runs again.", "Its %(count)s roles run again.", cause.affected)
+        return title, text % {"count": cause.affected}
+    is_in_title = incident.summary.code == f"incident-{incident.rule}"
+    return title, "" if is_in_title else names.sentence(incident.summary, names_of(state_of(names.cluster)))
 
 
-def _part(
-    cluster: Cluster, role: AffectedRole, names: WallNames, real_names: Mapping[str, str], clock: Clock
-) -> Problem:
-    mark = role_outcome(role, state_of(cluster))
-    text = names.sentence(role.reason, real_names) or mark.word
-    name = names.of_object("role", role.id, role.name)
-    return Problem(cluster.pk, mark.tone, mark.shape, name, text, role.since, clock, is_part=True)
+def _lost_paths(cause: Cause, names: WallNames) -> tuple[str, str]:
+    real = names_of(state_of(names.cluster))
+    nodes = names.of_objects("node", {node: real.get(node, node) for node in cause.nodes})
+    count = len(cause.rows)
+    text = ngettext("No direct path to %(count)s volume", "No direct path to %(count)s volumes", count)
+    return ", ".join(nodes.values()), f"{text % {'count': count}}."
 
 
-def _word(incident: Incident) -> str:
-    return str(WORDS.get(incident.summary.code) or WORDS.get(incident.rule) or "")
+def _of_state(summary: ClusterSummary, issue: Issue, names: WallNames) -> Finding:
+    """Return a problem that has no incident."""
+    finding = Finding(cluster=names.cluster.pk, rank=issue.rank, title="")
+    if issue.kind == "witness":
+        return replace(finding, title=f"{names.of_cluster}: {issue.mark.word}")
+    if issue.kind != "cluster":
+        title = f"{names.of_object(issue.kind, issue.id, issue.name)}: {issue.mark.word}"
+        detail = issue.text if names.shows_sentences else ""
+        is_down = issue.kind == "node" and issue.mark.shape == "down"
+        return replace(finding, title=title, detail=detail, where=names.of_cluster, is_node_down=is_down)
+    contact = summary.contact
+    if summary.never_responded and (contact.is_reading or not contact.failing_since):
+        return replace(finding, title=_("%(name)s has not been read yet") % {"name": names.of_cluster})
+    if contact.old and not contact.without_quorum:
+        title = _("%(name)s does not respond") % {"name": names.of_cluster}
+        return replace(finding, title=title, detail=_last_known(summary), since=contact.failing_since)
+    return replace(finding, title=f"{names.of_cluster}: {summary.quorum.sentence}", is_verdict=True)
 
 
-def _restarts(incident: Incident) -> str:
-    """Return what happened to the roles of a node or volume; "" if none were affected."""
-    affected = [role for role in incident.roles if role.id != incident.subject.id]
-    if not affected:
+def _last_known(summary: ClusterSummary) -> str:
+    if summary.never_responded:
         return ""
-    figures = {
-        "word": _word(incident),
-        "count": len(affected),
-        "running": sum(role.state is IncidentOutcome.RESTARTED for role in affected),
-    }
-    text = ngettext(
-        "%(word)s. %(running)s of %(count)s role restarted",
-        "%(word)s. %(running)s of %(count)s roles restarted",
-        len(affected),
-    )
-    return text % figures
+    count = summary.down_roles
+    down = ngettext("%(count)s role was down.", "%(count)s roles were down.", count) % {"count": count}
+    return f"[{down if count else _('No role was down.')}]"
+
+
+def _doubts(summary: ClusterSummary, names: WallNames, found: Sequence[Finding]) -> Iterator[Finding]:
+    """Yield what no other finding says: an incident opens only after a while, and another one can hide the state."""
+    since, name = summary.contact.failing_since, {"name": names.of_cluster}
+    is_unknown = summary.info is None or summary.info.has_quorum is None or summary.contact.old
+    if (is_unknown or summary.worst_severity["role"] == UNKNOWN) and all(one.harm > Harm.UNKNOWN for one in found):
+        harm, title = Harm.UNKNOWN, _("The state of %(name)s is not known") % name
+    elif since and not found:
+        harm, title = Harm.WARNING, _("Data of %(name)s is missing") % name
+    else:
+        return
+    yield Finding(cluster=names.cluster.pk, rank=rank(harm, 0, 0, False, since), title=title, since=since)

@@ -1,17 +1,17 @@
 """What a wall shows and how. Its regions carry this as text, so that a change of the settings makes another page."""
 
 import json
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import time
 
 from clustermgr.walls.models import Wall
+from clusters.models import Cluster
+from clusters.presenters.board.names import WallNames
 
 PIXELS = 576.6
 """The font size on a screen of 1920 pixels is this × metres ÷ inches. Capitals then have 16 arc minutes."""
 DRAWN_FOR = 52
-"""The font size for which the sizes in `static/walls/css/wall.css` are written: 55 inches at 5 metres."""
-
-FAR = 1.5
+"""The font size for which the styles and scripts of walls are written: 55 inches at 5 metres."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,13 +26,25 @@ class WallSettings:
     shows_roles: bool = True
     shows_capacity: bool = True
     shows_moves: bool = True
+    shows_accounts: bool = False
     dim_from: str = ""  # "22:00", in `time_zone`; "": the wall is never dimmed
     dim_until: str = ""
 
     @property
-    def is_far(self) -> bool:
-        """Whether the text is so large that there is only room for clusters, problems and tiles."""
-        return self.scale >= FAR
+    def content(self) -> "WallSettings":
+        """Only the settings on which texts depend. Walls that agree in these share all that is computed."""
+        return replace(self, name="", time_zone="", scale=1.0, dim_from="", dim_until="")
+
+    def names(self, cluster: Cluster) -> WallNames:
+        """Return how the wall names objects. A kind of name appears only if a part of the wall is about it."""
+        if self.masked or self.shows_problems:
+            return WallNames(cluster, self.masked)
+        allowed = {"node": True, "role": self.shows_moves, "disk": self.shows_capacity}
+        return WallNames(cluster, False, frozenset(kind for kind, is_allowed in allowed.items() if is_allowed))
+
+    def account(self, name: str) -> str:
+        """Return the name of an account, or "" if the wall does not show it."""
+        return name if self.shows_accounts and not self.masked else ""
 
     def encode(self) -> str:
         return json.dumps(asdict(self))
@@ -53,6 +65,7 @@ def settings_of(wall: Wall) -> WallSettings:
         shows_roles=wall.shows_roles,
         shows_capacity=wall.shows_capacity,
         shows_moves=wall.shows_moves,
+        shows_accounts=wall.shows_accounts,
         dim_from=_clock(wall.dim_from),
         dim_until=_clock(wall.dim_until),
     )

@@ -10,10 +10,11 @@ from django.utils.translation import gettext as _
 
 from clustermgr.walls.models import Wall
 from clustermgr.walls.services import screens
-from clusters.forms.time_zones import own_zone
+from clusters.forms.time_zones import own_zone, zones
 from clusters.ledger import notify
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
+from clusters.presenters.person_zone import person_zone
 
 
 def new_wall(language: str) -> Wall:
@@ -24,9 +25,11 @@ def new_wall(language: str) -> Wall:
 
 
 def _usual_zone() -> str:
-    """Return the time zone of most clusters, or that of this computer if there is no cluster."""
-    zones = [cluster.time_zone for cluster in all_clusters(Cluster.objects.order_by("pk"))]
-    return mode(zones) if zones else own_zone()
+    """Return the time zone of the browser. A program gets that of most clusters, or else that of this computer."""
+    if person_zone() in zones():
+        return person_zone()
+    used = [cluster.time_zone for cluster in all_clusters(Cluster.objects.order_by("pk"))]
+    return mode(used) if used else own_zone()
 
 
 def free_slug(name: str) -> str:

@@ -23,6 +23,7 @@ from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.as_command.console_calls import cluster_fields, saving_call
 from clusters.presenters.as_command.texts import Call, deleting_call
+from clusters.presenters.current_state import load_states_once
 from clusters.views.acting.form_commands import (
     console_form_command,
     valid_values,
@@ -151,7 +152,7 @@ def _show(
     connected = Screen.objects.filter(revoked_at=None).select_related("wall").order_by("wall__name", "name", "pk")
     lines = [screen_line(screen, now) for screen in connected]
     by_wall = Counter(line.screen.wall_id for line in lines)
-    clusters = all_clusters(Cluster.objects.filter(enabled=True))
+    clusters = all_clusters(load_states_once(Cluster.objects.filter(enabled=True)))
     walls = [wall_line(wall, by_wall[wall.pk], len(clusters)) for wall in Wall.objects.prefetch_related("clusters")]
     if not walls and form is None:
         form = _new_wall()
@@ -173,7 +174,7 @@ def _show(
 
 
 def _preview(wall: Wall, enabled: list[Cluster]) -> Preview:
-    shown = enabled if wall.all_clusters or not wall.pk else list(wall.clusters.filter(enabled=True))
+    shown = enabled if wall.all_clusters or not wall.pk else load_states_once(wall.clusters.filter(enabled=True))
     return present_preview(wall, shown)
 
 

@@ -150,7 +150,7 @@ def _describe(moment: LatestMoment, audience: Audience) -> ClusterData:
         "backend": cluster.backend,
         "copy_of": _copy_of(cluster, audience),
         "version": summary.profile or None,
-        "state": STATES[max(summary.severity, UNKNOWN if moment.stale else 0)],
+        "state": STATES[max(summary.severity_of_states, UNKNOWN if moment.stale else 0)],
         "has_quorum": info.has_quorum if quorum else None,
         "quorum": quorum,
         "current_host": info.current_host or None,

@@ -44,7 +44,7 @@ def follow(affected: AffectedRole, role: Role | None, last: Transition | None, n
     at = last.at if last else now
     if role is None or (role.state is RoleState.OFFLINE and not role.persistent_online and is_planned(last)):
         return _update(affected, IncidentOutcome.STOPPED, affected.node, NOTHING, at)
-    outcome = _outcome(role)
+    outcome = outcome_of(role)
     if (
         outcome is IncidentOutcome.RESTARTED
         and affected.state is IncidentOutcome.UNKNOWN
@@ -57,14 +57,14 @@ def follow(affected: AffectedRole, role: Role | None, last: Transition | None, n
 
 def as_in_state(affected: AffectedRole, role: Role, since: datetime) -> AffectedRole:
     """Return the outcome that this state of the role means."""
-    outcome = _outcome(role)
+    outcome = outcome_of(role)
     reason = NOTHING if outcome in (IncidentOutcome.RESTARTED, IncidentOutcome.STOPPED) else _reason(role, outcome)
     return replace(affected, state=outcome, node=role.target or role.owner, since=since, reason=reason)
 
 
 def is_running(role: Role) -> bool:
     """Return whether the role runs and is monitored."""
-    return _outcome(role) is IncidentOutcome.RESTARTED
+    return outcome_of(role) is IncidentOutcome.RESTARTED
 
 
 def level_of(role: AffectedRole) -> IncidentLevel:
@@ -73,7 +73,7 @@ def level_of(role: AffectedRole) -> IncidentLevel:
     return IncidentLevel.CRITICAL if is_stuck or role.state is IncidentOutcome.FAILED else IncidentLevel.WARNING
 
 
-def _outcome(role: Role) -> IncidentOutcome:
+def outcome_of(role: Role) -> IncidentOutcome:
     if role.status == UNMONITORED:
         return IncidentOutcome.UNKNOWN
     if role_severity(role.status) == CRITICAL:

@@ -15,8 +15,8 @@ from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.board.board_facts import BoardFacts, Look
 from clusters.presenters.board.cards import PATTERN, NodeCard, present_card, present_homeless
+from clusters.presenters.board.drawing import TileSize
 from clusters.presenters.board.failures import recent_failures
-from clusters.presenters.board.layout import TileSize
 from clusters.presenters.board.looks import look_for
 from clusters.presenters.board.machines import words_of
 from clusters.presenters.board.names import short_labels

@@ -15,9 +15,8 @@ from clusters.domain.placement.failover_load import FailoverLoad
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.presenters.board.board_facts import BoardFacts, Look
-from clusters.presenters.board.drawing import Drawing, draw
+from clusters.presenters.board.drawing import Drawing, TileSize, draw
 from clusters.presenters.board.gauges import Gauge, memory_gauge
-from clusters.presenters.board.layout import TileSize
 from clusters.presenters.board.machines import MachineTile, present_machines
 from clusters.presenters.board.notes import card_notes
 from clusters.presenters.board.tiles import Tiles
@@ -25,7 +24,7 @@ from clusters.presenters.lists.facts import Note
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 
-PATTERN = TileSize(across=4, down=4, space=1, in_row=24, between=0, label=0, name=0, mark=9)
+PATTERN = TileSize(across=4, down=4, space=1, in_row=24, mark=9)
 MAX_CARDS = 1024
 
 
@@ -122,7 +121,7 @@ def _with_roles(card: NodeCard, board: BoardFacts, owners: Sequence[str]) -> Nod
     tiles = [board.tiles.tiles.get(owner, Tiles()) for owner in owners]
     letters = "".join(tile.letters for tile in tiles)
     rows = max(1, -(-len(letters) // PATTERN.in_row))
-    return replace(card, drawing=draw(Tiles(letters), frozenset(), PATTERN), height=rows * PATTERN.down)
+    return replace(card, drawing=draw(letters, PATTERN), height=rows * PATTERN.down)
 
 
 def _facts(roles: int, node: Node, look: Look) -> tuple[str, ...]:

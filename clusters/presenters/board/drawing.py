@@ -7,15 +7,34 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-from clusters.presenters.board.layout import TileSize
-from clusters.presenters.board.tiles import LOOK_OF, Tiles
+from clusters.presenters.board.tiles import LOOK_OF
 
 RUNNING = "calm"
 OFF = "off"
-ACKNOWLEDGED = "acknowledged"
-MARKED = ("crit", "unk", "warn", ACKNOWLEDGED)
+MARKED = ("crit", "unk", "warn")
 """The tones of roles that need attention, most severe first."""
 OVERHANG = 2  # how far a mark may reach beyond the column
+
+
+@dataclass(frozen=True, slots=True)
+class TileSize:
+    """Sizes in the units of the drawing."""
+
+    across: int  # from one tile to the next
+    down: int
+    space: int  # between two tiles
+    in_row: int  # tiles of a node beside each other
+    mark: int  # a tile that needs attention grows to this size
+
+    @property
+    def width(self) -> int:
+        """The width of a node's column."""
+        return self.across * self.in_row - self.space
+
+    @property
+    def tile(self) -> tuple[int, int]:
+        """Width and height of a tile."""
+        return self.across - self.space, self.down - self.space
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,22 +60,12 @@ class Drawing:
     marks: tuple[Mark, ...]
 
 
-def draw(tiles: Tiles, acknowledged: frozenset[str], size: TileSize) -> Drawing:
-    """Draw the tiles of a node. Roles whose incident is acknowledged are grey."""
-    grey = tuple(place for place, role in enumerate(tiles.roles) if role in acknowledged) if acknowledged else ()
-    return _drawn(tiles.letters, grey, size)
-
-
 @lru_cache(maxsize=1024)
-def _drawn(letters: str, acknowledged: tuple[int, ...], size: TileSize) -> Drawing:
+def draw(letters: str, size: TileSize) -> Drawing:
+    """Draw the tiles of a node."""
     looks = [LOOK_OF[letter] for letter in letters]
     tones = [OFF if tone == RUNNING and shape != "running" else tone for shape, tone in looks]
-    for place in acknowledged:
-        tones[place] = ACKNOWLEDGED if tones[place] in MARKED else tones[place]
     running = _rows(len(tones), size)
-    if size.is_large:
-        marks = (_large_mark(place, tone, looks[place][0], size) for place, tone in enumerate(tones) if tone != RUNNING)
-        return Drawing(running, (), tuple(marks))
     shown = [tone for tone in (OFF, "work", *MARKED) if tone in tones]
     paths = tuple((tone, _squares((place for place, used in enumerate(tones) if used == tone), size)) for tone in shown)
     return Drawing(running, paths, tuple(_marks(tones, [shape for shape, _tone in looks], size)))
@@ -96,10 +105,6 @@ def _marks(tones: Sequence[str], shapes: Sequence[str], size: TileSize) -> Itera
             if all(abs(x - other_x) >= size.mark or abs(y - other_y) >= size.mark for other_x, other_y in taken):
                 taken.append((x, y))
                 yield _mark(tone, shapes[place], (x, y), (size.mark, size.mark), 0.68 * size.mark)
-
-
-def _large_mark(place: int, tone: str, shape: str, size: TileSize) -> Mark:
-    return _mark(tone, shape, _corner(place, size), (size.width, size.down - size.space), 0.68 * size.mark)
 
 
 def _mark(tone: str, shape: str, at: tuple[float, float], area: tuple[int, int], icon: float) -> Mark:

@@ -13,9 +13,11 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.ledger.masked_numbers import numbers_of
+from clusters.ledger.masked_numbers import KINDS, kept_numbers
 from clusters.models import Cluster
+from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.references import OBJECT_PARAMETERS
 from clusters.presenters.words.sentences import sentence
@@ -31,10 +33,20 @@ MASKED: Mapping[str, Promise] = {
 
 @dataclass(frozen=True, slots=True)
 class WallNames:
-    """How a wall names the objects of a cluster."""
+    """How a wall names the objects of a cluster. With `only`, the objects of all other kinds get masked names."""
 
     cluster: Cluster
     masked: bool
+    only: frozenset[str] | None = None
+
+    @property
+    def shows_sentences(self) -> bool:
+        """Whether texts of the cluster can be shown, which may contain any name."""
+        return not self.masked and self.only is None
+
+    def may_name(self, kind: str) -> bool:
+        """Return whether the wall names such objects as it names its clusters."""
+        return self.only is None or kind in self.only
 
     @property
     def of_cluster(self) -> str:
@@ -44,7 +56,7 @@ class WallNames:
 
     def of_objects(self, kind: str, names: Mapping[str, str]) -> dict[str, str]:
         """Return the names to show, by key. `names` are the real ones."""
-        if not self.masked:
+        if not self.masked and self.may_name(kind):
             return {key: shortened(name) for key, name in names.items()}
         word = str(MASKED[kind]) if kind in MASKED else "%(number)s"
         return {key: word % {"number": number} for key, number in self.numbers(kind, names).items()}
@@ -53,14 +65,20 @@ class WallNames:
         # An object of another kind, such as a resource, has no masked name of its own.
         return self.of_objects(kind, {key: name}).get(key, self.of_cluster)
 
+    def of_subject(self, subject: Key, name: str) -> str:
+        """Return the name for the subject of an incident."""
+        is_cluster = subject.kind in ("cluster", "witness", "rehearsals")
+        return self.of_cluster if is_cluster else self.of_object(subject.kind, subject.id, name)
+
     def numbers(self, kind: str, keys: Iterable[str]) -> dict[str, str]:
         """Return the masked names without the kind, such as "A118", by key."""
-        letter = letters(self.cluster.pk)
-        return {key: f"{letter}{number}" for key, number in numbers_of(self.cluster.pk, kind, keys).items()}
+        letter, wanted = letters(self.cluster.pk), [*keys] if kind in KINDS else []
+        numbers = kept_numbers(self.cluster.pk, snapshot_of(self.cluster).epoch, kind, wanted)
+        return {key: f"{letter}{numbers[key]}" for key in wanted if key in numbers}
 
     def sentence(self, message: Message | Mapping[str, Any] | None, names: Mapping[str, str]) -> str:
         """Return the message; "" if the names are masked and it may contain one."""
-        if not self.masked:
+        if self.shows_sentences:
             return sentence(message, names)
         return sentence(message) if _contains_only_figures(message) else ""
 
@@ -91,8 +109,10 @@ def shortened(name: str, most: int = MAX_LETTERS) -> str:
 
 
 def short_labels(names: Iterable[str], most: int) -> list[str]:
-    """Return the names of nodes without their common beginning. Of those with more letters, only the end is left."""
+    """Return the names of nodes without their common beginning and domain. Of longer ones, only the end is left."""
     listed = [*names]
+    if len({name.partition(".")[2] for name in listed}) == 1 and all(name[:1].isalpha() for name in listed):
+        listed = [name.partition(".")[0] for name in listed]
     common = len(_common_beginning(listed))
     return [_end(name[common:], most) for name in listed]
 

@@ -1,13 +1,12 @@
-"""The list of incidents of all clusters: open ones first, then those that are over."""
+"""The list of incidents of all clusters: open ones first, by harm, then those that are over."""
 
-from collections import defaultdict
-from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import F, Max, Q
+from django.db.models import Max, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -16,12 +15,13 @@ from clusters.domain.incidents.causes import by_cause, lost_paths
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.incidents.records import cause_of_row, incident_of, summary_of
+from clusters.incidents.records import incident_of, summary_of
 from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.texts import cause_text, incident_title, level_mark, restarted_text, unsettled_text
+from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.down import are_down
 from clusters.presenters.lists.summary import ContactSummary, summarize
 from clusters.presenters.words.copies import marked_name
@@ -90,14 +90,20 @@ def present_incidents(clusters: Collection[Cluster], chosen: IncidentFilter) -> 
     named = (cluster for cluster in clusters if cluster.slug == chosen.cluster)
     by_id = {cluster.pk: cluster for cluster in (named if chosen.cluster else all_clusters(clusters))}
     matching = Row.objects.filter(matching_words(chosen.query), cluster__in=by_id)
-    open_rows = matching.filter(ended_at=None).order_by(F("acknowledged_at").asc(nulls_first=True), "-level", "-id")
+    still_open = dict(matching.filter(ended_at=None).values_list("pk", "cluster"))
+    causes = [cause for cluster in set(still_open.values()) for cause in open_causes(by_id[cluster])]
+    causes.sort(key=lambda cause: (cause.rank, cause.number))
     # The period ends with the newest incident, not now: the page must not depend on the time.
     newest = matching.aggregate(newest=Max("recorded_at"))["newest"]
     closed = matching.filter(ended_at__isnull=False).order_by("-recorded_at", "-id")
     if newest:
         closed = closed.filter(recorded_at__gte=newest - timedelta(days=chosen.days))
     closed_rows = list(closed[: MAX_CLOSED + 1])
-    lines = tuple(present_cause(by_id[rows[0].cluster_id], rows) for rows in open_causes(open_rows))
+    lines = tuple(
+        replace(present_cause(by_id[cause.rows[0].cluster_id], cause.rows), acknowledged_by=cause.seen_by)
+        for cause in causes
+        if any(row.pk in still_open for row in cause.rows)
+    )
     return IncidentList(
         _headline(lines),
         lines,
@@ -106,16 +112,6 @@ def present_incidents(clusters: Collection[Cluster], chosen: IncidentFilter) -> 
         len(closed_rows) > MAX_CLOSED,
         bool(chosen.query or chosen.cluster),
     )
-
-
-def open_causes(rows: Iterable[Row]) -> list[list[Row]]:
-    """Return the incidents of each cause, in the order of the first ones. Each acknowledgement keeps its own line."""
-    place = {row: number for number, row in enumerate(rows)}
-    alike = defaultdict[Hashable, list[Row]](list)
-    for row in place:
-        alike[row.cluster_id, row.acknowledged_at is None, row.acknowledged_by_name, row.note].append(row)
-    causes = (cause for same in alike.values() for cause in by_cause(same, cause_of_row))
-    return sorted(causes, key=lambda cause: place[cause[0]])
 
 
 def joined_paths(rows: Sequence[Row]) -> list[list[Row]]:

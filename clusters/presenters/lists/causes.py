@@ -1,67 +1,139 @@
-"""What is wrong in a cluster, by cause: the open incidents, and the roles that do not run because of them."""
+"""What is wrong in a cluster: the causes of its open incidents, ordered by harm, each with its roles that are down.
 
+Every page that lists problems or counts roles that are down takes them from here.
+"""
+
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from django.db.models import QuerySet
 
 from clusters.domain.incidents.causes import by_cause, lost_paths
+from clusters.domain.incidents.harm import Rank, harm_of, is_still_down, rank
 from clusters.domain.incidents.incident import SETTLED, IncidentOutcome
+from clusters.domain.incidents.outcomes import outcome_of
+from clusters.domain.incidents.problems import is_down
+from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
+from clusters.domain.placement.recovery import by_priority
+from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
 from clusters.models.lookups import Prepared
-from clusters.presenters.current_state import cached_until_change, moment_of
+from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, state_of
+from clusters.presenters.lists.margins import margin_now
+from clusters.presenters.lists.preempted import preempted_roles
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.past_records import open_incidents
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Cause:
-    """The open incidents with one cause.
+    """The open incidents with one cause. The first of the `rows` names it.
 
-    `number` is that of the first incident, and `subjects` are the objects of all. `roles` do not run because of them.
-    `nodes` lost their path to these volumes. `seen_by` is the name of the person who acknowledged all of them.
+    `roles` are the ids of the other roles that its incidents wait for, and `down` those roles that do not serve now.
+    `nodes` lost their path to these volumes. `seen_by` is the name of the person who acknowledged all incidents.
     """
 
-    number: int
+    rows: tuple[Incident, ...]
+    rank: Rank
     began_at: datetime  # cluster time
-    subjects: tuple[Key, ...]
-    name: str
     roles: frozenset[str]
+    down: tuple[Role, ...]
     nodes: tuple[str, ...]
     seen_by: str
     restarted: int  # of the roles that the first incident has affected
     affected: int
 
+    @property
+    def number(self) -> int:
+        return self.rows[0].pk
+
+    @property
+    def is_acknowledged(self) -> bool:
+        return self.rank.is_acknowledged
+
+    @property
+    def subjects(self) -> tuple[Key, ...]:
+        return tuple(Key(row.kind, row.key) for row in self.rows)
+
 
 @cached_until_change
 def open_causes(cluster: Cluster) -> tuple[Cause, ...]:
-    """Return the causes of all open incidents."""
+    """Return the causes of all open incidents, the most harmful first."""
     rows = open_incidents(cluster, _incidents(cluster.pk)) if moment_of(cluster) else _open_now(cluster.pk)
-    return tuple(_cause(incidents) for incidents in by_cause(rows, cause_of_row))
+    groups = by_cause(rows, cause_of_row)
+    spare = spare_nodes(cluster) if groups else 0
+    preempted = _preempted(cluster, groups)
+    causes = (_cause(rows, state_of(cluster), spare, preempted.get(rows[0].pk, ())) for rows in groups)
+    return tuple(sorted(causes, key=lambda cause: (cause.rank, cause.number)))
+
+
+@cached_until_change
+def down_roles(cluster: Cluster) -> tuple[Role, ...]:
+    """Return the roles that should serve and do not, the most important first.
+
+    A role can be down a moment before its incident is stored, so the state counts too.
+    """
+    of_causes = (role for cause in open_causes(cluster) for role in cause.down)
+    by_state = filter(is_down, role_counts(cluster).with_issues.values())
+    return tuple(by_priority({role.id: role for role in (*of_causes, *by_state)}.values()))
+
+
+def restarting(down: Iterable[Role]) -> int:
+    """Return how many of these roles are starting."""
+    return sum(outcome_of(role) is IncidentOutcome.STARTING and role.persistent_online for role in down)
+
+
+def spare_nodes(cluster: Cluster) -> int:
+    """Return how many nodes can certainly fail; -1 without quorum."""
+    state = state_of(cluster)
+    return margin_now(cache_id(cluster), state).certain if state.cluster.has_quorum else -1
 
 
 def _incidents(cluster: int) -> QuerySet[Incident]:
-    return Incident.objects.filter(cluster=cluster).defer("earlier").order_by("pk")
+    return Incident.objects.filter(cluster=cluster).order_by("pk")
 
 
 _open_now = Prepared(lambda cluster: _incidents(cluster).filter(ended_at=None))
 
 
-def _cause(incidents: list[Incident]) -> Cause:
+def _preempted(cluster: Cluster, groups: Sequence[Sequence[Incident]]) -> dict[int, list[Role]]:
+    """Return by incident the roles that have made room for those of its node. Each belongs to the latest failure."""
+    failures = [rows[0] for rows in groups if rows[0].kind == Node.kind and rows[0].roles]
+    taken = {role for rows in groups for role in _waited_for(rows)} if failures else set()
+    found = {}
+    for failure in sorted(failures, key=lambda row: row.began_at, reverse=True):
+        found[failure.pk] = [role for role in preempted_roles(cluster, failure) if role.id not in taken]
+        taken.update(role.id for role in found[failure.pk])
+    return found
+
+
+def _waited_for(incidents: Sequence[Incident]) -> set[str]:
+    """Thousands of roles may be affected, so they are not decoded."""
+    return {role["id"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
+
+
+def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: Sequence[Role]) -> Cause:
     first = incidents[0]
-    subjects = tuple(Key(row.kind, row.key) for row in incidents)
-    # Thousands of roles may be affected, so they are not decoded.
-    stopped = {role["id"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
+    waited_for = _waited_for(incidents)
+    found = (state.find(Role, role) for role in waited_for)
+    interrupted = [role for role in found if role and role.type not in INTERNAL_ROLES]
+    down = tuple(by_priority((*filter(is_still_down, interrupted), *preempted)))
     nodes = lost_paths(first.rule, summary_of(first))
+    began_at = min(row.began_at for row in incidents) if nodes else first.began_at
+    is_acknowledged = all(row.acknowledged_at for row in incidents)
+    harm = harm_of({row.rule: row.level for row in incidents}, len(down), interrupted)
     return Cause(
-        first.pk,
-        min(row.began_at for row in incidents) if nodes else first.began_at,
-        subjects,
-        first.name,
-        frozenset(stopped - {subject.id for subject in subjects if subject.kind == "role"}),
-        nodes,
-        first.acknowledged_by_name if all(row.acknowledged_at for row in incidents) else "",
-        sum(role["state"] == IncidentOutcome.RESTARTED for role in first.roles),
-        len(first.roles),
+        rows=tuple(incidents),
+        rank=rank(harm, len(down), spare, is_acknowledged, began_at),
+        began_at=began_at,
+        roles=frozenset(waited_for - {row.key for row in incidents if row.kind == Role.kind}),
+        down=down,
+        nodes=nodes,
+        seen_by=first.acknowledged_by_name if is_acknowledged else "",
+        restarted=sum(role["state"] == IncidentOutcome.RESTARTED for role in first.roles),
+        affected=len(first.roles) + len(preempted),
     )

@@ -5,25 +5,45 @@ from collections.abc import Sequence
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.incidents.problems import is_down
+from clusters.domain.incidents.incident import Incident
+from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role
-from clusters.domain.placement.recovery import by_priority
-from clusters.domain.state import State
-from clusters.domain.states import NodeState
-from clusters.presenters.lists.role_counts import RoleCounts
+from clusters.incidents.records import without_roles
+from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.lists.causes import Cause, restarting
 
 MAX_NAMES = 3
 
 
-def down_roles(counts: RoleCounts) -> list[Role]:
-    """Return the roles that should run and do not, the most important first."""
-    return list(by_priority(filter(is_down, counts.with_issues.values())))
+def down_sentence(roles: Sequence[Role], causes: Sequence[Cause], nodes: Sequence[Node]) -> str:
+    """Return what has failed and which roles are down, or else the `nodes` that are down; "" if nothing is down."""
+    if not roles:
+        return are_down([node.name for node in nodes])
+    starting = restarting(roles)
+    first = causes[0].rows[0] if causes and causes[0].down else None
+    if first is None or first.kind == Role.kind:
+        return are_down([role.name for role in roles])
+    are_few = len(roles) <= MAX_NAMES and not starting
+    down = are_down([role.name for role in roles]) if are_few else counted_down(len(roles), starting)
+    return f"{failure_title(without_roles(first))}. {down}"
 
 
-def down_sentence(roles: Sequence[Role], state: State) -> str:
-    """Return the names of the roles that are down, or else those of the nodes; "" if there are none."""
-    down: Sequence[Role | Node] = roles or [node for node in state.nodes() if node.state is NodeState.DOWN]
-    return are_down([item.name for item in down])
+def failure_title(incident: Incident) -> str:
+    """Return the title of an incident for a sentence that goes on to say what is down."""
+    is_node = incident.rule == RuleCode.NODE_DOWN
+    return _("%(node)s failed") % {"node": incident.name} if is_node else incident_title(incident)
+
+
+def counted_down(count: int, starting: int) -> str:
+    figures = {"count": count, "starting": starting}
+    if not starting:
+        return ngettext("%(count)s role is down.", "%(count)s roles are down.", count) % figures
+    if starting == count:
+        return (
+            ngettext("%(count)s role is down and restarting.", "%(count)s roles are down and restarting.", count)
+            % figures
+        )
+    return _("%(count)s roles are down, %(starting)s of them restarting.") % figures
 
 
 def are_down(all_names: Sequence[str]) -> str:

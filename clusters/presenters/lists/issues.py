@@ -1,22 +1,30 @@
 """What needs attention in a cluster: one issue for each cause."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from urllib.parse import urlencode
 
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from clusters.domain.incidents.harm import Harm, Rank, rank
+from clusters.domain.incidents.outcomes import UNMONITORED
 from clusters.domain.incidents.pools import pool_problems
+from clusters.domain.incidents.problems import REPORTED, is_down
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
-from clusters.domain.items import Disk, Network, Role
+from clusters.domain.items import Disk, Network, Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
+from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
-from clusters.presenters.lists.causes import Cause, open_causes
+from clusters.presenters.incidents.texts import cause_text, incident_title, level_mark
+from clusters.presenters.lists.causes import Cause, open_causes, spare_nodes
+from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, RoleCounts, role_severity
 from clusters.presenters.words import states
@@ -26,13 +34,19 @@ from clusters.presenters.words.sentences import changes_text, sentence
 from clusters.presenters.words.states import StateMark
 
 MAX_ISSUES = 8
+INCIDENT = "incident"
+"""The kind of an issue that has the title of its incident."""
+NOT_IN_STATE = (REPORTED - {RuleCode.NO_RESPONSE}) | {RuleCode.VOLUME_FULL}
+"""The state of their object may be wrong too, but for another reason."""
+LAST = rank(Harm.WARNING, 0, 0, True, None)
 
 
 @dataclass(frozen=True, slots=True)
 class Issue:
     """An object that needs attention. `seen_by` is the name of the person who acknowledged it.
 
-    `since` is None if the history of the object says since when it does.
+    `since` is None if the history of the object says since when it does. Without a `cause`, it has no incident: it has
+    only just begun, or no rule opens one for it.
     """
 
     severity: int
@@ -44,15 +58,17 @@ class Issue:
     href: str
     seen_by: str = ""
     since: datetime | None = None  # cluster time
+    cause: Cause | None = field(default=None, compare=False)
+    rank: Rank = field(default=LAST, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
 class Issues:
-    """The worst issues, one for each cause. `count` is the number of all, and `are_seen` says whether users have
-    acknowledged all of them."""
+    """The worst issues, one for each cause. `by_harm` counts all of them, and `are_seen` says whether users have
+    acknowledged all."""
 
     worst: tuple[Issue, ...]
-    count: int
+    by_harm: Counter[Harm]
     are_seen: bool
 
 
@@ -67,52 +83,83 @@ def find_issues(cluster: Cluster, state: State, quorum: QuorumWords, failure: st
     causes = open_causes(cluster)
     affected = {role for cause in causes for role in cause.roles}
     own = [role for role in roles.with_issues.values() if role.id not in affected]
-    worst_roles = tuple(_role_issues(cluster.slug, own, names))
+    explained = {subject for cause in causes if cause.rows[0].rule not in NOT_IN_STATE for subject in cause.subjects}
+    counted = {role.id for cause in causes for role in cause.down}
+    without_incident = [
+        role for role in own if key_of(role) not in explained or (is_down(role) and role.id not in counted)
+    ]
+    worst_roles = tuple(_role_issues(cluster.slug, without_incident, names))
     issues = [
         *_quorum_issues(cluster, quorum, failure),
         *_health_issues(cluster.slug, state, names, causes),
-        *_node_issues(cluster.slug, state, names),
+        *_node_issues(cluster.slug, state, names, restarting_nodes(cluster)),
         *_issues_of(state.all(Disk), states.DISK, page_address("storage", cluster.slug), names),
         *_issues_of(state.all(Network), states.NETWORK, page_address("networks", cluster.slug), names),
         *_pool_issues(cluster.slug, state, names),
         *worst_roles,
     ]
     found = {Key(issue.kind, issue.id): issue for issue in issues}
-    # An object is seen only if all its incidents are, so that those that are not come last.
-    for cause in sorted(causes, key=lambda cause: not cause.seen_by):
-        _join(found, cause, roles, names, cluster.slug)
-    worst = sorted(found.values(), key=lambda issue: (bool(issue.seen_by), -issue.severity, issue.name))
-    seen = {subject.id for cause in causes if cause.seen_by for subject in cause.subjects}
-    are_seen = all(issue.seen_by for issue in found.values()) and all(role.id in seen for role in own)
-    return Issues(tuple(worst[:MAX_ISSUES]), len(found) - len(worst_roles) + len(own), are_seen)
+    of_causes = [_of_cause(cluster.slug, found, cause, roles, names) for cause in causes[:MAX_ISSUES]]
+    others = [
+        _ranked(cluster, issue, quorum, roles)
+        for key, issue in found.items()
+        if key not in explained or key.kind == Role.kind
+    ]
+    by_harm = Counter([*(cause.rank.harm for cause in causes), *(issue.rank.harm for issue in others)])
+    named = {issue.id for issue in worst_roles}
+    by_harm.update(_harm_of_role(role) for role in without_incident if role.id not in named)
+    worst = sorted((*of_causes, *others), key=lambda issue: (issue.rank, -issue.severity, issue.name))
+    return Issues(tuple(worst[:MAX_ISSUES]), by_harm, not others and all(cause.seen_by for cause in causes))
 
 
-def _join(found: dict[Key, Issue], cause: Cause, roles: RoleCounts, names: Names, slug: str) -> None:
-    """Replace all issues with this cause by one."""
-    own = [found.pop(key) for key in cause.subjects if key in found]
-    affected = [role for role in map(roles.with_issues.get, cause.roles) if role]
-    if not own:
-        # The object is healthy again, but some of its roles do not run yet.
-        own = [replace(issue, since=cause.began_at) for issue in _role_issues(slug, affected, names)][:1]
-        affected = affected[1:]
-    if not own:
-        return
-    issue = max(own, key=lambda issue: issue.severity)
-    if cause.nodes:
-        issue = _joined_volumes(issue, own, cause, names, slug)
+def _ranked(cluster: Cluster, issue: Issue, quorum: QuorumWords, roles: RoleCounts) -> Issue:
+    """Return an issue without an incident with its place among the others."""
+    if issue.kind == Role.kind:
+        harm = _harm_of_role(roles.with_issues[issue.id])
+    elif issue.severity == UNKNOWN and (issue.kind == "node" or (issue.kind == "cluster" and not quorum.margin)):
+        harm = Harm.UNKNOWN
     else:
+        harm = Harm.CRITICAL if issue.severity == CRITICAL else Harm.WARNING
+    return replace(issue, rank=rank(harm, harm is Harm.ROLES_DOWN, spare_nodes(cluster), False, None))
+
+
+def _harm_of_role(role: Role) -> Harm:
+    if is_down(role):
+        return Harm.ROLES_DOWN
+    if role.severity == CRITICAL:
+        return Harm.CRITICAL
+    return Harm.UNKNOWN if role.severity == UNKNOWN or role.status == UNMONITORED else Harm.WARNING
+
+
+def _of_cause(slug: str, found: Mapping[Key, Issue], cause: Cause, roles: RoleCounts, names: Names) -> Issue:
+    """Return one issue for all objects with this cause."""
+    failed = filter(None, (roles.with_issues.get(key.id) for key in cause.subjects if key.kind == Role.kind))
+    own = [
+        *(found[key] for key in cause.subjects if key in found and key.kind != Role.kind),
+        *_role_issues(slug, failed, names),
+    ]
+    if not own or cause.rows[0].rule in NOT_IN_STATE:
+        issue = _of_incident(slug, cause, names)
+    elif cause.nodes:
+        issue = _joined_volumes(own[0], own, cause, names, slug)
+    else:
+        issue = max(own, key=lambda issue: issue.severity)
         texts = (issue.text, *(other.text for other in own if other is not issue))
         issue = replace(issue, text=" ".join(filter(None, texts)))
-    if affected:
-        text = ngettext("%(count)s role is affected.", "%(count)s roles are affected.", len(affected))
-        issue = replace(issue, text=f"{issue.text} {text % {'count': len(affected)}}".strip())
-    key = Key(issue.kind, issue.id)
-    if other := found.get(key):
-        seen_by = other.seen_by if cause.seen_by else ""
-        worst = max(other, issue, key=lambda issue: issue.severity)
-        found[key] = replace(worst, text=f"{other.text} {issue.text}".strip(), seen_by=seen_by)
-    else:
-        found[key] = replace(issue, seen_by=cause.seen_by)
+    if count := len(cause.roles):
+        text = ngettext("%(count)s role is affected.", "%(count)s roles are affected.", count)
+        issue = replace(issue, text=f"{issue.text} {text % {'count': count}}".strip())
+    return replace(issue, seen_by=cause.seen_by, cause=cause, rank=cause.rank)
+
+
+def _of_incident(slug: str, cause: Cause, names: Names) -> Issue:
+    """Return the issue of a cause that the state of its object does not show, or no longer."""
+    incident = without_roles(cause.rows[0])
+    mark = level_mark(incident.level)
+    return Issue(
+        states.TONES.index(mark.tone), INCIDENT, str(cause.number), incident_title(incident), mark,
+        cause_text(incident, names), reverse("incident", args=[slug, cause.number]), since=cause.began_at,
+    )  # fmt: skip
 
 
 def _joined_volumes(issue: Issue, volumes: Sequence[Issue], cause: Cause, names: Names, slug: str) -> Issue:
@@ -142,21 +189,21 @@ def _quorum_issues(cluster: Cluster, quorum: QuorumWords, failure: str) -> Itera
             part for part in (f"{quorum.sentence}.", quorum.margin and quorum.margin.detail, failure) if part
         )
         yield Issue(quorum.severity, "cluster", "self", cluster.name, mark, text, overview)
-    if quorum.witness_severity >= NEEDS_ATTENTION:
+    if quorum.witness_severity >= NEEDS_ATTENTION and not failure:
         mark = StateMark("warn", "warn", quorum.witness)
         yield Issue(quorum.witness_severity, "witness", "witness", quorum.witness, mark, "", overview)
 
 
-def _node_issues(slug: str, state: State, names: Names) -> Iterator[Issue]:
+def _node_issues(slug: str, state: State, names: Names, planned: Collection[str]) -> Iterator[Issue]:
     for node in state.nodes():
-        if (level := states.node_severity(node)) >= NEEDS_ATTENTION:
+        if node.id not in planned and (level := states.node_severity(node)) >= NEEDS_ATTENTION:
             mark = states.node_mark(node)
             link = page_address("node", slug, node.id)
             yield Issue(level, "node", node.id, node.name, mark, sentence(node.information, names), link)
 
 
 def _role_issues(slug: str, roles: Iterable[Role], names: Names) -> Iterator[Issue]:
-    for role in sorted(roles, key=lambda role: (-role_severity(role), role.name))[:MAX_ISSUES]:
+    for role in sorted(roles, key=lambda role: (not is_down(role), -role_severity(role), role.name))[:MAX_ISSUES]:
         link = reverse("role", args=[slug, role.id])
         yield Issue(role_severity(role), "role", role.id, role.name, *_what_is_wrong(role, names), link)
 

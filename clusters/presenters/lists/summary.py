@@ -7,19 +7,23 @@ from datetime import datetime
 from django.utils.translation import gettext
 
 from clusters.contract.backend import DATA_MISSING, STILL_READING
+from clusters.domain.incidents.harm import Harm
 from clusters.domain.incidents.pools import pool_problems
+from clusters.domain.incidents.problems import is_down
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
 from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
-from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.states import INTERNAL_ROLES, NodeState
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
-from clusters.presenters.lists.down import down_roles, down_sentence
+from clusters.presenters.lists.causes import down_roles, open_causes
+from clusters.presenters.lists.down import down_sentence
 from clusters.presenters.lists.issues import Issue, find_issues, severity
+from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts
 from clusters.presenters.past_records import sources_then
@@ -52,7 +56,10 @@ class ContactSummary:
 
 @dataclass(frozen=True, slots=True)
 class ClusterSummary:
-    """The figures of one cluster. `severity` is that of its worst object."""
+    """The figures of one cluster. `severity` is that of its worst object.
+
+    `severity_of_states` does not ask why an object is in its state, as the API always has.
+    """
 
     slug: str
     name: str
@@ -60,6 +67,7 @@ class ClusterSummary:
     profile: str
     description: str
     severity: int
+    severity_of_states: int
     worst_severity: dict[str, int]  # by kind of object
     mark: StateMark
     info: ClusterInfo | None
@@ -72,13 +80,18 @@ class ClusterSummary:
     networks: int
     contact: ContactSummary
     issues: tuple[Issue, ...]  # the worst ones
-    issue_count: int  # of all issues
+    issues_by_harm: Counter[Harm]  # of all issues
+    restarting_nodes: frozenset[str]
     are_issues_seen: bool
     hint: str
     is_copy: bool = False
     down: str = ""  # the sentence about the roles or nodes that are down
     down_roles: int = 0
     last_margin: str = ""  # of a cluster that does not respond
+
+    @property
+    def issue_count(self) -> int:
+        return self.issues_by_harm.total()
 
     @property
     def page_mark(self) -> StateMark:
@@ -98,12 +111,13 @@ class ClusterSummary:
     @property
     def seen_nodes(self) -> frozenset[str]:
         """The ids of the nodes whose issues users have acknowledged."""
-        return frozenset(issue.id for issue in self.issues if issue.seen_by and issue.kind == "node")
+        of_nodes = [issue for issue in self.issues if issue.kind == "node"]
+        unseen = {issue.id for issue in of_nodes if not issue.seen_by}
+        return frozenset(issue.id for issue in of_nodes) - unseen
 
     def node_mark(self, node: Node) -> StateMark:
         """Return the mark of a node. It has no colour if users have acknowledged what is wrong."""
-        mark = states.node_mark(node)
-        return replace(mark, tone="calm") if node.id in self.seen_nodes else mark
+        return node_mark(node, node.id in self.seen_nodes, node.id in self.restarting_nodes)
 
     @property
     def simulated(self) -> bool:
@@ -117,6 +131,11 @@ class ClusterSummary:
     def mark_if_old(self, text: str) -> str:
         """Put the text in brackets if the cluster does not respond, so that it does not look current."""
         return f"({text})" if text and self.contact.old else text
+
+
+def node_mark(node: Node, is_seen: bool, is_restarting: bool) -> StateMark:
+    mark = StateMark("busy", "work", gettext("Restarting")) if is_restarting else states.node_mark(node)
+    return replace(mark, tone="calm") if is_seen else mark
 
 
 def shown_roles(state: State) -> tuple[Role, ...]:
@@ -138,26 +157,32 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     contact = contact_of(cluster)
     roles = role_counts(cluster)
     quorum = with_margin(quorum_words(info, witness, contact.old, contact.without_quorum), cache_id(cluster), state)
-    down = down_roles(roles)
+    down, planned = down_roles(cluster), restarting_nodes(cluster)
+    nodes = [node for node in state.nodes() if node.id not in planned]
     worst_severity = {
         "role": CRITICAL if down else roles.worst,
         "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),
         "pool": _severity_of_pools(state),
         "network": max((severity(states.NETWORK, network.state) for network in state.all(Network)), default=0),
-        "node": max((states.node_severity(node) for node in state.all(Node)), default=0),
+        "node": max(map(states.node_severity, nodes), default=0),
         "quorum": max(quorum.severity, quorum.witness_severity),
     }
     issues = find_issues(cluster, state, quorum, contact.failure if contact.old else "", roles)
-    worst = max(3 if info is None or contact.failing_since else 0, *worst_severity.values())
+    of_contact = UNKNOWN if info is None or contact.failing_since else 0
+    worst = max(of_contact, *worst_severity.values())
+    of_roles = CRITICAL if any(map(is_down, roles.with_issues.values())) else roles.worst
+    of_states = {**worst_severity, "role": of_roles, "node": CRITICAL if planned else worst_severity["node"]}
     return ClusterSummary(
         slug=cluster.slug, name=cluster.name, backend=cluster.backend, description=_translated(cluster.description),
         profile=(info.profile if info else "") or cluster.profile, severity=worst, worst_severity=worst_severity,
+        severity_of_states=max(of_contact, *of_states.values()),
         mark=states.mark(states.CLUSTER, worst), info=info, quorum=quorum, nodes=state.nodes(), roles=roles.total,
         statuses=dict(roles.statuses), roles_on=roles.owners,
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
-        issue_count=issues.count, are_issues_seen=issues.are_seen,
+        issues_by_harm=issues.by_harm, restarting_nodes=planned, are_issues_seen=issues.are_seen,
         hint=sentence(info.hint, names_of(state)) if info else "", is_copy=cluster.is_copy,
-        down=down_sentence(down, state), down_roles=len(down),
+        down=down_sentence(down, open_causes(cluster), [node for node in nodes if node.state is NodeState.DOWN]),
+        down_roles=len(down),
         last_margin=_last_margin(cluster, state) if contact.old and not contact.without_quorum else "",
     )  # fmt: skip
 

@@ -6,10 +6,12 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clusters.domain.incidents.harm import Rank
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change
 from clusters.presenters.lists.facts import StateLink
+from clusters.presenters.lists.issues import LAST
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.operations.pane import Op, count_in_progress, in_progress
@@ -153,12 +155,12 @@ def _needs_attention(cluster: Cluster) -> bool:
 
 
 @cached_until_change
-def _rank(cluster: Cluster) -> tuple[bool, bool, int, str]:
+def _rank(cluster: Cluster) -> tuple[bool, Rank, int, str]:
     """Return a key that sorts the worst first. Normal work does not move a cluster."""
     if not _needs_attention(cluster):
-        return True, True, 0, cluster.name
+        return True, LAST, 0, cluster.name
     summary = summarize(cluster)
-    return False, summary.page_mark.tone == "calm", -summary.severity, cluster.name
+    return False, summary.issues[0].rank if summary.issues else LAST, -summary.severity, cluster.name
 
 
 def _headline(cluster: Cluster) -> str:

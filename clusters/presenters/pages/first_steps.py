@@ -1,6 +1,6 @@
 """Five things to try on the demo. A step only opens a page, with an object for which its action is possible now."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from urllib.parse import urlencode
@@ -21,6 +21,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.times.moments import with_moment
+from clusters.domain.values.tables import Rows
 from clusters.ledger.past import states as past
 from clusters.models import Cluster, Incident
 from clusters.presenters.actions.links import address
@@ -51,6 +52,9 @@ DRAIN = FirstStep("drain", "door-exit", lazy("Drain a node"), lazy("See the plan
 POWER = FirstStep("power", "bolt", lazy("Cut the power"), lazy("Watch the failover, also in a second window."))
 BACK = FirstStep("back", "history", lazy("Look back"), lazy("See the cluster as it was earlier."))
 BULK = FirstStep("bulk", "pencil", lazy("Edit in bulk"), lazy("Change all VDI machines together."))
+
+FURTHER_STEPS: Rows[Callable[[Audience], tuple[FirstStep, str] | None]] = Rows()
+"""Functions that return a step of another app with its address, if users with these permissions can take it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +107,7 @@ def possible_steps(user: User, audience: Audience, readable: Sequence[Cluster]) 
     if user.is_staff and rights is Tier.OPERATOR:
         query = urlencode({"q": "VDI", "cluster__id__exact": demo.pk})
         steps.append((BULK, f"{reverse('admin:vms_virtualmachine_changelist')}?{query}"))
-    return steps
+    return [*steps, *filter(None, (find(audience) for find in FURTHER_STEPS))]
 
 
 def _suitable(name: str, items: Iterable[Item], preferred: str, state: State, rights: Rights) -> Key | None:

@@ -13,12 +13,11 @@ from clusters.domain.operations import OPEN
 from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import DrainState, NodeState
 from clusters.domain.values.tables import Rows
-from clusters.models import Cluster, Incident, Operation
+from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.listing import open_causes, present_cause
-from clusters.presenters.lists.down import down_roles
-from clusters.presenters.lists.role_counts import role_counts
-from clusters.presenters.lists.summary import shown_roles, summarize
+from clusters.presenters.incidents.listing import present_cause
+from clusters.presenters.lists.causes import Cause, down_roles, open_causes
+from clusters.presenters.lists.summary import node_mark, shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.pages.start import present_line
 from clusters.presenters.words import states
@@ -69,13 +68,13 @@ def present_handover(clusters: Sequence[Cluster]) -> tuple[HandoverSection, ...]
     """Return the sections of the page for these clusters."""
     by_id = {cluster.pk: cluster for cluster in clusters}
     operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
-    incidents = Incident.objects.filter(cluster__in=by_id, ended_at=None).order_by("-level", "-id")
+    causes = sorted((cause for cluster in clusters for cause in open_causes(cluster)), key=lambda cause: cause.rank)
 
     def current(find: Callable[[Cluster], Iterable[HandoverLine]]) -> list[HandoverLine]:
         return [line for cluster in clusters for line in find(cluster)]
 
     no_failures = _("No role has failed, and all clusters have their quorum.")
-    open_incidents = [_incident(by_id[rows[0].cluster_id], rows) for rows in open_causes(incidents)]
+    open_incidents = [_incident(by_id[cause.rows[0].cluster_id], cause) for cause in causes]
     in_progress = [_operation(by_id[row.cluster_id], row) for row in operations]
     return (
         section("verdicts", _("What is down, and what can still fail"), _("No clusters"), current(_verdict)),
@@ -105,17 +104,17 @@ def _verdict(cluster: Cluster) -> Iterator[HandoverLine]:
     yield HandoverLine(cluster.name, reverse("cluster", args=[cluster.slug]), cluster.name, line.mark, text)
 
 
-def _incident(cluster: Cluster, rows: Sequence[Incident]) -> HandoverLine:
-    line = present_cause(cluster, rows)
+def _incident(cluster: Cluster, cause: Cause) -> HandoverLine:
+    line = present_cause(cluster, cause.rows)
     return HandoverLine(
         name=line.title,
         href=line.href,
         cluster=cluster.name,
         mark=line.level,
         text=line.text,
-        who=line.acknowledged_by,
+        who=cause.seen_by,
         reason=line.note,
-        at=rows[0].recorded_at,
+        at=cause.rows[0].recorded_at,
     )
 
 
@@ -128,7 +127,7 @@ def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
     if info is not None and info.has_quorum is not True:
         href = reverse("cluster", args=[cluster.slug])
         yield HandoverLine(cluster.name, href, cluster.name, summary.mark, f"{summary.quorum.sentence}.")
-    down = set(down_roles(role_counts(cluster)))
+    down = set(down_roles(cluster))
     failed = (role for role in shown_roles(state) if role_severity(role.status) == CRITICAL or role in down)
     for role in sorted(failed, key=lambda role: (role.name, role.id)):
         text = summary.mark_if_old(sentence(role.information, names))
@@ -145,7 +144,9 @@ def _nodes(cluster: Cluster) -> Iterator[HandoverLine]:
         if node.state is not NodeState.UP or node.paused or node.drain is not DrainState.NONE:
             text = summary.mark_if_old(sentence(node.information, names))
             href = reverse("node", args=[cluster.slug, node.id])
-            yield HandoverLine(node.name, href, cluster.name, states.node_mark(node), text)
+            yield HandoverLine(
+                node.name, href, cluster.name, node_mark(node, False, node.id in summary.restarting_nodes), text
+            )
 
 
 def _operation(cluster: Cluster, operation: Operation) -> HandoverLine:

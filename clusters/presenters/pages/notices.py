@@ -9,21 +9,15 @@ from datetime import datetime
 
 from django.urls import reverse
 
-from clusters.domain.incidents.causes import by_cause
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.keys import Key
-from clusters.incidents.acknowledging import unseen
-from clusters.incidents.records import cause_of_row
-from clusters.models import Cluster, Incident
-from clusters.models.lookups import Prepared
+from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.incidents.listing import present_cause
+from clusters.presenters.lists.causes import Cause, open_causes
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.states import StateMark
 
 MAX_ENTRIES = 6  # of one cluster
-
-_unseen = Prepared(unseen)
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,8 +35,7 @@ class Notice:
     at: datetime  # cluster time
     href: str
     acknowledge_href: str  # address to post to
-    rule: str
-    subject: Key
+    cause: int  # the number of its first incident
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,14 +50,24 @@ class Notices:
 
 @cached_until_change
 def notices(cluster: Cluster) -> Notices:
-    """Return the notifications of a cluster, newest first."""
-    causes = by_cause(_unseen(cluster.pk), cause_of_row)
+    """Return the notifications of a cluster, the most harmful first. Changed settings are no failure."""
+    unseen = (cause for cause in open_causes(cluster) if not cause.is_acknowledged)
+    causes = [cause for cause in unseen if cause.rows[0].rule != RuleCode.DRIFT]
     return Notices(
-        cluster.slug, marked_name(cluster), tuple(_notice(cluster, rows) for rows in causes[:MAX_ENTRIES]), len(causes)
+        cluster.slug, marked_name(cluster), tuple(_notice(cluster, one) for one in _listed(causes)), len(causes)
     )
 
 
-def _notice(cluster: Cluster, rows: list[Incident]) -> Notice:
+def _listed(causes: list[Cause]) -> list[Cause]:
+    """The newest cause is always listed, so that browsers announce it."""
+    newest = max(causes, key=lambda cause: max(row.recorded_at for row in cause.rows), default=None)
+    if newest is None or newest in causes[:MAX_ENTRIES]:
+        return causes[:MAX_ENTRIES]
+    return [*causes[: MAX_ENTRIES - 1], newest]
+
+
+def _notice(cluster: Cluster, cause: Cause) -> Notice:
+    rows = [row for row in cause.rows if not row.acknowledged_at]
     first = present_cause(cluster, rows)
     return Notice(
         kind="operation" if rows[0].rule == RuleCode.OPERATION_FAILED else "incident",
@@ -75,6 +78,5 @@ def _notice(cluster: Cluster, rows: list[Incident]) -> Notice:
         at=first.at,
         href=first.href,
         acknowledge_href=reverse("acknowledge", args=[cluster.slug, first.number]),
-        rule=rows[0].rule,
-        subject=Key(rows[0].kind, rows[0].key),
+        cause=cause.number,
     )

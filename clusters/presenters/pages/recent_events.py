@@ -37,11 +37,16 @@ class RecentEvents:
 
 def recent_events(cluster: Cluster, at: datetime) -> RecentEvents:
     """Return the recent events at this moment of cluster time."""
-    reset_at = cluster.events_reset_at
-    reset_at = reset_at if reset_at is not None and reset_at > at - RECENT else None
-    reset_at = None if reset_at and moment_of(cluster) and reset_at >= at else reset_at
+    reset_at = recent_reset(cluster, at)
     counted = ", ".join(_level_counts(count_by_level(cluster, reset_at or at - RECENT)))
     return RecentEvents(counted, _address(cluster.slug, reset_at), reset_at)
+
+
+def recent_reset(cluster: Cluster, at: datetime) -> datetime | None:
+    """Return when a user has reset the recent events, if that was in the 24 hours before this moment."""
+    reset_at = cluster.events_reset_at
+    reset_at = reset_at if reset_at is not None and reset_at > at - RECENT else None
+    return None if reset_at and moment_of(cluster) and reset_at >= at else reset_at
 
 
 def count_by_level(cluster: Cluster, since: datetime) -> dict[int, int]:

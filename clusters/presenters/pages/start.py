@@ -1,12 +1,14 @@
 """The verdict and the counts of one cluster, for the start page, its overview and the handover."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import lru_cache
 
 from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
+from clusters.domain.states import NodeState
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions.windows_versions import windows_version
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
@@ -14,7 +16,7 @@ from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.node_order import name_rank
-from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, node_mark, summarize
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.pages.recent_events import RecentEvents, recent_events
 from clusters.presenters.words import counts, states
@@ -69,9 +71,8 @@ class ClusterLine:
 def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> ClusterLine:
     """Return the line of a cluster, with at most `max_issues` objects that need attention."""
     summary = summarize(cluster)
-    # Issues of the cluster itself are shown by its state.
-    issues = tuple(issue for issue in summary.issues if issue.kind != "cluster")
-    up = sum(node.state in ("up", "paused") for node in summary.nodes)
+    # The verdict beside them says what is wrong with the cluster itself, unless it has an incident.
+    issues = tuple(issue for issue in summary.issues if issue.kind != "cluster" or issue.cause)
     return ClusterLine(
         dom_id=f"line-{cluster.slug}",
         cluster=cluster.pk,
@@ -85,9 +86,7 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
         witness=summary.quorum.witness,
         votes=summary.quorum.votes,
         nodes=_node_boxes(summary),
-        nodes_up=""
-        if summary.never_responded
-        else summary.mark_if_old(_("%(up)s of %(all)s up") % {"up": up, "all": len(summary.nodes)}),
+        nodes_up="" if summary.never_responded else summary.mark_if_old(nodes_up(summary)),
         roles="" if summary.never_responded else summary.mark_if_old(_roles(summary)),
         patching=patching_link(cluster),
         events=recent_events(cluster, summary.contact.cluster_at) if summary.contact.cluster_at else None,
@@ -103,19 +102,28 @@ def present_line(cluster: Cluster, max_issues: int = MAX_ISSUES_ON_LINE) -> Clus
     )
 
 
+def nodes_up(summary: ClusterSummary) -> str:
+    """Return how many nodes are up. Paused ones are counted apart, because they take no roles."""
+    running = [node for node in summary.nodes if node.state in IN_SERVICE]
+    paused = sum(node.paused or node.state is NodeState.PAUSED for node in running)
+    up = _("%(up)s of %(all)s up") % {"up": len(running) - paused, "all": len(summary.nodes)}
+    return f"{up}, {_('%(count)s paused') % {'count': paused}}" if paused else up
+
+
 def _node_boxes(summary: ClusterSummary) -> tuple[NodeBox, ...]:
     seen = summary.seen_nodes
     language = get_language()
     nodes = sorted(summary.nodes, key=lambda node: name_rank(node.name))
-    return tuple(_node_box(summary.slug, node, node.id in seen, language) for node in nodes)
+    return tuple(
+        _node_box(summary.slug, node, node.id in seen, node.id in summary.restarting_nodes, language) for node in nodes
+    )
 
 
 @lru_cache(maxsize=MAX_CACHED_NODES)
-def _node_box(slug: str, node: Node, is_seen: bool, _language: str | None) -> NodeBox:
+def _node_box(slug: str, node: Node, is_seen: bool, is_restarting: bool, _language: str | None) -> NodeBox:
     """Return the box of a node. It has no colour if users have acknowledged what is wrong."""
-    mark = states.node_mark(node)
-    shown = replace(mark, tone="calm") if is_seen else mark
-    return NodeBox(f"{node.name}: {mark.word}", shown, page_address("node", slug, node.id))
+    mark = node_mark(node, is_seen, is_restarting)
+    return NodeBox(f"{node.name}: {mark.word}", mark, page_address("node", slug, node.id))
 
 
 def _description(summary: ClusterSummary) -> str:

@@ -11,9 +11,9 @@ from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.facts import StateLink
-from clusters.presenters.lists.issues import Issue
+from clusters.presenters.lists.issues import INCIDENT, Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.lists.summary import ClusterSummary, node_mark, summarize
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.pages.spare_capacity import memory_after_loss
 from clusters.presenters.words import states
@@ -57,8 +57,7 @@ class Strip:
 def present_strip(cluster: Cluster) -> Strip:
     summary = summarize(cluster)
     capacity, capacity_tone = _capacity(summary)
-    # Also if it is acknowledged: the text belongs to the level beside it.
-    worst = max(summary.issues, key=lambda issue: issue.severity, default=None)
+    worst = next(iter(summary.issues), None)
     return Strip(
         slug=cluster.slug,
         href=page_address("cluster", cluster.slug),
@@ -74,7 +73,7 @@ def present_strip(cluster: Cluster) -> Strip:
         drains=tuple(
             StateLink(_drain(node, summary), page_address("node", cluster.slug, node.id))
             for node in summary.nodes
-            if node.paused or node.drain != DrainState.NONE
+            if node.paused or node.drain != DrainState.NONE or node.id in summary.restarting_nodes
         )[:3],
         patching=patching_link(cluster),
         failing_since=summary.contact.failing_since,
@@ -100,11 +99,13 @@ def _headline(summary: ClusterSummary, worst: Issue | None) -> str:
         return _("The cluster is in maintenance mode")
     if summary.down:
         return summary.mark_if_old(summary.down)
-    return f"{worst.name}: {worst.mark.word}" if worst and worst.kind not in ("cluster", "witness") else ""
+    if worst is None or worst.kind in ("cluster", "witness"):
+        return ""
+    return worst.name if worst.kind == INCIDENT else f"{worst.name}: {worst.mark.word}"
 
 
 def _drain(node: Node, summary: ClusterSummary) -> StateMark:
-    mark = states.node_mark(node)
+    mark = node_mark(node, False, node.id in summary.restarting_nodes)
     text = summary.mark_if_old(f"{node.name} {mark.word.lower()}")
     return StateMark(mark.shape, "calm" if summary.contact.old else mark.tone, text)
 

@@ -20,7 +20,7 @@ from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.operations.pane import count_by_status
 from clusters.presenters.pages.places import CLUSTER_ENTRIES, Entry
-from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level
+from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level, recent_reset
 from clusters.presenters.past_records import open_operations
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
@@ -185,9 +185,9 @@ def _open_operations(cluster: Cluster) -> int:
 
 def _recent_errors(cluster: Cluster, summary: ClusterSummary) -> int:
     """Return the number of errors in the last 24 hours of cluster time, like Recent Cluster Events in FCM."""
-    if summary.contact.cluster_at is None:
+    if (at := summary.contact.cluster_at) is None:
         return 0
-    by_level = count_by_level(cluster, summary.contact.cluster_at - RECENT)
+    by_level = count_by_level(cluster, recent_reset(cluster, at) or at - RECENT)
     return sum(count for level, count in by_level.items() if level > WARNING)
 
 

@@ -1,7 +1,6 @@
-/* The preview of a wall: how high the text is for this screen and distance, and how many lines fit. */
+/* The preview of a wall: how high the text is for this screen and distance. */
 (() => {
-  const HEIGHT = 864 /* of 1080 pixels are for lines */,
-    CAPITALS = 4.654; /* mm for each metre: 16 arc minutes */
+  const CAPITALS = 4.654; /* mm for each metre: 16 arc minutes */
   const form = document.getElementById('settings');
   if (!form) return;
   const show = () => {
@@ -9,7 +8,6 @@
       pixels = (Number(form.dataset.pixels) * metres) / Number(form.elements.inches.value),
       figures = {
         pixels: Math.round(pixels),
-        lines: Math.floor(HEIGHT / pixels),
         size: Math.round(CAPITALS * metres),
         metres,
       };

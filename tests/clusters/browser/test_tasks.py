@@ -142,7 +142,7 @@ def connect_a_wall(admin):
     admin.presses("Save the wall")
     admin.enters("#approval [name=code]", screen.locator(".code").inner_text().replace("\n", ""))
     admin.presses("Approve the screen")
-    expect(screen.locator("#wall-age")).to_contain_text("live")
+    expect(screen.locator("#wall-age")).to_contain_text("Live")
     screen.close()
 
 

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.walls.presenters.problems import present_problems
+from clustermgr.walls.presenters.problems import problems
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.contract.backend import Observation, Source
 from clusters.incidents.worker import IncidentWorker
@@ -46,8 +46,8 @@ def test_a_problem_is_shown_with_its_remedy(cluster, alice, case, title, advice,
     assert incident.name in present_strip(cluster).headline
     assert sum(incident.name in line.name for line in attention_lines(cluster)) == 1
     for masked in (False, True):
-        rows = present_problems([cluster], WallSettings("Wall", "UTC", 1, masked)).rows
-        assert any(incident.name in f"{row.name} {row.text}" for row in rows) != masked
+        rows = problems(cluster, WallSettings("Wall", "UTC", 1, masked))
+        assert any(incident.name in f"{row.title} {row.detail}" for row in rows) != masked
 
 
 @pytest.mark.parametrize("case", ["a pulled drive", "left in the mode", "a failed repair", "a read-only pool"])

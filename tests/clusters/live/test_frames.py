@@ -218,7 +218,7 @@ def test_different_walls_load_the_clusters_once(
     with django_assert_num_queries(0):
         outcome = updates.render_frame(second, upto)
     assert isinstance(outcome, updates.Frame)
-    assert 'id="wall-strips"' in outcome.html
+    assert 'id="wall-answer"' in outcome.html
 
 
 def test_pages_of_other_clusters_read_a_change_once(

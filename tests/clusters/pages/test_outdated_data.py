@@ -37,7 +37,7 @@ def test_data_of_a_cluster_that_does_not_respond_is_marked(bob: Client, cluster:
 
 def test_outdated_figures_are_in_brackets(bob: Client, cluster: Cluster) -> None:
     fail(cluster, "engine")
-    assert "(6 of 6 up)" in bob.get("/").content.decode()
+    assert "(5 of 6 up, 1 paused)" in bob.get("/").content.decode()
 
 
 def test_the_quorum_of_a_cluster_that_does_not_respond_is_unknown(bob: Client, cluster: Cluster) -> None:

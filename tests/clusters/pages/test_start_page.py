@@ -18,7 +18,7 @@ from clusters.presenters.pages.all_clusters import present_cards, present_start
 from clusters.presenters.pages.attention import attention_lines
 from tests.clusters.pages.events.test_one_line_for_one_cause import lose_node
 from tests.fixtures.ledger import LedgerWriter
-from tests.walls.pages.test_wall_problems import add
+from tests.support.sample_incident import add
 
 STEPS = "/first-steps/"
 

@@ -37,8 +37,8 @@ def test_an_administrator_connects_and_disconnects_a_screen(screen: Page, sign_i
     administrator.get_by_label("Name of the screen").fill("Front office, left")
     administrator.get_by_role("button", name="Approve the screen").click()
     administrator.wait_for_load_state()
-    expect(screen.locator("#wall-age")).to_contain_text("live")
-    expect(screen.locator(".wall-header h1")).to_have_text("Front office")
+    expect(screen.locator("#wall-age")).to_contain_text("Live")
+    expect(screen.locator(".wall-name")).to_have_text("Front office")
 
     administrator.get_by_role("button", name="Revoke the access of Front office, left").click()
     administrator.get_by_role("button", name="Revoke the access", exact=True).click()
@@ -60,7 +60,7 @@ def test_a_new_screen_shows_no_code_without_a_connection(screen: Page) -> None:
 def test_the_preview_follows_screen_and_distance(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto("/walls/?new")
-    for inches, metres, figures in (("43", "5", "67 pixels high, 12 lines"), ("75", "3", "23 pixels high, 37 lines")):
+    for inches, metres, figures in (("43", "5", "67 pixels high"), ("75", "3", "23 pixels high")):
         page.get_by_label("Screen size").select_option(inches)
         page.get_by_label("Distance").select_option(metres)
         expect(page.locator("#preview-text")).to_contain_text(figures)

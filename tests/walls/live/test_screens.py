@@ -116,9 +116,9 @@ async def test_an_open_wall_shows_planned_work_until_it_is_removed(
     socket = await opened(connect, screen)
     end = timezone.now() + timedelta(hours=1)
     silence = await Silence.objects.acreate(cluster=ledger.cluster, begins_at=end, ends_at=end, reason="New firmware")
-    assert "New firmware" in await next_message(socket, "wall-planned")
+    assert "New firmware" in await next_message(socket, "wall-answer")
     await silence.adelete()
-    assert "New firmware" not in await next_message(socket, "wall-planned")
+    assert "New firmware" not in await next_message(socket, "wall-answer")
 
 
 @pytest.mark.slow

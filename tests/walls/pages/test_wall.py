@@ -1,7 +1,7 @@
 """The page of a status wall: what it shows, and who may see it."""
 
+import json
 import re
-from dataclasses import replace
 from datetime import timedelta
 from importlib import import_module
 
@@ -17,16 +17,16 @@ from clustermgr.alerts.models import Silence
 from clustermgr.walls.live import find_view, view_of_wall
 from clustermgr.walls.models import Wall
 from clusters.access.permissions import EVERYTHING, Audience
-from clusters.domain.incidents.problems import is_down
-from clusters.domain.items import Node, Role, Witness
-from clusters.domain.states import NodeState, RoleState, WitnessKind, WitnessState
+from clusters.domain.items import Node
+from clusters.domain.states import NodeState
 from clusters.ledger.masked_numbers import numbers_of
 from clusters.models import Cluster, Grant, MaskedNumber
 from clusters.operations import services
 from clusters.presenters.board.names import letters
-from clusters.presenters.current_state import clear_caches, state_of
+from clusters.presenters.current_state import clear_caches
 from tests.clusters.live.simulated_browser import Element, read
 from tests.support import sample_cluster
+from tests.walls.live.test_screens import pair
 
 HOSTILE = "<img src=x onerror=alert(1)>"
 REAL_NAMES = re.compile(r"hv-ams|ams-hv|gis-01|sql-prod|erp-app|web-prod|csv-0|exch|dc-0|vdi", re.IGNORECASE)
@@ -68,32 +68,23 @@ def test_all_users_of_a_wall_share_its_updates(wall: Wall, cluster: Cluster) -> 
     assert find_view("room", reader) == find_view("room", EVERYTHING) is not None
 
 
-def test_a_strip_shows_state_quorum_nodes_and_work(wall: Wall, bob: Client) -> None:
-    assert found(page(bob), "wall-strips").text().split("Unknown") == [
-        "hv-ams Critical ",
-        " can lose at least 3 nodes 6/6 up 1 role down",
-    ]
-
-
-def test_a_failed_witness_comes_before_operations(wall: Wall, cluster: Cluster, bob: Client) -> None:
-    witness = Witness("witness", "Disk", WitnessKind.DISK, WitnessState.OFFLINE)
-    running = (
-        replace(role, state=RoleState.ONLINE, status="running") for role in state_of(cluster).all(Role) if is_down(role)
-    )
-    sample_cluster.store(cluster, instead=(witness, *running))
-    assert found(page(bob), "wall-strips").text().endswith("Disk witness offline")
-
-
-def test_every_role_is_a_tile_and_a_lost_node_keeps_its_place(wall: Wall, cluster: Cluster, bob: Client) -> None:
+def test_every_role_stands_on_its_node_and_a_lost_node_keeps_its_place(
+    wall: Wall, cluster: Cluster, bob: Client
+) -> None:
     sample_cluster.store(cluster, instead=(Node("ams-hv04", "AMS-HV04", NodeState.DOWN),))
-    board = found(page(bob), "wall-board")
-    labels = [element.text() for element in board.walk() if element.attrs.get("class", "").startswith("board-node")]
-    assert labels == [f"HV0{number}" for number in range(1, 7)]
-    assert sum("node-down-frame" in element.attrs.get("class", "").split() for element in board.walk()) == 1
-    assert not any(
-        element.attrs.get("class") == "node-down-icon" for element in board.walk()
-    )  # the tiles of its roles take this place
-    assert board.text().startswith("32 roles: ")
+    pieces = [one.attrs["data-drawn"] for one in found(page(bob), "wall-map").walk() if one.tag == "li"]
+    own, *nodes = map(json.loads, pieces)
+    assert [(node["label"], node["look"]) for node in nodes][2:5] == [
+        ("HV03", "work"),
+        ("HV04", "critical"),
+        ("HV05", "calm"),
+    ]
+    assert (own["roles"], len({role for node in nodes for role in node["roles"].split()})) == (32, 32)
+
+
+def test_readings_need_the_same_permission_as_the_wall(wall: Wall, bob: Client, charlie: Client) -> None:
+    browsers = (bob, charlie, Client(), pair(wall), pair(Wall.objects.create(name="Other", slug="other")))
+    assert [one.get("/wall/room/readings/").status_code for one in browsers] == [200, 404, 404, 200, 404]
 
 
 def test_a_wall_names_planned_maintenance(wall: Wall, cluster: Cluster, bob: Client) -> None:
@@ -103,7 +94,7 @@ def test_a_wall_names_planned_maintenance(wall: Wall, cluster: Cluster, bob: Cli
         Silence.objects.create(
             cluster=cluster, node="ams-hv04", begins_at=begins, ends_at=begins + timedelta(hours=1), reason=reason
         )
-    assert re.findall(r"(\w+), AMS-HV04", found(page(bob), "wall-planned").text()) == ["Firmware", "Memory"]
+    assert re.findall(r"AMS-HV04, (\w+)", found(page(bob), "wall-answer").text()) == ["Firmware", "Memory"]
     Wall.objects.update(masked=True)
     assert "Firmware" not in page(bob)
 
@@ -173,7 +164,7 @@ def test_a_wall_has_its_own_language(wall: Wall, bob: Client) -> None:
     Wall.objects.update(language="nl")
     html = page(bob)
     assert '<html lang="nl"' in html
-    assert "Kritiek" in found(html, "wall-strips").text()
+    assert "1 rol uitgevallen" in found(html, "wall-answer").text()
 
 
 def test_walls_share_all_parts_that_look_the_same(wall: Wall) -> None:
@@ -181,4 +172,4 @@ def test_walls_share_all_parts_that_look_the_same(wall: Wall) -> None:
     smaller = Wall.objects.create(name="Office", slug="office", inches=24)
     first, same, changed = (set(view_of_wall(wall).regions) for wall in (wall, other, smaller))
     assert {region.region for region in first - same} == {"wall-counts"}
-    assert {region.region for region in first - changed} == {"wall-counts", "wall-strips", "wall-board"}
+    assert {region.region for region in first - changed} == {"wall-counts", "wall-lines"}

@@ -1,128 +1,123 @@
-"""The list of problems on a wall shows open incidents."""
+"""What a wall says is wrong, and what it keeps to itself."""
 
-from collections.abc import Iterator
-from datetime import timedelta
+import re
 
 import pytest
-from django.contrib.auth.models import User
-from django.test import Client
-from django.utils import timezone
 
 from clustermgr.walls.models import Wall
-from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
-from clusters.domain.incidents.rules import IncidentLevel
-from clusters.domain.items import ClusterInfo, Node
-from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message, say
-from clusters.incidents.records import columns
-from clusters.live import updates
-from clusters.models import Cluster, Ledger, Source
-from clusters.models import Incident as Row
-from tests.clusters.live.ledger_writer import LedgerWriter
+from clusters.domain.commands import InjectFault, ShutDownNode
+from clusters.domain.faults import Fault, FaultType
+from clusters.domain.items import Role
+from clusters.domain.states import NodeState
+from clusters.incidents.acknowledging import acknowledge
+from clusters.models import Incident, Operation
+from clusters.operations import services
+from tests.bulk.office import Office
 from tests.clusters.live.simulated_browser import read
-from tests.support.sample_cluster import NOON
+from tests.support.api_client import ApiClient
 
-CRITICAL, WARNING = IncidentLevel.CRITICAL, IncidentLevel.WARNING
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-def browser(cluster: Cluster) -> Iterator[Client]:
+def office(db, monkeypatch):
+    made = Office(monkeypatch)
+    made.add("A", nodes=4, machines=8)
     Wall.objects.create(name="Room", slug="room")
-    client = Client()
-    client.force_login(User.objects.create_superuser("root"))
-    yield client
-    updates.clear_caches()
+    return made
 
 
-def add(
-    cluster: Cluster,
-    rule: str,
-    key: str,
-    summary: Message,
-    minutes: int = 0,
-    acknowledged: bool = False,
-    **more: object,
-) -> Row:
-    """Store an incident as its service does."""
-    kind = {"node": "node", "role": "role", "volume": "disk", "no": "cluster"}[rule.partition("-")[0]]
-    level = WARNING if rule == "volume-redirected" else CRITICAL
-    began = NOON - timedelta(minutes=minutes)
-    incident = Incident(rule, Key(kind, key), key.upper(), level, level, began, summary, **more)
-    now = timezone.now()
-    Ledger.objects.filter(cluster=cluster).update(seq=Ledger.objects.get(cluster=cluster).seq + 1)
-    return Row.objects.create(
-        cluster=cluster, seq=0, recorded_at=now, acknowledged_at=now if acknowledged else None, **columns(incident, now)
-    )
+def part(office, identity, address="/wall/room/"):
+    return read(office.client.get(address).text).find(identity).text()
 
 
-def lost_node(cluster: Cluster) -> None:
-    """A node with 40 roles: 36 restart, 3 wait and 1 fails."""
-    outcomes = [IncidentOutcome.RESTARTED] * 36 + [IncidentOutcome.WAITING] * 3 + [IncidentOutcome.FAILED]
-    roles = tuple(
-        AffectedRole(f"r{place}", f"R-{place}", outcome, "ams-hv01", NOON, say("no-free-node", role="R"))
-        for place, outcome in enumerate(outcomes)
-    )
-    add(cluster, "node-down", "ams-hv03", say("incident-node-down"), 14, roles=roles)
+def request(office, command, cluster="A"):
+    services.request(office.clusters[cluster].cluster, command, office.user)
+    office.observe(1)
 
 
-def rows(browser: Client) -> list[str]:
-    found = read(browser.get("/wall/room/").content.decode()).find("wall-problems")
-    assert found
-    return [element.text() for element in found.walk() if element.tag == "li" and "more" not in element.attrs["class"]]
+def wait_until(office, is_reached):
+    for _ in range(300):
+        if is_reached(office.clusters["A"].engine.facts):
+            return
+        office.observe(1)
+    raise AssertionError("not reached")
 
 
-def test_a_lost_node_is_one_problem_with_the_roles_that_do_not_run(cluster: Cluster, browser: Client) -> None:
-    lost_node(cluster)
-    first, *parts = rows(browser)
-    assert first == "AMS-HV03 Down. 36 of 40 roles restarted"
-    assert [part.split()[0] for part in parts] == ["R-39", "R-36", "R-37", "R-38"]
+def is_down(facts):
+    return facts.node("A-HV02").state is NodeState.DOWN
 
 
-def test_a_row_for_several_roles_has_their_number(cluster: Cluster, browser: Client) -> None:
-    roles = tuple(AffectedRole(f"r{place}", f"R-{place}", IncidentOutcome.WAITING, "", NOON) for place in range(9))
-    add(cluster, "node-down", "ams-hv03", say("incident-node-down"), roles=roles)
-    assert rows(browser)[-1].startswith("5 more roles")
-    assert 'data-count="5"' in browser.get("/wall/room/").content.decode()
+def all_run(facts):
+    return all(role.status == "running" for role in facts.all(Role) if role.id.startswith("VM"))
 
 
-def test_a_lost_quorum_is_not_only_at_risk(cluster: Cluster, browser: Client) -> None:
-    roles = (AffectedRole("r1", "R-1", IncidentOutcome.WAITING, "", NOON),)
-    add(cluster, "no-quorum", "self", say("incident-no-quorum", present=1, votes=3), roles=roles)
-    assert "No quorum. 0 of 1 role restarted" in rows(browser)[0]
+def test_every_page_counts_a_restarting_role_as_down(office):
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    wait_until(office, is_down)
+    moment = f"{office.now:%Y-%m-%dT%H:%M:%SZ}"
+    assert part(office, "wall-answer").startswith("2 roles down A-HV02 failed.")
+    sentence = "A-HV02 failed. 2 roles are down and restarting."
+    for address in ("/", "/clusters/a/", "/clusters/a/roles/", "/handover/"):
+        assert sentence in office.client.get(address).text, address
+    wait_until(office, all_run)
+    assert part(office, "wall-answer").startswith("1 node down A-HV02 failed. Its 2 roles run again.")
+    assert sentence in part(office, "strip", f"/clusters/a/roles/?at={moment}")
 
 
-def test_the_newest_problem_comes_first_and_acknowledged_ones_last(cluster: Cluster, browser: Client) -> None:
-    add(cluster, "role-failed", "gis-01", say("incident-role-not-running"), 19)
-    add(cluster, "volume-redirected", "csv-03", say("x"), 3, acknowledged=True)
-    add(cluster, "role-failed", "vdi-01", say("incident-role-not-running"), 5)
-    assert [row.split()[0] for row in rows(browser)] == ["VDI-01", "GIS-01", "CSV-03"]
+def test_a_node_that_the_console_restarts_is_planned_work_while_its_operation_lasts(office):
+    request(office, ShutDownNode("A-HV02", restart=True))
+    wait_until(office, is_down)
+    assert part(office, "wall-answer").startswith("No role is down A-HV02 is restarting.")
+    assert "is down" not in part(office, "start-clusters", "/")
+    assert ApiClient(office.user).get("clusters/a").json()["state"] == "critical"  # as in released versions
+    Operation.objects.update(status="lost")
+    services.reset_events(office.clusters["A"].cluster, office.user, office.now)  # any change
+    assert part(office, "wall-answer").startswith("1 node down")
 
 
-def test_a_lost_path_to_several_volumes_is_one_problem(cluster: Cluster, browser: Client) -> None:
-    for number in range(1, 5):
-        add(cluster, "volume-redirected", f"csv-0{number}", say("incident-volume-redirected", nodes="ams-hv01"))
-    assert rows(browser) == ["AMS-HV01 No direct path to 4 volumes"]
-    Wall.objects.update(masked=True)
-    assert "AMS" not in rows(browser)[0]
+def test_accounts_are_named_only_by_choice_and_never_with_masked_names(office):
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    wait_until(office, is_down)
+    acknowledge(Incident.objects.get(), office.user, "", office.now)
+    for chosen, masked, shown in ((False, False, "Somebody"), (True, True, "Somebody"), (True, False, "root")):
+        Wall.objects.update(shows_accounts=chosen, masked=masked)
+        assert f"Who is on it {shown}" in part(office, "wall-answer")
+        assert ("root" in office.client.get("/wall/room/").text) == (shown == "root")
 
 
-def test_a_masked_wall_shows_no_name_in_a_reason(cluster: Cluster, browser: Client) -> None:
-    Wall.objects.update(masked=True)
-    lost_node(cluster)
-    add(cluster, "role-failed", "sql-01", say("failed-on", nodes="ams-hv01", reason="SQL-01 is broken"), 1)
-    text = " ".join(rows(browser))
-    assert "Failed" in text
-    assert "36 of 40 roles restarted" in text
-    assert not {"SQL", "sql", "AMS", "ams", "R-"} & {word for part in text.split() for word in (part[:3], part[:2])}
+@pytest.mark.parametrize(
+    ("shown", "kinds"),
+    [("", ""), ("shows_moves", "VM-"), ("shows_capacity", "CSV"), ("shows_problems", "CSV VM-")],
+)
+def test_a_kind_of_name_appears_only_with_a_part_that_is_about_it(office, shown, kinds):
+    Wall.objects.update(**{name: name == shown for name in ("shows_problems", "shows_moves", "shows_capacity")})
+    request(office, InjectFault(Fault(FaultType.VOLUME, "CSV01")))
+    office.observe()
+    page = office.client.get("/wall/room/").text
+    assert "roles down" in part(office, "wall-answer")
+    assert sorted(set(re.findall("VM-|CSV", page))) == kinds.split()
+    assert office.client.get("/wall/room/readings/").status_code == (200 if shown == "shows_capacity" else 404)
 
 
-@pytest.mark.slow
-def test_no_problems_are_claimed_only_if_that_is_certain(cluster: Cluster, browser: Client) -> None:
-    assert rows(browser) == []  # a role has failed, but its incident is not stored yet
-    cluster.delete()
-    info = ClusterInfo("self", "LAB", votes=3, votes_needed=2, votes_present=3, survives=1)
-    healthy = LedgerWriter("lab", info, *(Node(f"n{number}", f"N{number}") for number in (1, 2, 3))).cluster
-    Source.objects.create(cluster=healthy, name="engine", seen_at=NOON)
-    assert rows(browser) == ["No problems"]
-    add(healthy, "role-failed", "sql-01", NOTHING, ended_at=NOON)
-    assert rows(browser)[0].startswith("No problems since")
+def test_the_last_line_counts_the_rest_by_level(office):
+    for name in "BCDEFGH":
+        office.add(name)
+        request(office, InjectFault(Fault(FaultType.POWER, f"{name}-HV02")), name)
+    request(office, InjectFault(Fault(FaultType.WITNESS)))
+    for _ in range(4):
+        office.observe(100)
+    assert part(office, "wall-answer").startswith("7 nodes down")
+    assert part(office, "wall-lines").endswith("and 3 more 2 critical, 1 warning")
+
+
+def test_nothing_is_said_to_run_while_a_cluster_does_not_respond(office):
+    assert part(office, "wall-answer").startswith("Nothing is down 8 roles run on 4 nodes.")
+    office.clusters["A"].is_unreachable = True
+    office.observe()
+    assert (Incident.objects.count(), part(office, "wall-answer")[:27]) == (0, "UNKNOWN A does not respond.")
+
+
+def test_a_cluster_that_was_never_read_is_unknown(office):
+    services.add_cluster("new", "NEW", "simulator")
+    assert part(office, "wall-answer").startswith("UNKNOWN NEW has not been read yet.")

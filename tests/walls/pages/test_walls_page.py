@@ -55,7 +55,7 @@ def test_the_first_page_explains_what_a_wall_is(root: Client) -> None:
 def test_a_new_wall_is_created_with_its_settings(root: Client) -> None:
     page = root.get("/walls/?new").content.decode()
     assert "New wall" in page
-    assert "<b>hv-ams</b>" in page.partition('class="preview-content"')[2]
+    assert "<b>1 role down</b>" in page.partition('class="preview-content"')[2]
     assert save(root) == (302, "")
     wall = Wall.objects.get()
     assert (wall.slug, wall.language, wall.shows_problems, wall.shows_roles) == ("operations-room", "nl", True, False)

@@ -1,9 +1,10 @@
-"""The link to the open patching run of a cluster, on every page of the cluster and on the start page."""
+"""The open patching run of a cluster, for every page of the cluster, the start page and walls."""
 
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from clustermgr.maintenance.domain.patching.run import PatchingStage, Run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services.patching import run_of
 from clusters.models import Cluster
@@ -12,7 +13,23 @@ from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.words.states import StateMark
 
+RESTARTED = (PatchingStage.PATCHING, PatchingStage.RESTARTING, PatchingStage.FAILED)
+
 _open_runs = Prepared(lambda cluster: PatchingRun.objects.filter(cluster=cluster, ended_at=None)[:1])
+
+
+@cached_until_change
+def open_run(cluster: Cluster) -> tuple[PatchingRun, Run] | None:
+    """Return the run that is open now. How far a run was at an earlier moment is not stored."""
+    rows = () if moment_of(cluster) else _open_runs(cluster.pk)
+    return next(((row, run_of(row)) for row in rows), None)
+
+
+def expected_back(cluster: Cluster) -> dict[str, bool]:
+    """Return for the nodes that the run restarts, or has given up, whether it still expects them back."""
+    found = open_run(cluster)
+    works = [work for work in found[1].nodes if work.stage in RESTARTED] if found else []
+    return {work.node: work.stage is not PatchingStage.FAILED and not work.needs_person for work in works}
 
 
 @cached_until_change
@@ -20,10 +37,9 @@ def open_patching(cluster: Cluster) -> StateLink | None:
     """Return how far the open run of the cluster is, or that it waits for a person. None if there is no open run."""
     if moment_of(cluster):
         return _earlier_patching(cluster)
-    row = next(iter(_open_runs(cluster.pk)), None)
-    if row is None:
+    if (found := open_run(cluster)) is None:
         return None
-    run = run_of(row)
+    row, run = found
     figures = {"done": sum(work.was_patched for work in run.nodes), "total": len(run.nodes)}
     if run.stopping:
         mark = StateMark("maint", "work", _("Patching %(done)s/%(total)s: stopping") % figures)

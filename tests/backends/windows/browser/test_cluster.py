@@ -90,7 +90,7 @@ def test_failures_appear_on_open_pages_and_in_alerts(sign_in, lab, webhook):
     lab.run("checkpoint web01 name=monday\nsettle\nmove-disk vol1 to=N3\nsettle")  # the move is announced
     shows(page, "full-volume", "full")
     for name in ("N1", "erp01", "vol1"):
-        expect(wall.locator("#wall-problems")).to_contain_text(name)
+        expect(wall.locator("#wall-answer, #wall-lines").filter(has_text=name).first).to_be_visible()
 
     page.goto("/clusters/rtm/roles/")
     page.get_by_role("row").filter(has_text="dc01").dblclick()

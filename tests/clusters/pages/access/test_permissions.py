@@ -147,7 +147,7 @@ def other(cluster: Cluster) -> Cluster:
     return other
 
 
-WALL_ADDRESSES = {"wall", "screen"}
+WALL_ADDRESSES = {"wall", "wall-readings", "screen"}
 """See `tests/walls`."""
 SIGN_IN_ADDRESSES = {"login", "logout", "password_change", "password_change_done", "proxy-sign-in", "proxy-signed-out"}
 SIGN_IN_ADDRESSES |= {"factor", "factor-passkey", "login-passkey", "confirm-passkey"}

@@ -21,7 +21,7 @@ from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluste
 from tests.clusters.domain.verdicts.small_cluster import node
 from tests.clusters.pages.overview.test_headline import show
 from tests.support.sample_cluster import NOON
-from tests.walls.pages.test_wall_problems import add
+from tests.support.sample_incident import add
 
 RESTARTED_AT = NOON + timedelta(minutes=1)
 

@@ -10,7 +10,7 @@ from clusters.domain.messages import say
 from clusters.models import Cluster, Incident
 from clusters.presenters.pages.notices import MAX_ENTRIES, notices
 from tests.support.sample_cluster import NOON
-from tests.walls.pages.test_wall_problems import add
+from tests.support.sample_incident import add
 
 FAILED = say("incident-role-not-running")
 
@@ -42,10 +42,12 @@ def test_a_changed_setting_is_no_notification(cluster: Cluster) -> None:
     assert notices(cluster).found == ()
 
 
-def test_the_newest_notifications_come_first_up_to_a_limit(cluster: Cluster) -> None:
+def test_the_oldest_of_equal_notifications_are_listed_up_to_a_limit_and_the_newest_is_never_left_out(
+    cluster: Cluster,
+) -> None:
     rows = [add(cluster, "role-failed", f"role-{number}", FAILED) for number in range(MAX_ENTRIES + 2)]
     found = notices(cluster)
-    assert [notice.href for notice in found.found] == [f"/clusters/ams/incidents/{row.pk}/" for row in rows[:1:-1]]
+    assert [notice.cause for notice in found.found] == [row.pk for row in (*rows[: MAX_ENTRIES - 1], rows[-1])]
     assert found.count == len(rows)
 
 

@@ -20,7 +20,7 @@ from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import cluster_item
 from tests.support import sample_cluster
 from tests.support.sample_cluster import NOON
-from tests.walls.pages.test_wall_problems import add
+from tests.support.sample_incident import add
 
 VOLUMES = ("csv-01", "csv-02", "csv-03", "csv-04")
 MACHINES = ("dc-01", "dc-02", "mon-01", "ca-01")
@@ -71,10 +71,10 @@ def test_machines_that_failed_with_their_node_are_one_line(cluster: Cluster) -> 
 
 
 def test_machines_that_still_do_not_run_after_the_return_of_their_node_are_one_line(cluster: Cluster) -> None:
-    lose_node(cluster, NodeState.UP)
+    incident = lose_node(cluster, NodeState.UP)
     (issue,) = issues(cluster)
-    assert issue.kind == "role"
-    assert issue.text.endswith("3 roles are affected.")
+    assert issue.cause.number == incident.pk
+    assert issue.text.endswith("4 roles are affected.")
 
 
 def test_a_lost_path_is_one_line_with_the_node_that_lost_it(cluster: Cluster, alice: Client) -> None:
@@ -85,17 +85,17 @@ def test_a_lost_path_is_one_line_with_the_node_that_lost_it(cluster: Cluster, al
     assert "No direct path to 4 volumes" in alice.get("/").content.decode()
 
 
-def test_a_lost_path_colours_the_line_of_a_node_with_an_acknowledged_incident(cluster: Cluster) -> None:
+def test_a_lost_path_colours_a_node_with_an_acknowledged_incident(cluster: Cluster) -> None:
     (node,) = find(Node, "ams-hv01")
     redirected = [replace(disk, state=DiskState.REDIRECTED) for disk in find(Disk, *VOLUMES)]
     change(cluster, replace(node, state=NodeState.ISOLATED), *redirected)
     isolated = add(cluster, "node-isolated", "ams-hv01", say("incident-node-isolated"), acknowledged=True)
     Incident.objects.filter(pk=isolated.pk).update(acknowledged_by_name="alice")
-    assert [issue.seen_by for issue in issues(cluster) if issue.id == "ams-hv01"] == ["alice"]
+    assert summarize(cluster).seen_nodes == {"ams-hv01"}
     for volume in VOLUMES:
         add(cluster, "volume-redirected", volume, say("incident-volume-redirected", nodes="ams-hv01"))
-    (issue,) = issues(cluster)
-    assert (issue.id, issue.seen_by) == ("ams-hv01", "")
+    assert sorted(issue.seen_by for issue in issues(cluster)) == ["", "alice"]
+    assert not summarize(cluster).seen_nodes
 
 
 def test_a_lost_path_is_one_notification(cluster: Cluster) -> None:

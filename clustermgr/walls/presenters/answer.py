@@ -1,0 +1,92 @@
+"""The answer at the top of a wall: what is down, why, and three facts."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clustermgr.walls.presenters.facts import Fact, facts_of
+from clustermgr.walls.presenters.findings import Finding
+from clustermgr.walls.presenters.next_work import NextWork, next_work
+from clustermgr.walls.presenters.settings import WallSettings
+from clustermgr.walls.presenters.situation import situation_of
+from clustermgr.walls.presenters.work import MOVING, moving_text
+from clusters.domain.incidents.harm import Harm
+from clusters.models import Cluster
+from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.words.counts import count_text
+
+RUNNING = ("running", "online", "queued", "migration-queued", *MOVING)
+OFF = ("off", "offline", "stopped", "saved")
+MAX_WHY = 70
+"""A longer sentence could only be shown in small letters, so its detail is left to the map."""
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The content of `walls/display/_answer.html`. With `next_work`, that is the last fact."""
+
+    look: str
+    headline: str
+    why: str
+    facts: tuple[Fact, ...]
+    next_work: tuple[NextWork, ...] | None
+    roles_down: int
+    cause: int | None
+
+    @property
+    def has_sign(self) -> bool:
+        return self.look in ("down", "critical", "unknown")
+
+
+def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answer:
+    summaries = [summarize(cluster) for cluster in clusters]
+    findings = situation_of(clusters, settings).findings
+    down = sum(summary.down_roles for summary in summaries)
+    facts = facts_of(findings, clusters, settings)
+    upcoming = next_work(clusters, settings) if len(facts) < 3 and settings.shows_moves and clusters else None
+    if not clusters:
+        return Answer("unknown", _("UNKNOWN"), _("This wall has no clusters."), (), None, 0, None)
+    if not findings:
+        moving = _count(summaries, tuple(MOVING)) if settings.shows_moves else 0
+        why = moving_text(moving) if moving else _totals(summaries)
+        return Answer("work" if moving else "calm", _("Nothing is down"), why, facts, upcoming, down, None)
+    first = findings[0]
+    return Answer(first.look, _headline(findings, down), _why(first), facts, upcoming, down, first.cause)
+
+
+def _headline(findings: Sequence[Finding], down: int) -> str:
+    match findings[0].harm:
+        case Harm.ROLES_DOWN:
+            return roles_down_text(down)
+        case Harm.CRITICAL if findings[0].is_node_down:
+            nodes = sum(finding.is_node_down for finding in findings)
+            return ngettext("%(count)s node down", "%(count)s nodes down", nodes) % {"count": nodes}
+        case Harm.CRITICAL:
+            return _("Critical")
+        case Harm.UNKNOWN:
+            return _("UNKNOWN")
+        case _:
+            return _("No role is down")
+
+
+def roles_down_text(count: int) -> str:
+    return ngettext("%(count)s role down", "%(count)s roles down", count) % {"count": count}
+
+
+def _why(finding: Finding) -> str:
+    whole = f"{finding.title}. {finding.detail}".strip()
+    return whole if len(whole) <= MAX_WHY else f"{finding.title}."
+
+
+def _totals(summaries: Sequence[ClusterSummary]) -> str:
+    running, off = _count(summaries, RUNNING), _count(summaries, OFF)
+    nodes = count_text("nodes", sum(len(summary.nodes) for summary in summaries))
+    text = ngettext("%(count)s role runs on %(nodes)s.", "%(count)s roles run on %(nodes)s.", running)
+    others = ngettext("%(count)s is off.", "%(count)s are off.", off) % {"count": off} if off else ""
+    return f"{text % {'count': running, 'nodes': nodes}} {others}".strip()
+
+
+def _count(summaries: Sequence[ClusterSummary], statuses: Sequence[str]) -> int:
+    return sum(summary.statuses.get(status, 0) for summary in summaries for status in statuses)

@@ -1,0 +1,99 @@
+"""The facts beside the answer of a wall: for how long, whether it is getting better, and whether somebody is on it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clustermgr.walls.presenters.findings import Finding, Progress
+from clustermgr.walls.presenters.outages import last_outage
+from clustermgr.walls.presenters.settings import WallSettings
+from clusters.domain.incidents.harm import Harm
+from clusters.domain.observing.lifecycle import UNKNOWN
+from clusters.models import Cluster
+from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.lists.margins import margin_now
+from clusters.presenters.lists.summary import summarize
+
+MAX_PIPS = 20
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """With `age_of`, the value is the time since then. The last line has the `note`, `since` or the `progress`."""
+
+    label: str
+    value: str = ""
+    note: str = ""
+    age_of: datetime | None = None
+    since: datetime | None = None
+    progress: Progress | None = None
+    is_open: bool = False  # nobody is on it
+
+    @property
+    def pips(self) -> list[str]:
+        """A mark for each step, if they are few."""
+        done, going, total = self.progress or (0, 0, 0)
+        return [*["done"] * done, *["going"] * going, *[""] * total][:total] if total <= MAX_PIPS else []
+
+
+def facts_of(findings: Sequence[Finding], clusters: Sequence[Cluster], settings: WallSettings) -> tuple[Fact, ...]:
+    """Return at most three facts about the first finding, or about a calm day."""
+    if not findings:
+        return (_last_outage(clusters), *_lowest_verdict(clusters, settings))
+    first = findings[0]
+    lasts = [Fact(_("For"), age_of=first.since, since=first.since)] if first.since else []
+    own = [cluster for cluster in clusters if cluster.pk == first.cluster]
+    return (*lasts, *(_progress(findings) or _lowest_verdict(own, settings)), *_who(first))
+
+
+def _progress(findings: Sequence[Finding]) -> list[Fact]:
+    """Roles that are down are added up, as in the headline."""
+    first = findings[0]
+    same = [one for one in findings if one.harm is Harm.ROLES_DOWN] or [first]
+    if not (parts := [one.progress for one in same if one.progress]):
+        return []
+    total = Progress(*map(sum, zip(*parts, strict=True)))
+    value = _("%(done)s of %(total)s") % {"done": total.done, "total": total.total}
+    return [Fact(first.progress_label or _("Running again"), value, progress=total)]
+
+
+def _who(finding: Finding) -> Iterator[Fact]:
+    if finding.acknowledged_at:
+        yield Fact(_("Who is on it"), finding.who or _("Somebody"), since=finding.acknowledged_at)
+    elif finding.cause:
+        yield Fact(_("Who is on it"), _("Nobody"), _("so far"), is_open=True)
+    elif finding.who:
+        yield Fact(_("Started by"), finding.who, _("planned work"))
+
+
+def _last_outage(clusters: Sequence[Cluster]) -> Fact:
+    """The console may not have seen every outage, so this does not say that there was none."""
+    outage = last_outage(clusters)
+    if outage is None:
+        return Fact(_("Last outage"), "–", _("none recorded"))
+    return Fact(_("Last outage"), note=_("ago"), age_of=outage.steps[-1][0])
+
+
+def _lowest_verdict(clusters: Sequence[Cluster], settings: WallSettings) -> list[Fact]:
+    """Count only the nodes that can certainly fail."""
+    if not clusters:
+        return []
+    cluster = min(clusters, key=_verdict_order)
+    summary, name = summarize(cluster), settings.names(cluster).of_cluster
+    if summary.contact.old or summary.never_responded or summary.quorum.severity == UNKNOWN:
+        return [Fact(_("Can lose"), _("unknown"), name)]
+    count, is_in_doubt = _verdict_order(cluster)
+    value = ngettext("%(count)s node", "%(count)s nodes", count) % {"count": count} if count else _("no node")
+    return [Fact(_("Can lose"), _("unknown") if is_in_doubt and not count else value, name)]
+
+
+@cached_until_change
+def _verdict_order(cluster: Cluster) -> tuple[int, bool]:
+    """Return how many nodes can certainly fail, and whether it may be more."""
+    if summarize(cluster).quorum.margin is None:
+        return 0, False
+    margin = margin_now(cluster.pk, state_of(cluster))
+    return margin.certain, bool(margin.missing)

@@ -1,0 +1,55 @@
+"""One thing that a wall reports."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
+
+from clusters.domain.incidents.harm import Harm, Rank
+
+LOOKS = {
+    Harm.ROLES_DOWN: "down",
+    Harm.CRITICAL: "critical",
+    Harm.UNKNOWN: "unknown",
+    Harm.WARNING: "warning",
+    Harm.PLANNED: "work",
+}
+"""The names of the styles and shapes."""
+
+
+class Progress(NamedTuple):
+    """`going` have begun."""
+
+    done: int
+    going: int
+    total: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Finding:
+    """A cause, another problem, or planned work. All texts are fit for the wall, and times are those of the console.
+
+    `cause` is the number of its first incident. `who` has acknowledged it or started the work; "" if the wall does not
+    name accounts. `where` is the name of the cluster, unless the title has it.
+    """
+
+    cluster: int
+    rank: Rank
+    title: str
+    detail: str = ""
+    where: str = ""
+    since: datetime | None = None
+    cause: int | None = None
+    who: str = ""
+    acknowledged_at: datetime | None = None
+    progress: Progress | None = None
+    progress_label: str = ""
+    is_node_down: bool = False
+    is_verdict: bool = False  # it only says how many nodes can fail
+
+    @property
+    def harm(self) -> Harm:
+        return self.rank.harm
+
+    @property
+    def look(self) -> str:
+        return LOOKS[self.harm]

@@ -1,0 +1,44 @@
+"""Reads the processor use of many objects together, in percent."""
+
+from collections.abc import Collection
+from datetime import datetime, timedelta
+
+from django.db.models import BinaryField, F, Func, Value
+
+from clusters.domain.items import Node
+from clusters.domain.keys import Key
+from clusters.domain.times import pauses
+from clusters.ledger.readings.rows import NO_CPU, USE
+from clusters.ledger.readings.spans import Span
+from clusters.models import Gauge, Sample
+
+MAX_AGE = timedelta(minutes=3)
+
+
+def latest_use(cluster_id: int, now: datetime, kinds: Collection[str]) -> dict[Key, int]:
+    """Return the latest use of the objects of these kinds; nothing if it is old."""
+    sample = Sample.objects.filter(cluster_id=cluster_id, minute=Sample.NOW).values_list("at", "body").first()
+    if sample is None or (sample[0] <= now and pauses.is_over(MAX_AGE, sample[0], now)):
+        return {}
+    at, use = sample[0], bytes(sample[1])[:: USE.size]
+    gauges = Gauge.objects.filter(cluster_id=cluster_id, kind__in=kinds, since__lte=at, slot__lt=len(use))
+    slots = gauges.values_list("kind", "key", "slot")
+    return {Key(kind, key): use[slot] for kind, key, slot in slots if use[slot] != NO_CPU}
+
+
+def use_of_nodes(cluster_id: int, span: Span, now: datetime) -> dict[str, list[int | None]]:
+    """Return by node the means of the rows that have ended, the oldest first. A row without a reading is None."""
+    gauges = list(Gauge.objects.filter(cluster_id=cluster_id, kind=Node.kind).values_list("key", "slot", "since"))
+    if not gauges:
+        return {}
+    first, last = min(slot for _, slot, _ in gauges), max(slot for _, slot, _ in gauges)
+    # The database extracts the bytes of the nodes: whole rows of 8,000 objects would have megabytes.
+    place = Value(first * USE.size + 1), Value((last + 1 - first) * USE.size)
+    part = Func(F("body"), *place, function="SUBSTR", output_field=BinaryField())
+    means: dict[str, list[int | None]] = {node: [None] * span.count for node, _, _ in gauges}
+    for began, body in Sample.objects.filter(cluster_id=cluster_id, minute__range=span.numbers).values_list("at", part):
+        age, use = (span.start(now) - began) // span.step, bytes(body or b"")[:: USE.size]
+        for node, slot, since in gauges if 0 < age <= span.count else ():
+            if began + span.step > since and slot - first < len(use) and use[slot - first] != NO_CPU:
+                means[node][-age] = use[slot - first]
+    return means
