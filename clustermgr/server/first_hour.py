@@ -1,10 +1,12 @@
-"""Simulates the first hour of a new demo cluster, so that its history and its graphs are not empty.
+"""Simulates the past of new demo clusters, so that their history and graphs are not empty: an hour with work and a
+failure, and optionally a quiet day before it.
 
-The simulator, the controller and the incidents work as always, but with a clock that passes the hour in seconds.
+The simulator, the controller and the incidents work as always, but with a clock that passes the hours in seconds.
 Everything that they record has happened in the simulated cluster at the time that is shown.
 """
 
 import asyncio
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
@@ -14,7 +16,7 @@ from django.contrib.auth.models import User
 from django.utils import timezone
 
 from clustermgr.server.backend_table import create_simulator
-from clusters.domain.commands import ClearFault, Command, InjectFault, PauseNode, ResumeNode
+from clusters.domain.commands import ClearFault, Command, InjectFault, PauseNode, ResumeNode, SetLife
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.operations import OPEN
 from clusters.incidents.evaluator import Evaluator
@@ -25,6 +27,8 @@ from clusters.operations.controller import Controller
 from vms.domain.commands import LiveMigrate, QuickMigrate
 
 HOUR = timedelta(hours=1)
+DAY = timedelta(days=1)
+QUIET_STEP = timedelta(minutes=15)  # the graphs of a day have one value a quarter of an hour
 IDLE_STEP = timedelta(minutes=1)  # the graphs have one value a minute
 BUSY_STEP = timedelta(seconds=10)  # operations end when the controller observes their end
 RENEWAL_SECONDS = 1.0  # between attempts to renew the lease
@@ -33,7 +37,7 @@ REQUESTER = "demo"
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """An operation of the first hour, and how long after its beginning it is requested.
+    """An operation of the past, and how long after the beginning of the last hour it is requested.
 
     `followed`: for so long, the cluster is observed often although the operation has ended.
     """
@@ -59,6 +63,13 @@ REQUESTS = {
     )
 }
 """By sample."""
+QUIET_DAY = {
+    "utrecht": (
+        Request(HOUR - DAY, SetLife(on=False), "A quiet day"),
+        Request(timedelta(), SetLife(on=True), "The end of a quiet day"),
+    )
+}
+"""Otherwise, a guest service of this sample would fail some 500 times."""
 
 
 class _Clock:
@@ -81,40 +92,44 @@ def acquire_lease(cluster: Cluster) -> int:
     return term
 
 
-def simulate(cluster: Cluster, term: int, began: datetime) -> None:
-    """Simulate the cluster from `began` until now, then release its lease."""
+def simulate(terms: Mapping[Cluster, int], began: datetime, length: timedelta) -> None:
+    """Simulate these clusters from `began` until now, then release their leases. Work begins an hour before `length`
+    has passed."""
     try:
-        asyncio.run(_simulate_under_lease(cluster, term, _Clock(began)))
+        asyncio.run(_simulate_under_leases(terms, began, began + length - HOUR))
     finally:
-        lease.release(cluster.pk, term)
+        for cluster, term in terms.items():
+            lease.release(cluster.pk, term)
 
 
-async def _simulate_under_lease(cluster: Cluster, term: int, clock: _Clock) -> None:
-    renewing = asyncio.create_task(_renew_lease(cluster))
+async def _simulate_under_leases(terms: Mapping[Cluster, int], began: datetime, last_hour: datetime) -> None:
+    renewing = asyncio.create_task(_renew_leases([cluster.pk for cluster in terms]))
     try:
-        await _simulate(cluster, term, clock)
+        for cluster, term in terms.items():
+            await _simulate(cluster, term, _Clock(began), last_hour)
     finally:
         renewing.cancel()
         await asyncio.gather(renewing, return_exceptions=True)
 
 
-async def _renew_lease(cluster: Cluster) -> None:
+async def _renew_leases(clusters: Collection[int]) -> None:
     while True:
-        await _in_thread(lambda: lease.renew_all(processes.own_name(), (cluster.pk,), lease.clock()))()
+        await _in_thread(lambda: lease.renew_all(processes.own_name(), clusters, lease.clock()))()
         await asyncio.sleep(RENEWAL_SECONDS)
 
 
-async def _simulate(cluster: Cluster, term: int, clock: _Clock) -> None:
+async def _simulate(cluster: Cluster, term: int, clock: _Clock, last_hour: datetime) -> None:
     # Only `close` writes a checkpoint: one each minute would take a quarter of the time.
-    backend = create_simulator(cluster, clock.seconds, checkpoint_s=2 * HOUR.total_seconds())
+    backend = create_simulator(cluster, clock.seconds, checkpoint_s=2 * DAY.total_seconds())
     # With the clock of the simulation as stopwatch, the graphs have no gaps on a slow computer.
     controller = Controller(cluster.pk, backend, term, clock=clock.moment, stopwatch=clock.seconds)
     evaluator = Evaluator(cluster.pk, term)
-    began = followed_until = clock.now
+    followed_until = clock.now
     is_busy = False
-    requests = list(REQUESTS.get(cluster.options["sample"], ()))
+    sample = cluster.options["sample"]
+    requests = [*(QUIET_DAY.get(sample, ()) if clock.now < last_hour else ()), *REQUESTS.get(sample, ())]
     while clock.now < timezone.now():
-        while requests and clock.now - began >= requests[0].after:
+        while requests and clock.now - last_hour >= requests[0].after:
             followed_until = clock.now + requests[0].followed
             await _in_thread(_request)(cluster, requests.pop(0), clock.now)
             is_busy = True
@@ -123,7 +138,8 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock) -> None:
         # Not during a drain: its progress is measured against the last response, which has the real time.
         if has_changed and not is_busy:
             await _in_thread(_evaluate)(evaluator, clock.now)
-        clock.now += BUSY_STEP if is_busy or clock.now < followed_until else IDLE_STEP
+        idle_step = min(QUIET_STEP, last_hour - clock.now) if clock.now < last_hour else IDLE_STEP
+        clock.now += BUSY_STEP if is_busy or clock.now < followed_until else idle_step
     # The last step may be up to a minute ago, and the cluster continues from its last observation.
     clock.now = timezone.now()
     await controller.step()

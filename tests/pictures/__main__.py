@@ -10,7 +10,8 @@ from tests.support.console_process import Console, Visitor
 with TemporaryDirectory() as folder, Console(Path(folder)) as console, started_chromium() as browser:
     console.manage("migrate", "--verbosity", "0")
     console.manage("collectstatic", "--no-input", "--verbosity", "0")
-    console.manage("firststart", "--rehearse")
+    console.manage("firststart", "--rehearse", "--full-demo")
+    console.manage("shell", "-c", "from clusters.models import Wall; Wall.objects.update(time_zone='Europe/Amsterdam')")
     console.serve()
     context = browser.new_context(
         base_url=console.address,

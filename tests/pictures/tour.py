@@ -12,6 +12,7 @@ CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
 def follow_tour(page):
     page.goto("/")
     photograph(page, "start")
+    _wall(page)
     _first_step(page, "Drain a node")
     expect(page.get_by_role("button", name="Start draining")).to_be_visible()
     page.wait_for_load_state("networkidle")
@@ -34,6 +35,15 @@ def _first_step(page, name):
     page.goto("/")
     with page.expect_navigation(wait_until="networkidle"):
         page.locator(".first-steps").get_by_role("button", name=name).click()
+
+
+def _wall(page):
+    size = page.viewport_size
+    page.set_viewport_size({"width": 1600, "height": 900})
+    _first_step(page, "Open the wall")
+    expect(page.locator("#wall-chart .edge").first).to_be_visible()
+    photograph(page, "wall")
+    page.set_viewport_size(size)
 
 
 def _live_migrate(page, film):

@@ -47,8 +47,10 @@ class FindingFilter:
 
 @dataclass(frozen=True, slots=True)
 class KindTotal:
+    """`count` is None if nothing was found, but not everything was examined."""
+
     text: KindText
-    count: int
+    count: int | None
     frees: str
     href: str
     is_chosen: bool
@@ -82,7 +84,10 @@ def present_housekeeping(survey: Survey, chosen: FindingFilter) -> Housekeeping:
         chosen,
         _("These findings are kept on purpose.") if chosen.kept else _answer(by_kind),
         _gaps(survey),
-        [_total(kind, of_kind, chosen) for kind, of_kind in by_kind.items()],
+        [
+            _total(kind, of_kind, chosen, kind in survey.incomplete and not chosen.kept)
+            for kind, of_kind in by_kind.items()
+        ],
         [present_line(found) for found in shown],
         extent,
         links,
@@ -116,11 +121,12 @@ def _known_mb(findings: Sequence[Found]) -> int:
     return sum(found.waste.frees_mb or 0 for found in findings)
 
 
-def _total(kind: FindingKind, findings: Sequence[Found], chosen: FindingFilter) -> KindTotal:
+def _total(kind: FindingKind, findings: Sequence[Found], chosen: FindingFilter, is_incomplete: bool) -> KindTotal:
     is_known = all(found.waste.frees_mb is not None for found in findings)
     frees = amount_text(kind, _known_mb(findings) if is_known else None)
     is_chosen = kind == chosen.kind
-    return KindTotal(KINDS[kind], len(findings), frees, chosen.query(kind="" if is_chosen else kind), is_chosen)
+    count = None if is_incomplete and not findings else len(findings)
+    return KindTotal(KINDS[kind], count, frees, chosen.query(kind="" if is_chosen else kind), is_chosen)
 
 
 def _answer(by_kind: Mapping[FindingKind, list[Found]]) -> str:

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clustermgr.housekeeping.domain import checkpoints, files, machines
 from clustermgr.housekeeping.domain.files import CheckedFiles
-from clustermgr.housekeeping.domain.findings import Waste
+from clustermgr.housekeeping.domain.findings import FindingKind, Waste
 from clustermgr.housekeeping.models import KeptFinding
 from clustermgr.housekeeping.services import file_checks
 from clusters.access import permissions, selectors
@@ -39,10 +39,11 @@ class Found:
 
 @dataclass(frozen=True, slots=True)
 class Survey:
-    """The findings, the largest first, and what is not included in them."""
+    """The findings, the largest first, and what they do not include. Of the `incomplete` kinds there may be more."""
 
     found: list[Found] = field(default_factory=list)
     gaps: list[tuple[Cluster, Message]] = field(default_factory=list)
+    incomplete: set[FindingKind] = field(default_factory=set)
 
 
 def survey_for(user: User, slug: str = "") -> Survey:
@@ -60,7 +61,8 @@ def survey_for(user: User, slug: str = "") -> Survey:
     for cluster in clusters:
         wastes, gaps = _examine(cluster, audience.rights(cluster.pk), weeks[cluster.pk], checks.get(cluster.pk), now)
         survey.found.extend(Found(cluster, waste) for waste in wastes)
-        survey.gaps.extend((cluster, gap) for gap in gaps)
+        survey.gaps.extend((cluster, gap) for found in gaps.values() for gap in found)
+        survey.incomplete.update(kind for kinds, found in gaps.items() if found for kind in kinds)
     _mark_kept(survey.found, KeptFinding.objects.filter(cluster_id__in=ids, until__gte=now.date()))
     survey.found.sort(key=lambda found: (-(found.waste.frees_mb or 0), found.waste.name))
     return survey
@@ -91,10 +93,11 @@ def _mark_kept(findings: Iterable[Found], rows: Iterable[KeptFinding]) -> None:
 
 def _examine(
     cluster: Cluster, rights: Rights, week: MeasuredWeek, checked: CheckedFiles | None, now: datetime
-) -> tuple[list[Waste], list[Message]]:
+) -> tuple[list[Waste], dict[tuple[FindingKind, ...], Sequence[Message]]]:
+    """Return the findings, and the gaps by the kinds of findings that they may hide."""
     contact = contact_of(cluster)
     if contact.old or contact.cluster_at is None:
-        return [], [say("housekeeping-no-response")]
+        return [], {tuple(FindingKind): [say("housekeeping-no-response")]}
     at = contact.cluster_at + (now - (contact.wall_at or now))  # the last change can be days ago
     state = state_of(cluster)
     own = state.all(VirtualMachine)
@@ -105,7 +108,11 @@ def _examine(
         wastes, gaps = [], [say("housekeeping-limited")]
     return (
         [*wastes, *checkpoints.old_checkpoints(state, own, at), *machines.machine_findings(state, own, week, at)],
-        [*gaps, *checkpoints.checkpoint_gaps(own), *machines.machine_gaps(own, week, at)],
+        {
+            (FindingKind.UNUSED_FILE,): gaps,
+            (FindingKind.OLD_CHECKPOINT,): [*checkpoints.checkpoint_gaps(own)],
+            tuple(kind for kind in FindingKind if not kind.is_about_disks): [*machines.machine_gaps(own, week, at)],
+        },
     )
 
 

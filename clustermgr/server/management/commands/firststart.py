@@ -34,6 +34,7 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=text("HOST", "127.0.0.1"))
         parser.add_argument("--port", type=int, default=number("PORT", 8000, 0))
+        parser.add_argument("--full-demo", action="store_true", help="add the demo as `loaddemo --full` does")
         parser.add_argument("--rehearse", action="store_true", help="let the console run the demo's rehearsals once")
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -46,7 +47,7 @@ class Command(BaseCommand):
             user = User.objects.create_superuser(NAME, password=password)
             notes.write(_NOTE, f"{_fingerprint(user, password)} same")
             if not Cluster.objects.exists():
-                call_command("loaddemo", rehearse=options["rehearse"])
+                call_command("loaddemo", rehearse=options["rehearse"], full=options["full_demo"])
         self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
         self.stdout.write(f"Sign in   {login(password_file)}\n")
 

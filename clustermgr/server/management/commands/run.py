@@ -17,5 +17,5 @@ class Command(serve.Command):
     def handle(self, *args: Any, **options: Any) -> None:
         migrate_if_needed()
         collect_if_needed()
-        call_command("firststart", host=options["host"], port=options["port"], rehearse=True)
+        call_command("firststart", host=options["host"], port=options["port"], rehearse=True, full_demo=True)
         super().handle(*args, **options)
