@@ -77,17 +77,25 @@
     return [...places, ...grid(cards, { ...area, y }, across, CARD.height + CARD.gap)];
   };
 
-  /* Also try the clusters with names at full height on the left, and the others on shelves beside them. */
-  const pack = (items, area) => {
-    const named = items.filter((item) => item.form === 'names').map((item) => ({ ...item, ...sizeOf(item, 'names') })),
-      others = items.filter((item) => item.form !== 'names'),
-      least = sum(named, (item) => item.width + BETWEEN),
-      fits = named.length && others.length && named.every((item) => item.height <= area.height);
-    const beside = (left) => {
-      const right = left < area.width && onShelves(others, { ...area, x: left, width: area.width - left });
-      return right && [...inRow(named, { ...area, width: left - BETWEEN }), ...right];
+  /* Put these clusters with names at full height on the left, and the others on shelves beside them. */
+  const beside = (named, items, area) => {
+    const sized = named.map((item) => ({ ...item, ...sizeOf(item, 'names') })),
+      others = items.filter((item) => !named.includes(item)),
+      least = sum(sized, (item) => item.width + BETWEEN),
+      needed = others.some((item) => item.form !== 'card') ? SQUARES.captionWidth : 0;
+    const divided = (left) => {
+      const right = left + needed < area.width && onShelves(others, { ...area, x: left, width: area.width - left });
+      return right && [...inRow(sized, { ...area, width: left - BETWEEN }), ...right];
     };
-    return onShelves(items, area) ?? ((fits && (beside(least * 1.18) || beside(least))) || null);
+    const fits = others.length && sized.every((item) => item.height <= area.height);
+    return fits && (divided(least * 1.18) || divided(least));
+  };
+
+  const pack = (items, area) => {
+    const named = items.filter((item) => item.form === 'names');
+    let places = onShelves(items, area);
+    for (let count = named.length; count && !places; count--) places = beside(named.slice(0, count), items, area);
+    return places;
   };
 
   /* With only cards, they fill the map and may become small. */
