@@ -34,7 +34,8 @@ def last_outage(clusters: Sequence[Cluster]) -> Outage | None:
     lasting = [(cause, cluster) for cluster in clusters for cause in open_causes(cluster) if cause.down]
     if lasting:
         cause, cluster = min(lasting, key=lambda found: found[0].rank)
-        return _outage(cluster, max(cause.rows, key=lambda row: len(row.roles)))
+        outage = _outage(cluster, max(cause.rows, key=lambda row: len(row.roles)))
+        return outage and _with_preempted(outage, len(cause.down))
     by_id = {cluster.pk: cluster for cluster in clusters}
     rows = Incident.objects.filter(cluster__in=by_id).exclude(roles=[]).order_by("-changed_at")
     found = (_stored(by_id[cluster], number) for cluster, number in rows.values_list("cluster", "pk")[:CANDIDATES])
@@ -52,9 +53,16 @@ def present_outage(clusters: Sequence[Cluster], settings: WallSettings) -> str:
     chart = {
         "title": failure_title(incident),
         "steps": [(int(at.timestamp()), count) for at, count in steps],
+        "isKnown": all(role["state"] != IncidentOutcome.UNKNOWN for role in outage.row.roles),
         "acknowledged": acknowledged_at and int(acknowledged_at.timestamp()),
     }
     return json.dumps(chart)
+
+
+def _with_preempted(outage: Outage, down: int) -> Outage:
+    """The incident does not list the roles that have made room for its own. They are down from the failover on."""
+    more = max(down - outage.steps[-1][1], 0)
+    return replace(outage, steps=[(at, count + more) for at, count in outage.steps])
 
 
 def _stored(cluster: Cluster, number: int) -> Outage | None:

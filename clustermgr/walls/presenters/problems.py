@@ -18,7 +18,7 @@ from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.causes import Cause, restarting
+from clusters.presenters.lists.causes import Cause, open_causes, restarting
 from clusters.presenters.lists.down import MAX_NAMES, are_down, failure_title
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import ClusterSummary, summarize
@@ -107,7 +107,8 @@ def _of_state(summary: ClusterSummary, issue: Issue, names: WallNames) -> Findin
     if contact.old and not contact.without_quorum:
         title = _("%(name)s does not respond") % {"name": names.of_cluster}
         return replace(finding, title=title, detail=_last_known(summary), since=contact.failing_since)
-    return replace(finding, title=f"{names.of_cluster}: {summary.quorum.sentence}", is_verdict=True)
+    is_forced = summary.info is not None and summary.info.forced
+    return replace(finding, title=f"{names.of_cluster}: {summary.quorum.sentence}", is_verdict=not is_forced)
 
 
 def _last_known(summary: ClusterSummary) -> str:
@@ -118,13 +119,18 @@ def _last_known(summary: ClusterSummary) -> str:
     return f"[{down if count else _('No role was down.')}]"
 
 
+def _has_incident_of_contact(cluster: Cluster) -> bool:
+    rules = (RuleCode.DATA_MISSING, RuleCode.NO_RESPONSE, RuleCode.LOGON_REFUSED)
+    return any(cause.rows[0].rule in rules for cause in open_causes(cluster))
+
+
 def _doubts(summary: ClusterSummary, names: WallNames, found: Sequence[Finding]) -> Iterator[Finding]:
     """Yield what no other finding says: an incident opens only after a while, and another one can hide the state."""
     since, name = summary.contact.failing_since, {"name": names.of_cluster}
     is_unknown = summary.info is None or summary.info.has_quorum is None or summary.contact.old
     if (is_unknown or summary.worst_severity["role"] == UNKNOWN) and all(one.harm > Harm.UNKNOWN for one in found):
         harm, title = Harm.UNKNOWN, _("The state of %(name)s is not known") % name
-    elif since and not found:
+    elif since and not summary.contact.old and not _has_incident_of_contact(names.cluster):
         harm, title = Harm.WARNING, _("Data of %(name)s is missing") % name
     else:
         return

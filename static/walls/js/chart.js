@@ -43,7 +43,7 @@
     ];
   };
 
-  const outage = ({ title, steps, acknowledged }, words, view, now) => {
+  const outage = ({ title, steps, isKnown, acknowledged }, words, view, now) => {
     const [began] = steps[0],
       [last, down] = steps.at(-1),
       lasted = Math.max(now, last) - began,
@@ -56,7 +56,7 @@
       line = `M${left} ${bottom}${steps.map(([at, count]) => `H${xOf(at)}V${yOf(count)}`).join('')}`,
       events = [
         [began, title],
-        [down ? 0 : last, words.over],
+        [down || !isKnown ? 0 : last, words.over],
         [acknowledged, words.acknowledged],
       ];
     let free = 0;
@@ -78,9 +78,10 @@
       ['path', { class: 'outage-area', d: `${line}H${end}V${bottom}z` }],
       ...labels,
       ['path', { class: 'outage-edge', d: down ? `${line}H${end}` : line }],
-      !down && ['path', { class: 'edge', d: `M${xOf(last)} ${bottom}H${end}` }],
+      !down && isKnown && ['path', { class: 'edge', d: `M${xOf(last)} ${bottom}H${end}` }],
       text(String(most), left - 12, top + 12, 32, { weight: 680, anchor: 'end', look: 'is-critical' }),
       down !== most &&
+        (down || isKnown) &&
         text(String(down), end + 12, Math.min(yOf(down) + 11, bottom - 4), 32, {
           weight: 680,
           look: down ? 'is-critical' : 'name',

@@ -15,10 +15,16 @@
   /* The server writes earlier moments as text, so it needs the zone too. An address gets a typed time in UTC. */
   const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   document.cookie = `time_zone=${ownZone}; path=/; max-age=31536000; samesite=lax`;
+  const inUtc = (typed, timeZone) => {
+    const read = (text) => Date.parse(`${text.replace(' ', 'T')}Z`),
+      offset = (at) => read(new Date(at).toLocaleString('sv', { timeZone })) - at,
+      near = read(typed) - offset(read(typed));
+    return new Date(read(typed) - offset(near)).toISOString().replace(/\.\d+/, '');
+  };
   document.addEventListener('formdata', ({ target: form, formData }) => {
-    if (form.dataset.typedZone !== ownZone) return;
+    if (!form.dataset.typedZone) return;
     for (const { name, value } of form.querySelectorAll('input[type="datetime-local"]'))
-      if (value) formData.set(name, new Date(value).toISOString().replace(/\.\d+/, ''));
+      if (value) formData.set(name, inUtc(value, form.dataset.typedZone));
   });
   const clock = new Intl.DateTimeFormat(language, {
     hour: '2-digit',
