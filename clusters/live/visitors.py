@@ -76,11 +76,6 @@ def _key_holders(scope: Scope) -> list[KeyHolder]:
     return [holder for holder in KEY_HOLDERS if holder.cookie_name() in scope.get("cookies", {})]
 
 
-def signed_in_user(scope: Scope) -> AbstractBaseUser | None:
-    """Return the user as stored now; None if the account or the session has ended meanwhile."""
-    return _signed_in_user(scope, _stored_session(scope))
-
-
 def acting_user(scope: Scope) -> AbstractBaseUser | None:
     """Return the signed-in user; None also during "View as", in which nothing can be changed."""
     user = _shown_user(scope)
@@ -103,6 +98,7 @@ def _stored_session(scope: Scope) -> SessionBase | None:
 
 
 def _signed_in_user(scope: Scope, stored: SessionBase | None) -> User | None:
+    """Return the user as stored now; None if the account or the session has ended meanwhile."""
     found = rows(User, "pk", scope["user"].pk) if scope["user"].is_authenticated else []
     return next((user for user in found if user.is_active and (stored is None or _is_signed_in(user, stored))), None)
 

@@ -22,5 +22,4 @@ def test_without_a_check_no_session_opens_a_live_page(erin, monkeypatch):
     scope = {"user": erin, "session": enter_password().session}
     assert visitors.acting_user(scope) == erin
     monkeypatch.setattr(visitors, "SESSION_REFUSALS", Rows())
-    assert visitors.signed_in_user(scope) is None
     assert visitors.acting_user(scope) is None

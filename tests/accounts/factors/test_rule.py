@@ -11,7 +11,7 @@ from django.utils import timezone
 from clustermgr.accounts.domain.factor_rule import RequiredFor
 from clustermgr.accounts.models import FactorNotice
 from clustermgr.accounts.services.factors import requirement
-from clusters.live.visitors import signed_in_user
+from clusters.live.visitors import acting_user
 from clusters.models import ApiToken, AuditEntry, Grant, GroupGrant, LimitedPermission
 from tests.accounts.factors.steps import PASSWORD, create_token, enter_password, grant, make_old, set_up_app
 
@@ -69,10 +69,10 @@ def test_after_seven_days_only_the_setup_opens_also_in_open_sessions(required: N
     assert client.get("/", headers={"HX-Request": "true"})["HX-Redirect"] == "/accounts/factors/"
     assert "Set up later" not in client.get("/", follow=True).text
     assert not any(part in client.get("/accounts/factors/").text for part in ('id="tree"', "data-bell"))
-    assert signed_in_user({"user": root, "session": client.session}) is None  # decides for all websockets
+    assert acting_user({"user": root, "session": client.session}) is None  # decides for all websockets
     set_up_app(client)
     assert client.get("/admin/").status_code == 200
-    assert signed_in_user({"user": root, "session": client.session}) == root
+    assert acting_user({"user": root, "session": client.session}) == root
 
 
 @pytest.mark.slow

@@ -46,7 +46,3 @@ def keep_owner(disk: Element, is_shared: bool) -> None:
             source.remove(label)
         if is_shared:
             SubElement(source, "seclabel", {"model": "dac", "relabel": "no"})
-
-
-def keeps_owner(disk: Element) -> bool:
-    return disk.find("source/seclabel[@model='dac'][@relabel='no']") is not None

@@ -9,7 +9,6 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import failure_policy
 from clusters.domain.messages import Message, say
 
-INVALID_PARAMETER = 2
 NOT_IMPLEMENTED = 3
 NO_PERMISSION = 4
 MISSING = 5
