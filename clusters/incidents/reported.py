@@ -19,11 +19,13 @@ from clusters.domain.incidents.trials import is_trial
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.operation_names import shown_name
 from clusters.domain.operations import Status
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.domain.values.tables import Rows, Table
+from clusters.domain.verdicts.verdict import REFUSALS
 from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
@@ -154,4 +156,7 @@ def _failed_operations(cluster_id: int, snapshot: Snapshot, now: datetime) -> It
         subject = Key(row.subject_kind, row.subject)
         ended = cluster_time(snapshot, row.ended_at)
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING
-        yield FailedOperation(row.batch or row.key, row.action, subject, row.subject_name, ended, reason)
+        if row.only_if_safe and reason.code in REFUSALS:  # nothing was done, as requested
+            continue
+        action = shown_name(row.action, row.command)
+        yield FailedOperation(row.batch or row.key, action, subject, row.subject_name, ended, reason)

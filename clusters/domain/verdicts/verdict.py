@@ -7,6 +7,8 @@ from enum import StrEnum
 from clusters.domain.messages import NOTHING, Message, from_parameter, say, to_parameter
 
 MAX_NAMED = 4  # reasons in one sentence
+REFUSALS = frozenset({"not-safe", "safety-unknown"})
+"""The codes of `Verdict.refusal`."""
 
 
 class VerdictAnswer(StrEnum):

@@ -4,6 +4,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
+from clusters.domain.operation_names import shown_name
 from clusters.domain.values.tables import Table
 from clusters.presenters.words import role_actions
 from clusters.presenters.words.action_texts import ActionText, ChoiceText, QuestionText
@@ -315,6 +316,7 @@ OPERATIONS: Table[str, Promise] = Table(
         "start-node": lazy("Start Cluster service"),
         "stop-node": lazy("Stop Cluster service"),
         "shut-down-node": lazy("Shut down node"),
+        "restart-node": lazy("Restart node"),
         "evict-node": lazy("Evict"),
         "add-node": lazy("Add node"),
         "set-storage-maintenance": lazy("Storage maintenance mode"),
@@ -382,6 +384,6 @@ def choice_label(question: str, answer: str) -> str:
 
 
 def operation_label(action: str, command: object) -> str:
-    """Return what the operation does. A pause that drains the node is called a drain, because that takes the time."""
-    name = "drain-node" if action == "pause-node" and isinstance(command, dict) and command.get("drain") else action
+    """Return what the operation does."""
+    name = shown_name(action, command)
     return str(OPERATIONS.get(name, name))

@@ -11,7 +11,7 @@ from django.test.utils import CaptureQueriesContext
 
 from clustermgr.alerts.models import AlertRule
 from clusters.contract.backend import LOGON_SOURCE, MAIN_SOURCE, STILL_READING, VITAL, Observation, Source
-from clusters.domain.commands import MoveRole, PauseNode, StartRole
+from clusters.domain.commands import MoveRole, PauseNode, ShutDownNode, StartRole
 from clusters.domain.items import ClusterInfo, Item, Node, Role, key_of
 from clusters.domain.messages import say
 from clusters.domain.operations import Status
@@ -335,3 +335,14 @@ def test_old_incidents_are_deleted_with_the_history_unless_they_are_open(console
         retention.delete_old_records(console.books.cluster.pk, now)
         assert Row.objects.count() == left
     assert console.evaluate(72) == ["node-down N2"]
+
+
+@pytest.mark.parametrize(
+    ("code", "titles"), [("not-safe", []), ("safety-unknown", []), ("no-such-node", ["Restart node failed: N3"])]
+)
+def test_a_refusal_by_only_if_safe_is_no_incident(console: Console, alice: User, code: str, titles: list[str]) -> None:
+    operation = services.request(console.books.cluster, ShutDownNode("n3", restart=True), alice)
+    failure = {"status": Status.FAILED, "ended_at": after(60), "message": {"code": code, "params": []}}
+    Operation.objects.filter(pk=operation.pk).update(only_if_safe=True, **failure)
+    console.evaluate(61)
+    assert [incident_title(records.incident_of(row)) for row in Row.objects.all()] == titles
