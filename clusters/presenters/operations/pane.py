@@ -70,6 +70,7 @@ class Undo:
     label: str
     href: str  # address to post to
     until: datetime
+    user: int | None  # all users get the same pane, so the browser hides the button from the others
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,7 +133,7 @@ def tray(cluster: Cluster) -> Tray:
         unknown=counts_by_group["unknown"],
         refused=counts_by_group["refused"],
         unseen=_unseen_failures(cluster),
-        undo=next((_undo(op, operation, state) for op, operation in zip(ops, listed, strict=True) if op.undo), None),
+        undo=_undo_of_last_request(list(zip(ops, listed, strict=True)), state),
     )
 
 
@@ -199,15 +200,25 @@ def _listed(cluster: Cluster) -> list[Operation]:
     return running + sorted(recent, key=lambda row: (row.ended_at or row.requested_at, row.pk), reverse=True)
 
 
-def _undo(op: Op, operation: Operation, state: State) -> Undo | None:
-    """Return the newest operation that can be undone, with those that were requested together with it."""
+def _undo_of_last_request(listed: Sequence[tuple[Op, Operation]], state: State) -> Undo | None:
+    """An earlier request is not offered, because users would take it for their last one."""
+    accepted = [operation for _op, operation in listed if operation.status != Status.REFUSED]
+    last = max(accepted, key=lambda operation: operation.pk, default=None)
+    for op, operation in listed:
+        if op.undo and last and (operation.batch or operation.key) == (last.batch or last.key):
+            return _undo(op, operation, state)
+    return None
+
+
+def _undo(op: Op, operation: Operation, state: State) -> Undo:
+    """Return the operation with those that were requested together with it."""
     until = op.undo_until or op.at
     together = undoing.undoable_batch(operation)
     label = undo_label(operation, together or [operation], state)
     if len(together) < 2:
-        return Undo(label, op.undo, until)
+        return Undo(label, op.undo, until, operation.requested_by_id)
     first = min(ended.ended_at for ended in together if ended.ended_at)
-    return Undo(label, f"{op.undo}?together", first + UNDO_PERIOD)
+    return Undo(label, f"{op.undo}?together", first + UNDO_PERIOD, operation.requested_by_id)
 
 
 def present_op(

@@ -134,10 +134,12 @@
     showTimedElements(root);
     writeClocks(root);
   };
+  const isForOthers = ({ dataset }) => 'onlyFor' in dataset && dataset.onlyFor !== document.body.dataset.user;
   /* Show elements until their time is over, such as the button Undo. Fragments contain them hidden, so this must happen
      immediately after each update: otherwise, they would disappear for a moment. */
   const showTimedElements = (root) => {
-    for (const each of root.querySelectorAll('[data-until]')) setHidden(each, now() > Date.parse(each.dataset.until));
+    for (const each of root.querySelectorAll('[data-until]'))
+      setHidden(each, now() > Date.parse(each.dataset.until) || isForOthers(each));
     for (const each of root.querySelectorAll('[data-apart]')) setHidden(each, !isClockDifferent(each));
   };
   let clockDifferences = '';

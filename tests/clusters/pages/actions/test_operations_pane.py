@@ -114,3 +114,11 @@ def test_an_operation_in_the_list_can_be_cancelled(alice: Client, bob: Client, c
     assert "already being cancelled" in actions_of(alice, key)
     Operation.objects.filter(key=key).update(cancellable=False, cancel_requested=False)
     assert "It continues to its end." in actions_of(alice, key)
+
+
+def test_the_heading_offers_to_undo_only_the_last_request_and_only_to_its_user(alice: Client, cluster: Cluster) -> None:
+    alice.post("/clusters/ams/do/set-priority?kind=role", {"priority": "1000", "key": "app-prod-01"})
+    Operation.objects.update(status=Status.SUCCEEDED, ended_at=timezone.now())
+    assert f'data-only-for="{Operation.objects.get().requested_by_id}"' in pane(alice)
+    alice.post("/clusters/ams/do/set-priority?kind=role", {"priority": "1000", "key": "app-prod-02"})
+    assert "undo-last" not in pane(alice)
