@@ -19,8 +19,9 @@ from clusters.live import loaded_changes
 from clusters.live.board_view import BOARD_REGIONS
 from clusters.live.core_regions import CORE_REGIONS
 from clusters.live.regions import REGIONS
-from clusters.operations import replaced_roles
+from clusters.operations import replaced_roles, stored_words
 from clusters.presenters import current_state
+from clusters.presenters.actions import command_lines
 from clusters.presenters.actions.critical_events import CRITICAL_EVENTS
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.board import processors, tiles
@@ -52,6 +53,7 @@ EXTENSION = Extension(
         *roles.TABS,
         *places.TABS,
         *operations.TABS,
+        stored_words.DESCRIPTIONS.plus(command_lines.described),
         OBJECT_PAGES.plus(CRITICAL_EVENTS),
         Addition(partial(register_converter, KeyConverter, "key")),
     ),

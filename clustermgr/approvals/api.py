@@ -13,7 +13,7 @@ from pydantic import Field
 from clustermgr.approvals.presenters.requests import present_outcome
 from clustermgr.approvals.services import contents, deciding
 from clustermgr.approvals.services.contents import commands_of
-from clustermgr.approvals.services.details import Details, present_details
+from clustermgr.approvals.services.details import present_details, stored_details
 from clustermgr.approvals.words.titles import outcome_mark, title_of
 from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.operations import OperationQuery
@@ -69,8 +69,8 @@ class ApprovalValue(Output):
     objects: Annotated[list[str], Field(description="Their names.")]
     destroys: Annotated[bool, Field(description="To approve it, a token needs the scope `destroy`.")]
     risk: Annotated[RiskName, Field(description="By its content, and the state at the time of the request.")]
-    settings: Annotated[list[str], Field(description="For people, while it waits: the values before and after.")]
-    effects: Annotated[list[str], Field(description="For people, while it waits: what it would do now.")]
+    settings: Annotated[list[str], Field(description="For people: the values before and after.")]
+    effects: Annotated[list[str], Field(description="For people: what it would do now, or would have done.")]
     obstacle: Annotated[str | None, Field(description="Why it could not be carried out now.")]
     left_out: list[LeftOutObject]
     reason: str
@@ -106,7 +106,7 @@ def describe_approval(approval: Approval) -> ApprovalValue:
     cluster = approval.cluster
     outcome = present_outcome(approval, now)
     state = snapshots.current(cluster.pk).state if cluster else None
-    details = Details()
+    details = stored_details(approval)
     obstacle = NOTHING
     operations = list[OperationValue]()
     if cluster and state is not None and outcome is Outcome.WAITING:

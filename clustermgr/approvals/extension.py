@@ -16,9 +16,15 @@ def _report_request(approval: Approval, **also: object) -> None:
     notices.report_request(approval)
 
 
+def _store_words(approval: Approval, **also: object) -> None:
+    from clustermgr.approvals.services import details  # late, likewise
+
+    details.store_words(approval)
+
+
 EXTENSION = Extension(
     texts=(*catalogue_plus(sentences.SENTENCES), *admin.TEXTS),
     pages=(ACCESS_PANELS.plus(second_accounts_panel),),
-    signals=(on(approvals.requested, _report_request),),
+    signals=(on(approvals.created, _store_words), on(approvals.requested, _report_request)),
     api=("clustermgr.approvals.api",),
 )

@@ -22,7 +22,8 @@ def _operation_saved(instance: Operation, created: bool, raw: bool, **also: Any)
     event = WITHOUT_COMMAND.get(instance.action, AuditEvent.OPERATION_REQUESTED)
     if created and not raw and event:
         details = {"action": instance.action, "operation": instance.key, "reason": instance.reason}
-        record_as_requester(event, instance, instance.subject_name, {**details, "values": _values(instance.command)})
+        said = {"values": _values(instance.command), "settings": (instance.setting_lines or {}).get("en")}
+        record_as_requester(event, instance, instance.subject_name, {**details, **said})
 
 
 def _operation_ended(operation: Operation, **also: Any) -> None:

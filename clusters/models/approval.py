@@ -42,6 +42,8 @@ class Approval(models.Model):
     risk = models.PositiveSmallIntegerField()
     names = models.JSONField(default=list)  # of its objects
     effects = models.JSONField(default=list)  # messages, as they were at the time of the request
+    setting_lines = models.JSONField(null=True)  # by language, likewise
+    effect_lines = models.JSONField(null=True)
     reason = models.CharField(max_length=500, blank=True)
     requested_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     requested_by_name = models.CharField(max_length=255)

@@ -21,6 +21,7 @@ class Operation(models.Model):
     action = models.CharField(max_length=40)  # the command's name
     command = models.JSONField()
     undo = models.JSONField(null=True)  # the command that reverses it
+    setting_lines = models.JSONField(null=True)  # by language, as they were at the time of the request
     # The role of its subject was deleted, or another one has its id: it can be neither undone nor repeated.
     is_outdated = models.BooleanField(default=False, db_default=False)
     # The risk at the request, with and without what a stored setting does later. It is not sent with a higher one.

@@ -27,11 +27,14 @@ from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic, hi
 from clusters.domain.state import State
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Approval, ApprovalRule, Cluster, GeneralApprovalRule, Operation
+from clusters.operations.stored_words import ENGLISH, lines_in
 
 MAX_RECORDED_NAMES = 100
 
+created = Signal()
+"""Sent with `approval`, in the transaction that stores a new request. A receiver stores its words."""
 requested = Signal()
-"""Sent with `approval`, in the transaction that stores a new request."""
+"""Sent likewise, when the request is complete."""
 
 
 class AwaitsApproval(Exception):
@@ -176,6 +179,7 @@ def store(cluster: Cluster, user: User, proposal: Proposal, reason: str) -> Appr
             token_name=permissions.token_name(user),
             requested_at=now,
         )
+        created.send(Approval, approval=approval)
         record_event(AuditEvent.APPROVAL_REQUESTED, approval, user, approval.reason)
         requested.send(Approval, approval=approval)
     return approval
@@ -185,9 +189,11 @@ def record_event(event: AuditEvent, approval: Approval, by: User, reason: str) -
     """Store in the audit log what the user did with the request."""
     names = approval.names[:MAX_RECORDED_NAMES]
     actions = sorted({str(command["$"]).partition(".")[2] for command in approval.content.get("commands", ())})
+    words = {"settings": approval.setting_lines, "effects": approval.effect_lines}
+    said = {name: lines_in(lines, ENGLISH) for name, lines in words.items() if lines}
     record(
         event, by, ", ".join(names), approval.cluster, approval=approval.key, actions=actions or [approval.topic],
-        objects=len(approval.names), requested_by=approval.requested_by_name, reason=reason,
+        objects=len(approval.names), requested_by=approval.requested_by_name, reason=reason, **said,
     )  # fmt: skip
 
 

@@ -29,7 +29,7 @@ from clusters.ledger import ledger, snapshots
 from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Operation
-from clusters.operations import admitting, notify_once
+from clusters.operations import admitting, notify_once, stored_words
 from clusters.operations.availability import against_updating, unavailable_reason
 from clusters.operations.superseding import end_superseded, find_superseded
 
@@ -184,6 +184,7 @@ def _operation(by: User | Operation, reason: str, batch: str, cluster: Cluster, 
         command=codec.encode(needing_proof(command) if one.only_if_safe else command),
         # From the present state, because the command replaces the values that undo restores.
         undo=codec.encode(undo.undo_command(command, state)),
+        setting_lines=stored_words.of_command(command, state),
         accepted_risk=max(one.accepted, risk_of(command, state)),
         accepted_immediate_risk=max(one.accepted, immediate_risk(command, state)),
         only_if_safe=one.only_if_safe,

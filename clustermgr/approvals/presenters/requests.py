@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clustermgr.approvals.services import contents, deciders, deciding, levels
-from clustermgr.approvals.services.details import Details, present_details
+from clustermgr.approvals.services.details import Details, present_details, stored_details
 from clustermgr.approvals.words.titles import LEVELS, MAX_NAMES, outcome_mark, title_of
 from clusters.access import permissions, selectors
 from clusters.access.permissions import Audience
@@ -63,6 +63,7 @@ class Decided:
     href: str
     left_out: tuple[tuple[str, str], ...]
     is_new: bool  # for its requester
+    details: Details
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +171,7 @@ def _decided(approval: Approval, user: User, now: datetime) -> Decided:
         href=_result_href(approval) if outcome in (Outcome.APPROVED, Outcome.SKIPPED) else "",
         left_out=tuple((name, sentence(why)) for name, why in approval.result.get("left_out", ())),
         is_new=approval.requested_by_id == user.pk and not approval.is_seen,
+        details=stored_details(approval),
     )
 
 

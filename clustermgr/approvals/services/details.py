@@ -1,11 +1,13 @@
-"""Describes a waiting request for the person who decides: its exact settings, and its effects at this moment."""
+"""Describes a request: its exact settings, and its effects. While it waits, these are the effects at this moment."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import cache
 from hashlib import sha256
 from zoneinfo import ZoneInfo
 
+from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clustermgr.approvals.services.contents import commands_of
@@ -20,9 +22,11 @@ from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.requests.approvals import Topic
 from clusters.domain.state import State
+from clusters.ledger import snapshots
 from clusters.models import Approval, Cluster
 from clusters.operations import connections, services, undoing
-from clusters.presenters.actions.command_lines import lines_of
+from clusters.operations.stored_words import in_each_language, lines_in
+from clusters.presenters.actions.command_lines import described
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
 from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.sentences import sentence
@@ -65,6 +69,22 @@ def present_details(approval: Approval, cluster: Cluster, state: State) -> Detai
     return Details(settings, (Effect(text),) if text else ())
 
 
+def store_words(approval: Approval) -> None:
+    """Store the details of a new request, for the time after its end."""
+    cluster = approval.cluster
+    assert cluster
+    state = snapshots.current(cluster.pk).state
+    in_language = cache(lambda language: present_details(approval, cluster, state))
+    approval.setting_lines = in_each_language(lambda: in_language(get_language()).settings)
+    approval.effect_lines = in_each_language(lambda: (effect.text for effect in in_language(get_language()).effects))
+    approval.save(update_fields=("setting_lines", "effect_lines"))
+
+
+def stored_details(approval: Approval) -> Details:
+    """Return the details as they were at the time of the request."""
+    return Details(tuple(lines_in(approval.setting_lines)), tuple(map(Effect, lines_in(approval.effect_lines))))
+
+
 def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
     commands = commands_of(approval)
     names = names_of(state)
@@ -83,11 +103,10 @@ def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
 
 def settings_of(commands: Sequence[Command], state: State) -> tuple[str, ...]:
     """Return the settings of the commands. A line that is not true for all objects begins with their names."""
-    names = names_of(state)
     objects = defaultdict[str, dict[Key, None]](dict)
     for command in commands:
-        for label, text in lines_of(command, state, names):
-            objects[f"{label}: {text}"][command.subject] = None
+        for line in described(command, state):
+            objects[line][command.subject] = None
     count = len({command.subject for command in commands})
     return tuple(
         line if len(keys) == count else f"{', '.join(name_of(state, key) for key in keys)} · {line}"

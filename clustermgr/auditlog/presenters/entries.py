@@ -21,6 +21,7 @@ LABELS = {
     "result": lazy("Result"),
     "cause": lazy("Cause"),
     "reason": lazy("Reason"),
+    "settings": lazy("Settings"),
     "values": lazy("Values"),
     "objects": lazy("Objects"),
     "nodes": lazy("Nodes"),
@@ -46,8 +47,10 @@ def present_entry(entry: AuditRecord) -> Row:
     """Return the row. Details stay as they were stored, so that the search finds what the page shows."""
     details = entry.details if isinstance(entry.details, dict) else {"details": str(entry.details)}
     summary = " · ".join(_text(details[name]) for name in SUMMARY if name in details)
-    facts = tuple((str(label), _text(details[name])) for name, label in LABELS.items() if name in details)
-    others = sorted(details.keys() - {*SUMMARY, *LABELS})
+    # The settings say in words what the values say for programs.
+    shown = [name for name in LABELS if name in details and not (name == "values" and "settings" in details)]
+    facts = tuple((str(LABELS[name]), _text(details[name])) for name in shown)
+    others = sorted(details.keys() - {*SUMMARY, *shown})
     more = (("at", time_text(entry.at)), *((name.replace("_", " "), _text(details[name])) for name in others))
     return Row(entry, event_label(entry.event), way_label(entry.way), entry.event in ALARMING, summary, facts, more)
 

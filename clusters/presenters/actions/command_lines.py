@@ -18,7 +18,7 @@ from clusters.domain.values.tables import Table
 from clusters.presenters.actions.current_values import KNOWN, current_text, value_text
 from clusters.presenters.words.actions import question_label
 from clusters.presenters.words.command_fields import EXTRA_FIELDS, IN_TITLE, OTHER_NAMES
-from clusters.presenters.words.names import Names
+from clusters.presenters.words.names import Names, names_of
 
 Line = tuple[str, str]
 """The label of a setting, and its value or its change."""
@@ -30,6 +30,11 @@ OWN_LINES: Table[type, Callable[[Any, State, Names], Iterator[Line]]] = Table()
 def lines_of(command: Command, state: State, names: Names) -> Iterator[Line]:
     """Yield all that the command says besides its action and its object."""
     return OWN_LINES.get(type(command), _field_lines)(command, state, names)
+
+
+def described(command: Command, state: State) -> list[str]:
+    """Return the lines as texts, such as "Offline action: Save → Turn off"."""
+    return [f"{label}: {text}" for label, text in lines_of(command, state, names_of(state))]
 
 
 def change_text(before: str, after: str) -> str:

@@ -13,6 +13,7 @@ from clusters.domain import codec
 from clusters.domain.values.legible import legible
 from clusters.domain.values.tables import Table
 from clusters.models import LogEntry, Operation, Transition
+from clusters.operations.stored_words import lines_in
 from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
 from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
@@ -43,7 +44,9 @@ def operation_facts(subject: TabSubject) -> Facts:
     if operation.ended_at:
         left.append(Fact(_("Ended"), at=operation.ended_at, show="wall", slug=subject.slug))
     right = [Fact(_("Why"), operation.reason or "–"), Fact(_("Object"), op.subject, op.href)]
-    if op.path:
+    if lines := lines_in(operation.setting_lines):
+        right.append(Fact(_("Details"), "\n".join(lines), long=True, has_lines=True))
+    elif op.path:
         right.append(Fact(_("To"), op.path))
     tone = {"failed": "crit", "lost": "warn", "unknown": "warn", "refused": "warn"}.get(operation.status, "")
     text = sentence(operation.message, subject.names)
