@@ -156,7 +156,7 @@ class Administrator:
             self._fills_in(field, answer)
         if choice:
             exactly = self.page.locator(".choice-title", has_text=re.compile(f"^{re.escape(choice)}$"))
-            self.page.locator("#ask .choice", has=exactly).click()
+            self.page.locator("#ask :is(.choice, .node-choice)", has=exactly).click()
         refused = self.submits("#ask button.primary")
         assert not refused, refused
 

@@ -20,9 +20,11 @@ from clusters.presenters.actions.cures import TO_LEAVE, CureText
 from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import PAGES
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
+from clusters.presenters.actions.move_kinds import KINDS
 from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.lists.page import CREATION
 from clusters.presenters.operations.details import REMEDIES, Remedy
+from vms.presenters.move_kinds import OF_MACHINES
 from vms.presenters.unfinished_machines import discard_href
 
 
@@ -83,6 +85,7 @@ LINKS = (
     REMEDIES.plus({"create-vm": _removal_of_leftovers}),
     TO_LEAVE.plus(CURES),
     MOVES.plus("live-migrate", at=0),
+    KINDS.plus(OF_MACHINES),
     LIST_ACTIONS["role"].plus("create-machine", at=0),
     CREATION.plus({"role": (format_lazy("{}…", lazy("New virtual machine")), "new-machine")}),
 )

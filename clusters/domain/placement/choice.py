@@ -19,6 +19,7 @@ from clusters.domain.states import RoleType
 ABOUT_THE_NODE = frozenset({*REFUSING_STATES.values(), "already-owner", "excluded-from-selection"})
 """Reasons that would apply to any role."""
 MAX_REASONS = 4
+SHARES_ANTI_AFFINITY = say("shares-anti-affinity")
 
 
 @dataclass(frozen=True, slots=True)
@@ -266,7 +267,7 @@ def _candidate(role: Role, node: Node, capacity: Capacity, way: Way) -> NodeCand
     if node.id in role.preferred_owners:
         notes.append(say("preferred-owner", rank=role.preferred_owners.index(node.id) + 1))
     if _has_conflict(role, node, capacity, role.anti_affinity):
-        notes.append(say("shares-anti-affinity"))
+        notes.append(SHARES_ANTI_AFFINITY)
     if _is_other_site(role, node, capacity):
         notes.append(say("at-another-site"))
     notes += [say("breaks-affinity-rule", rule=rule.name) for rule in _broken_rules(role, node, capacity)]

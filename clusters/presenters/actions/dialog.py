@@ -25,6 +25,7 @@ from clusters.presenters.actions.links import (
     command_address,
     forecast_address,
 )
+from clusters.presenters.actions.move_kinds import KindOption, kind_of, kind_options
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import counts
 from clusters.presenters.words.actions import ACTIONS
@@ -74,6 +75,7 @@ class Dialog:
     has_target: bool = False  # whether the node was selected before, so that Enter confirms
     nodes_href: str = ""  # returns the dialog again as soon as other nodes accept roles
     effects_read: str = ""  # posted back, so that effects that the dialog has not shown are noticed
+    kinds: tuple[KindOption, ...] = ()  # of a move
 
 
 def dialog(
@@ -96,6 +98,7 @@ def dialog(
     raised = raised_risks.of_action(action, state, keys, answers)
     risk = max(action.risk, raised.risk)
     effects = dict.fromkeys((*raised.effects, *registry.consequences(action, state, affected)))
+    said = kind.repeated(raised.risk) if (kind := kind_of(action)) else ()
     return Dialog(
         title=title,
         subtitle=cluster.name,
@@ -105,7 +108,8 @@ def dialog(
         keys=tuple(key.id for key in keys),
         nodes_href=_nodes_address(action, cluster.slug, keys, state),
         token=token,
-        effects=tuple(sentence(effect, names) for effect in effects),
+        effects=tuple(sentence(effect, names) for effect in effects if effect.code not in said),
+        kinds=kind_options(action, state, keys, rights),
         effects_read=raised.digest,
         failure_effects=tuple(sentence(effect, names) for effect in registry.failure_effects(action, state, affected)),
         plan_notes=tuple(sentence(effect, names) for effect in effects if effect.code in ABOUT_BACKUPS),

@@ -51,7 +51,10 @@ def node_menu(cluster: Cluster, action: Action, key: Key, rights: Rights) -> Nod
     if reason:
         return NodeMenu(title, "", None, (), reason)
     targets = tuple(_target(action, cluster.slug, key, place, option) for place, option in enumerate(options))
-    best = _best(action, cluster.slug, key, options[0]) if options and not options[0].refused else None
+    own = (
+        node_options(state, [key], False, action.uses_migration_slot, spreads=False) if role.anti_affinity else options
+    )
+    best = _best(action, cluster.slug, key, own[0]) if own and not own[0].refused else None
     return NodeMenu(title, values.memory(role.memory_mb) if role.memory_mb else "", best, targets)
 
 

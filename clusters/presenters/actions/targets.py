@@ -14,8 +14,10 @@ from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.migration_slots import Slots
 from clusters.domain.placement.needs import Way
+from clusters.domain.placement.spreading import spread_out
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts.can_run import judged_ranking
@@ -40,10 +42,11 @@ class TargetOption:
 
 
 def node_options(
-    state: State, keys: Sequence[Key], optional: bool, uses_migration_slot: bool = False
+    state: State, keys: Sequence[Key], optional: bool, uses_migration_slot: bool = False, *, spreads: bool = True
 ) -> tuple[TargetOption, ...]:
     """Return every node with its free memory after the move, or with the reason for its refusal.
-    `uses_migration_slot` means that the move counts as a live migration on both nodes."""
+    `uses_migration_slot` means that the move counts as a live migration on both nodes. Without `spreads`, the order
+    is that in which the cluster itself would choose."""
     role = state.find(Role, keys[0].id) if keys[0].kind in ("role", "vm") and len(keys) == 1 else None
     best = (TargetOption("", _("Best possible node"), selected=True),) if optional or len(keys) > 1 else ()
     if role is None:
@@ -58,7 +61,9 @@ def node_options(
         ]
         return (*best, *up)
     way = Way.LIVE if uses_migration_slot and role.state not in INACTIVE else Way.STARTS
-    ranking = judged_ranking(state, role, exclude={role.owner}, way=way)
+    capacity = Capacity(state)
+    ranking = judged_ranking(state, role, {role.owner}, way, capacity)
+    ranking = spread_out(ranking, role, capacity) if spreads else ranking
     names = names_of(state)
     nodes = {node.id: node for node in state.all(Node)}
     # A role that is not running only changes its owner, which needs no slot (P25).

@@ -29,6 +29,7 @@ from clusters.presenters.actions import raised_risks
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
 from clusters.presenters.actions.dialog import NODES_SEEN, Dialog, confirming_text, dialog, nodes_digest
 from clusters.presenters.actions.links import BEST, action_title, address, opens_node_menu
+from clusters.presenters.actions.move_kinds import KIND, alternatives
 from clusters.presenters.actions.node_menu import node_menu
 from clusters.presenters.actions.refill import prefill, refill, reordered
 from clusters.presenters.words.actions import action_label
@@ -70,6 +71,10 @@ def perform(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
     requested, keys = requested_action(request, visit.cluster, action)
     if request.method != "POST":
         return _new_dialog(request, visit, requested, keys)
+    chosen = alternatives(requested).get(request.POST.get(KIND, ""), requested)
+    # The form may be sent before the dialog of the newly chosen kind has arrived.
+    if chosen is not requested or "only-show" in request.POST:
+        return _dialog_of_kind(request, visit, chosen, keys)
     visit.require_action(requested.name, keys)
     if {"up", "down"} & request.POST.keys():
         return _dialog_again(request, visit, requested, keys, "")
@@ -88,6 +93,14 @@ def _new_dialog(request: UserRequest, visit: Visit, action: Action, keys: Sequen
     shown = _with_password(request, shown)
     matching = total_if_too_many(request, visit.cluster, keys[0].kind)
     context = {"dialog": shown, "cluster": visit.cluster, "total_matching": matching}
+    return render(request, "clusters/actions/_dialog.html", context)
+
+
+def _dialog_of_kind(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
+    """Show the dialog of another kind of move, with the same node and reason. A name must be typed again."""
+    entered = {name: request.POST.getlist(name) for name in ("target", "reason")}
+    shown = _with_password(request, refill(dialog(visit.cluster, action, keys, visit.rights, uuid4().hex), entered))
+    context = {"dialog": shown, "cluster": visit.cluster, "has_switched": True}
     return render(request, "clusters/actions/_dialog.html", context)
 
 

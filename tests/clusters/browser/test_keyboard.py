@@ -27,7 +27,7 @@ def test_enter_confirms_the_chosen_target_node(sign_in: Callable[..., Page]) -> 
     page.get_by_role("menuitem", name="Move", exact=True).press("ArrowRight")
     page.locator("#menu-item-live-migrate").press("ArrowRight")
     page.locator("#node-menu [hx-get]").last.press("Enter")
-    expect(page.locator("#dialog .choice input:checked")).to_be_focused()
+    expect(page.locator("#dialog .node-choice input:checked")).to_be_focused()
     with page.expect_response("**/do/live-migrate?*") as answer:
         page.keyboard.press("Enter")
     assert answer.value.status == 204

@@ -22,7 +22,7 @@ def test_a_move_runs_the_chosen_offline_action(
     guest = Guest(lab, "vm1")
     if action == "Turn off":  # the move then destroys, and needs the name
         admin.opens_dialog("roles/", "vm1", "move-machine")
-        admin.page.locator("#ask .choice", has_text="node3").click()
+        admin.page.locator("#ask .node-choice", has_text="node3").click()
         admin.confirms_with_name("vm1")
     else:
         admin.runs_action("roles/", "vm1", "move-machine", "node3")

@@ -1,6 +1,7 @@
 """Problems of objects, and reasons for moves and changes that no user requested."""
 
 from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext_lazy
 
 from clusters.presenters.words import values
 from clusters.presenters.words.catalogue.refusals import operation
@@ -81,6 +82,9 @@ ROLES = {
     "at-another-site": lazy("at another site"),
     "breaks-affinity-rule": lazy("breaks the affinity rule %(rule)s"),
     "shares-anti-affinity": lazy("breaks anti-affinity"),
+    "others-of-class-here": ngettext_lazy(
+        "%(count)s other of %(group)s runs here", "%(count)s others of %(group)s run here", "count"
+    ),
     "role-moved": lazy("The role moved."),
     "slots-taken": lazy("%(node)s already runs %(used)s of %(limit)s allowed migrations"),
     "migration-limit": lazy("%(node)s allows %(limit)s at a time. In progress: %(behind)s."),

@@ -26,7 +26,7 @@ def test_a_tall_dialog_has_one_scroll_bar(sign_in: Callable[..., Page]) -> None:
     page = sign_in(LOW)
     page.goto("/clusters/amsterdam/roles/MON-02")
     choose(page, "live-migrate")
-    page.locator("#ask .choice").first.wait_for()
+    page.locator("#ask .node-choice").first.wait_for()
     assert page.evaluate(SCROLLING) == ["dialog-body"]
 
 

@@ -78,7 +78,7 @@ def test_choosing_another_target_updates_the_forecast(page: Page) -> None:
     choose(page, "quick-migrate")
     forecast = page.locator("#dialog .forecast-panel tbody")
     expect(forecast).to_contain_text("Quick migration")
-    choice = page.locator("#dialog .choice:has(input:enabled)").last
+    choice = page.locator("#dialog .node-choice:has(input:enabled)").last
     target = choice.locator(".choice-title").inner_text()
     choice.click()
     expect(forecast).to_contain_text(f"→ {target}")

@@ -36,7 +36,7 @@ def test_the_submenu_can_be_used_with_arrow_keys(sign_in: Callable[..., Page]) -
     page.keyboard.press("ArrowDown")
     node = page.locator("#to-0 span").first.inner_text().splitlines()[0]
     page.keyboard.press("Enter")
-    expect(page.locator("#dialog .choice:has(:checked) .choice-title")).to_have_text(node)
+    expect(page.locator("#dialog .node-choice:has(:checked) .choice-title")).to_have_text(node)
     expect(page.locator("#menu")).to_be_hidden()
 
 
@@ -52,7 +52,7 @@ def test_the_submenu_can_be_used_on_a_touch_screen(sign_in: Callable[..., Page])
     expect(page.locator("#menu-item-live-migrate")).to_be_visible()
     page.locator("#menu-item-live-migrate").click()
     page.locator("#to-0").click()
-    expect(page.locator("#dialog .choice:has(:checked)")).to_be_visible()
+    expect(page.locator("#dialog .node-choice:has(:checked)")).to_be_visible()
 
 
 def test_closing_a_dialog_from_the_menu_returns_the_focus_to_the_row(sign_in: Callable[..., Page]) -> None:

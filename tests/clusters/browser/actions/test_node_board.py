@@ -42,7 +42,7 @@ def tile(page: Page, name: str) -> Locator:
 
 def selected_node(page: Page) -> str:
     """Return the node that is selected in the dialog."""
-    return page.locator("#dialog .choice:has(:checked) .choice-title").inner_text()
+    return page.locator("#dialog .node-choice:has(:checked) .choice-title").inner_text()
 
 
 def test_dragging_a_role_to_a_node_opens_the_live_migration(board: Page) -> None:

@@ -23,7 +23,7 @@ def test_a_page_of_the_old_version_reloads_after_its_dialog_is_closed(sign_in: C
     page.goto("/clusters/amsterdam/roles/MON-02")
     page.wait_for_function("() => window.socket?.readyState === WebSocket.OPEN")
     choose(page, "live-migrate")
-    field = page.locator("#ask .choice input:enabled").last
+    field = page.locator("#ask .node-choice input:enabled").last
     field.check()
     page.evaluate("() => { window.isReplaced = true; document.body.dataset.old = ''; window.socket.close(); }")
     expect(page.locator("#band")).to_contain_text("The console has another version now.", use_inner_text=True)

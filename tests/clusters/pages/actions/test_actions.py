@@ -132,7 +132,7 @@ def test_an_action_on_a_busy_object_is_refused_with_a_reason(alice: Client) -> N
 def test_the_dialog_shows_for_each_node_if_it_is_possible(alice: Client) -> None:
     dialog = alice.get(MOVE.replace("dc-02", "exch-01")).content.decode()
     assert "free" in dialog
-    assert "refused" in dialog
+    assert 'class="node-choice off"' in dialog
 
 
 def test_an_action_without_a_csrf_token_is_refused(alice: Client) -> None:

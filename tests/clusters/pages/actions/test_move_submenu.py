@@ -88,7 +88,7 @@ def test_the_dialog_names_the_current_node_and_does_not_offer_it(alice: Client) 
 def test_the_node_chosen_in_the_menu_is_selected_in_the_dialog(alice: Client) -> None:
     dialog = alice.get("/clusters/ams/do/live-migrate?kind=role&key=dc-02&target=ams-hv05").content.decode()
     assert re.search(r'value="ams-hv05" checked', dialog)
-    assert dialog.count(" checked") == 1
+    assert dialog.partition("node-choices")[2].count(" checked") == 1
 
 
 def test_a_reader_cannot_choose_a_node(bob: Client) -> None:
