@@ -19,9 +19,9 @@ from clusters.domain.incidents.trials import is_trial
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.operation_names import shown_name
 from clusters.domain.operations import Status
 from clusters.domain.pools.items import PhysicalDisk
+from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.domain.values.tables import Rows, Table

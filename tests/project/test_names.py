@@ -23,8 +23,8 @@ def test_renamed_message_codes_are_still_read():
 
 
 SHORT_WORDS = frozenset(
-    "age ago all and any app as ask at bad bar big box btn by cut dot end far fit for go hit ids if ink is js key "
-    "lg log new no not now num off old on row sm sr tab tag tee to top two up vnc was way why".split()
+    "age ago all and any app as ask at bad bar big box btn by cut dot end far fit for gap go hit ids if ink is js key "
+    "lg log low map new no not now num off old on row sm sr tab tag tee to top two up vnc was way why".split()
 )
 """Words of fewer than four letters that names may contain: English words, and abbreviations that everybody knows."""
 TONES = frozenset({"unk"})

@@ -24,17 +24,17 @@ from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
 from clusters.models import Incident, Source
 from clusters.presenters.incidents.steps import next_steps
-from clusters.presenters.incidents.texts import (
+from clusters.presenters.lists.quorum import quorum_words, with_margin
+from clusters.presenters.moment_addresses import record_address
+from clusters.presenters.words.copies import marked_name
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.incident_texts import (
     BY_SEVERITY,
     incident_title,
     restarted_text,
     role_outcome,
     unsettled_text,
 )
-from clusters.presenters.lists.quorum import quorum_words, with_margin
-from clusters.presenters.moment_addresses import record_address
-from clusters.presenters.words.copies import marked_name
-from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.sentences import sentence
 

@@ -31,9 +31,9 @@ from clusters.ledger.past import states as past
 from clusters.models import Incident as IncidentRow
 from clusters.operations.services import Refused
 from clusters.presenters.as_command.texts import Call, deleting_call, filled, no_confirmation_note
-from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.lists.summary import contact_of
 from clusters.presenters.person_zone import shown_zone
+from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.form_commands import (

@@ -77,7 +77,7 @@ def _texts(incident: Incident, cause: Cause, names: WallNames) -> tuple[str, str
     if cause.down and kind != Role.kind:
         return title, named_down(cause.down, names)
     if cause.affected and cause.restarted == cause.affected:
-        text = ngettext("Its role runs again.", "Its %(count)s roles run again.", cause.affected)
+        text = _("Its role runs again.") if cause.affected == 1 else _("Its %(count)s roles run again.")
         return title, text % {"count": cause.affected}
     is_in_title = incident.summary.code == f"incident-{incident.rule}"
     return title, "" if is_in_title else names.sentence(incident.summary, names_of(state_of(names.cluster)))
@@ -116,7 +116,8 @@ def _last_known(summary: ClusterSummary) -> str:
         return ""
     count = summary.down_roles
     down = ngettext("%(count)s role was down.", "%(count)s roles were down.", count) % {"count": count}
-    return f"[{down if count else _('No role was down.')}]"
+    text = down if count else _("No role was down.")
+    return f"[{text}]"
 
 
 def _has_incident_of_contact(cluster: Cluster) -> bool:

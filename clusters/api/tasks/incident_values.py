@@ -10,7 +10,7 @@ from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.incidents.incident import AffectedRole
 from clusters.incidents.records import incident_of
 from clusters.models import Incident as Row
-from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import Names
 
 LevelName = Literal["warning", "critical"]

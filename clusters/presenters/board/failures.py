@@ -13,8 +13,8 @@ from clusters.incidents.records import affected_roles, incident_of
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, snapshot_of
 from clusters.presenters.incidents.steps import NextStep, repaired_steps
-from clusters.presenters.incidents.texts import restarted_text, unsettled_text
 from clusters.presenters.past_records import incident_then, may_have_begun
+from clusters.presenters.words.incident_texts import restarted_text, unsettled_text
 
 RECENT = timedelta(days=1)
 

@@ -20,12 +20,18 @@ from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.texts import cause_text, incident_title, level_mark, restarted_text, unsettled_text
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.down import are_down
 from clusters.presenters.lists.summary import ContactSummary, summarize
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
+from clusters.presenters.words.incident_texts import (
+    cause_text,
+    incident_title,
+    level_mark,
+    restarted_text,
+    unsettled_text,
+)
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 

@@ -10,9 +10,9 @@ from clusters.domain.values.node_states import IN_SERVICE
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, state_of
-from clusters.presenters.incidents.texts import incident_title, restarted_text, unsettled_text
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.past_records import open_incidents
+from clusters.presenters.words.incident_texts import incident_title, restarted_text, unsettled_text
 
 
 def incident_notes(cluster: Cluster, subject: Key, without: RuleCode | None = None) -> tuple[Note, ...]:

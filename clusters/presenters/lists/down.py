@@ -9,8 +9,8 @@ from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role
 from clusters.incidents.records import without_roles
-from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.lists.causes import Cause, restarting
+from clusters.presenters.words.incident_texts import incident_title
 
 MAX_NAMES = 3
 

@@ -22,12 +22,12 @@ from clusters.domain.state import State
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
-from clusters.presenters.incidents.texts import cause_text, incident_title, level_mark
 from clusters.presenters.lists.causes import Cause, open_causes, spare_nodes
 from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, RoleCounts, role_severity
 from clusters.presenters.words import states
+from clusters.presenters.words.incident_texts import cause_text, incident_title, level_mark
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.replication import replication_mark
 from clusters.presenters.words.sentences import changes_text, sentence

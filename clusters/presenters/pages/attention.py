@@ -10,13 +10,13 @@ from django.utils.translation import gettext as _
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.incidents.texts import restarted_count
 from clusters.presenters.lists.causes import Cause
 from clusters.presenters.lists.down import MAX_NAMES
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.pages.start import present_line
+from clusters.presenters.words.incident_texts import restarted_count
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark, role_mark

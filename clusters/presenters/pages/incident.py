@@ -15,7 +15,12 @@ from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.steps import NextStep, next_steps, subject_href, waits_for_quorum
-from clusters.presenters.incidents.texts import (
+from clusters.presenters.incidents.timeline import Happening, timeline
+from clusters.presenters.lists.facts import Meter
+from clusters.presenters.lists.meters import memory_meter
+from clusters.presenters.pages.status_strip import present_strip
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.incident_texts import (
     BY_SEVERITY,
     cause_text,
     count_outcomes,
@@ -25,11 +30,6 @@ from clusters.presenters.incidents.texts import (
     restarted_text,
     role_outcome,
 )
-from clusters.presenters.incidents.timeline import Happening, timeline
-from clusters.presenters.lists.facts import Meter
-from clusters.presenters.lists.meters import memory_meter
-from clusters.presenters.pages.status_strip import present_strip
-from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark

@@ -107,7 +107,8 @@ def nodes_up(summary: ClusterSummary) -> str:
     running = [node for node in summary.nodes if node.state in IN_SERVICE]
     paused = sum(node.paused or node.state is NodeState.PAUSED for node in running)
     up = _("%(up)s of %(all)s up") % {"up": len(running) - paused, "all": len(summary.nodes)}
-    return f"{up}, {_('%(count)s paused') % {'count': paused}}" if paused else up
+    also = _("%(count)s paused") % {"count": paused}
+    return f"{up}, {also}" if paused else up
 
 
 def _node_boxes(summary: ClusterSummary) -> tuple[NodeBox, ...]:

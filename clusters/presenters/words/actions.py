@@ -4,7 +4,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
-from clusters.domain.operation_names import shown_name
+from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.values.tables import Table
 from clusters.presenters.words import role_actions
 from clusters.presenters.words.action_texts import ActionText, ChoiceText, QuestionText

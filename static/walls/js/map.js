@@ -103,7 +103,7 @@
     const pitch = Math.min(24, (width - 16) / cluster.nodes.length),
       paths = new Map();
     cluster.nodes.forEach((look, node) => {
-      const style = look === 'calm' ? `running l${greys?.[node] ?? '-'}` : `mark-${look}`,
+      const style = look === 'calm' ? `running load-${greys?.[node] ?? '-'}` : `mark-${look}`,
         side = Math.round(pitch * 8.5) / 10;
       paths.set(
         style,

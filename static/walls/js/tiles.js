@@ -16,7 +16,7 @@
   };
   const ROW = { most: 37, least: 23, gap: 4 },
     MAX_SQUARE = 64;
-  const lookOf = (tile, greys) => LOOKS[tile.look]?.[0] ?? `running l${greys?.[tile.number] ?? '-'}`;
+  const lookOf = (tile, greys) => LOOKS[tile.look]?.[0] ?? `running load-${greys?.[tile.number] ?? '-'}`;
 
   const named = (tile, greys, { x, width }, y, height) => {
     if (!tile) return box('gap', x, y, width, height);

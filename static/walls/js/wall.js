@@ -64,7 +64,7 @@
     fitTexts();
     drawMap(find('wall-drawing'), clusters, viewOf(find('wall-drawing'), scale()));
     showChart();
-    find('wall-key').hidden = !find('wall-drawing').querySelector('.l0, .l1, .l2, .l3, .l4');
+    find('wall-key').hidden = !find('wall-drawing').querySelector('.load-0, .load-1, .load-2, .load-3, .load-4');
   };
 
   /* A new outage pulses for a moment. */

@@ -14,7 +14,7 @@ from clusters.domain.messages import say
 from clusters.incidents.records import incident_of
 from clusters.models import Incident
 from clusters.presenters.incidents.steps import next_steps
-from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.words.incident_texts import incident_title
 from tests.clusters.incidents.test_worker import Console
 from tests.fixtures.ledger import LedgerWriter, after
 

@@ -25,7 +25,7 @@ from clusters.ledger.changes_since import changes_since
 from clusters.models import Claim, Ledger, Operation
 from clusters.models import Incident as Row
 from clusters.operations import retention, services
-from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.sentences import sentence
 from tests.fixtures.ledger import LedgerWriter, after
 

@@ -60,7 +60,7 @@ def films(tmp_path_factory):
     kept = {name: value for name, value in os.environ.items() if name not in ("DATABASE_URL", "REDIS_URL")}
     environment = {**kept, "DJANGO_SETTINGS_MODULE": "tests.settings", "CLUSTERMGR_VAR_DIR": str(folder)}
     command = [sys.executable, "-m", "tests.walls.browser.situations", str(folder)]
-    subprocess.run(command, cwd=ROOT, env=environment, check=True)
+    subprocess.run(command, cwd=ROOT, env=environment, check=True, timeout=1200)
     return folder
 
 

@@ -14,9 +14,9 @@ from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.incidents.records import incident_of
 from clusters.ledger.past.last_changes import ChangeOrigin
 from clusters.models import Cluster, Incident
-from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.words import values
 from clusters.presenters.words.durations import duration
+from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.requesters import requester
 from clusters.presenters.words.sentences import sentence

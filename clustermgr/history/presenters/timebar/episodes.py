@@ -20,8 +20,8 @@ from clusters.domain.times.timebar.windows import Window
 from clusters.incidents.records import incident_of
 from clusters.models import Change, Cluster, Incident, Operation, Transition
 from clusters.presenters.incidents.listing import joined_paths, paths_title
-from clusters.presenters.incidents.texts import incident_title
 from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import Names, subject_name
 
 MAX_ROWS = 200

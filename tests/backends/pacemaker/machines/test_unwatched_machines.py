@@ -19,7 +19,7 @@ from clusters.domain.messages import say
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.states import NodeState, RoleState
 from clusters.presenters.details.why import method_at, with_ends
-from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.words.incident_texts import incident_title
 from tests.backends.pacemaker.machines.test_libvirt import cluster, machine, machine_statistics
 from tests.backends.pacemaker.recordings import RecordedNode, chosen_view, recorded_view, script, state, text
 from tests.fixtures.ledger import after

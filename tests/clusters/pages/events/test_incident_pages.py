@@ -20,7 +20,7 @@ from clusters.domain.states import RoleState
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Incident
 from clusters.presenters.actions.cures import TO_START, possible_cures
-from clusters.presenters.incidents.texts import incident_title
+from clusters.presenters.words.incident_texts import incident_title
 from tests.support import sample_cluster, sample_incident
 from tests.support.sample_cluster import NOON
 from tests.support.sample_incident import BEGAN
