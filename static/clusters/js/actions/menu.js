@@ -309,7 +309,9 @@
   document.addEventListener('htmx:beforeSwap', (event) => {
     const { target, requestConfig, xhr, serverResponse } = event.detail;
     if (target !== dialog) return;
-    const isOutdated = requestConfig.verb === 'get' && xhr !== latestDialogRequest;
+    /* Another kind of move is not shown after its dialog was closed. */
+    const isAbandoned = requestConfig.elt.matches('.move-kinds') && !(dialog.open && requestConfig.elt.isConnected);
+    const isOutdated = isAbandoned || (requestConfig.verb === 'get' && xhr !== latestDialogRequest);
     const isInUse = dialog.open && !dialog.contains(requestConfig.elt);
     if (isOutdated || isInUse) event.detail.shouldSwap = false;
     if (isInUse && !isOutdated)

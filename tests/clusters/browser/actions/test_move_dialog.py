@@ -48,6 +48,7 @@ def test_the_keyboard_chooses_a_kind_and_the_typed_name_stands_beside_the_button
             open_dialog(page, nodes, "live-migrate")
             page.locator(".move-kinds :checked").focus()
             for action in ("quick-migrate", "move-machine"):
+                expect(page.locator(".htmx-settling, .htmx-added")).to_have_count(0)
                 page.keyboard.press("ArrowRight")
                 expect(page.locator(f"#ask[action*='/{action}?'] .move-kinds :checked")).to_be_focused()
             for needed in ("#dialog-effects", "[name=typed]", "button.danger"):
@@ -56,5 +57,7 @@ def test_the_keyboard_chooses_a_kind_and_the_typed_name_stands_beside_the_button
                 page.locator("[data-find-node]").fill("hv64")
                 expect(page.locator(".node-choice:visible:not(:has(:checked))")).to_contain_text(["N64-HV64"])
                 assert page.locator(".node-choice:visible").count() == 2
+                page.locator("[data-find-node]").clear()  # or Escape would only do that
                 assert not Axe().run(page, context="#dialog").response["violations"]
-            page.locator("#ask [data-close]").click()
+            page.keyboard.press("Escape")
+            expect(page.locator("#ask")).to_have_count(0)
