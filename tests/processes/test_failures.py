@@ -16,13 +16,13 @@ from tests.processes.callers import Caller
 from tests.processes.conftest import BROWSERS, CLUSTERS, PAGES_PER_PERSON, PEOPLE, Company
 from tests.processes.crowd import Crowd, kept_open
 from tests.processes.installation import ADDRESS
-from tests.processes.waiting import PATIENCE_SECONDS, wait_for_none, wait_until
+from tests.processes.waiting import wait_for_none, wait_until
 from tests.processes.workload import Workload
 
 pytestmark = [pytest.mark.processes, pytest.mark.timeout(1800)]
 
 CONTROLLED_SECONDS = 30
-LISTENING_SECONDS = 60
+CURRENT_SECONDS = 60
 LONG_OUTAGE_SECONDS = 20  # so that all leases expire
 SHORT_OUTAGE_SECONDS = 3
 REQUESTS_BETWEEN = 6
@@ -75,8 +75,8 @@ class Story:
         self.recover("Redis restarts", time.monotonic())
         # Heartbeats would hide it if a process received no notifications any more.
         with redis.Redis.from_url(self.site.redis.url) as client:
-            wait_until(lambda: _subscribers(client, "controller") == 3, "all controllers listen", LISTENING_SECONDS)
-            wait_until(lambda: _subscribers(client, "sockets") >= 1, "processes with pages listen", LISTENING_SECONDS)
+            wait_until(lambda: _subscribers(client, "controller") == 3, "all controllers listen", CURRENT_SECONDS)
+            wait_until(lambda: _subscribers(client, "sockets") >= 1, "processes with pages listen", CURRENT_SECONDS)
 
     def restart_postgresql(self, mode: str, seconds: float, name: str) -> None:
         self.site.postgresql.stop(mode)
@@ -93,8 +93,7 @@ class Story:
         took: dict[str, float] = {}
         checks = {
             "controlled": (lambda: self.site.postgresql.rows(UNCONTROLLED, since), CONTROLLED_SECONDS),
-            # This time is reported, not required: the servers, their database and all browsers share one computer.
-            "current": (lambda: self.old_pages(heads), PATIENCE_SECONDS),
+            "current": (lambda: self.old_pages(heads), CURRENT_SECONDS),
         }
 
         def unfinished() -> set[str]:
@@ -114,7 +113,7 @@ class Story:
         wait_until(lambda: len(self.workload.accepted) >= accepted + REQUESTS_BETWEEN, "requests are accepted")
         # Pages that have caught up must also follow later changes.
         later = self.heads()
-        wait_for_none(lambda: self.old_pages(later), f"pages follow after: {name}")
+        wait_for_none(lambda: self.old_pages(later), f"pages follow after: {name}", CURRENT_SECONDS)
 
     def wait_for_spread(self) -> None:
         least = len(CLUSTERS) // 6
@@ -197,11 +196,12 @@ def test_nothing_is_lost_repeated_or_old_when_parts_fail(company: Company, pages
         results.check_operations(company, workload)
         repeated = results.check_alerts(company, workload, story.interrupted)
         last = story.heads()
-        wait_for_none(lambda: story.old_pages(last), "all pages are current")
+        wait_for_none(lambda: story.old_pages(last), "all pages are current", CURRENT_SECONDS)
         compared, caller = [*range(3), *range(3, len(pages), COMPARED_EVERY)], Caller(company.site)
         wait_for_none(
             lambda: [part for n in compared for part in results.old_parts(pages[n], crowd.texts(n), caller)],
             "open pages show the same as new ones",
+            CURRENT_SECONDS,
         )
         counts = crowd.counts()
     assert "The audit log is intact" in company.site.processes[KILLED].manage("checkaudit")
