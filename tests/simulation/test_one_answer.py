@@ -49,9 +49,12 @@ def test_all_pages_give_the_same_answer(db, monkeypatch, seed):
     for step in range(STEPS):
         node, machine = chance.choice(site.engine.facts.nodes()).id, f"VM-{chance.randint(1, 10):04}"
         faults = (
-            Fault(FaultType.POWER, node), Fault(FaultType.VOLUME, f"CSV0{chance.randint(1, 2)}"),
-            Fault(FaultType.STORAGE_PATH, node), Fault(FaultType.GUEST_CRASH, machine), Fault(FaultType.WITNESS),
-        )  # fmt: skip
+            Fault(FaultType.POWER, node),
+            Fault(FaultType.VOLUME, f"CSV0{chance.randint(1, 2)}"),
+            Fault(FaultType.STORAGE_PATH, node),
+            Fault(FaultType.GUEST_CRASH, machine),
+            Fault(FaultType.WITNESS),
+        )
         others = ClearFault(), ClearFault(), LiveMigrate(machine), PauseNode(node, drain=False), ResumeNode(node)
         with suppress(services.Refused):
             services.request(site.cluster, chance.choice((*map(InjectFault, faults), *others)), office.user)

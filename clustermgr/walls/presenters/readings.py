@@ -39,7 +39,7 @@ def kept_readings(clusters: tuple[int, ...], now: datetime) -> str | None:
 
 
 def present_readings(ids: tuple[int, ...], clusters: Sequence[Cluster], now: datetime) -> str:
-    """Return the readings as JSON for `readings.js`, and keep them. What was not measured is left out."""
+    """Return the readings as JSON for `wall.js`, and keep them. What was not measured is left out."""
     details = details_of(clusters)
     measured = clusters if len(clusters) <= MAX_CLUSTERS else ()
     found = {cluster.pk: _of_cluster(cluster, details[cluster.pk], now) for cluster in measured}

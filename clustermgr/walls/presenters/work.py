@@ -85,9 +85,16 @@ def _of_node(cluster: Cluster, node: Node, settings: WallSettings) -> Finding:
         detail = text % {"count": len(roles)} if roles else _("No role is on it.")
     since, who = _beginning(cluster, node)
     return Finding(
-        cluster=cluster.pk, rank=rank(Harm.PLANNED, 0, 0, progress is None, since), title=title, detail=detail,
-        where=names.of_cluster, since=since, who=settings.account(who), progress=progress, progress_label=_("Moved"),
-    )  # fmt: skip
+        cluster=cluster.pk,
+        rank=rank(Harm.PLANNED, 0, 0, progress is None, since),
+        title=title,
+        detail=detail,
+        where=names.of_cluster,
+        since=since,
+        who=settings.account(who),
+        progress=progress,
+        progress_label=_("Moved"),
+    )
 
 
 def moving_text(count: int) -> str:
@@ -114,10 +121,15 @@ def _of_run(cluster: Cluster, settings: WallSettings) -> Iterator[Finding]:
     since = wall_time(cluster, min(work.reached[0].at for work in run.nodes if work.reached))
     progress = Progress(sum(work.was_patched for work in run.nodes), len(run.in_work), run.total)
     yield Finding(
-        cluster=cluster.pk, rank=rank(Harm.PLANNED, 0, 0, True, since), detail=_present_step(run, names), since=since,
-        title=_("Patching %(cluster)s") % {"cluster": names.of_cluster}, who=settings.account(row.requested_by_name),
-        progress=progress, progress_label=_("Nodes done"),
-    )  # fmt: skip
+        cluster=cluster.pk,
+        rank=rank(Harm.PLANNED, 0, 0, True, since),
+        detail=_present_step(run, names),
+        since=since,
+        title=_("Patching %(cluster)s") % {"cluster": names.of_cluster},
+        who=settings.account(row.requested_by_name),
+        progress=progress,
+        progress_label=_("Nodes done"),
+    )
 
 
 def _present_step(run: Run, names: WallNames) -> str:

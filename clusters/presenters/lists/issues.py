@@ -157,9 +157,15 @@ def _of_incident(slug: str, cause: Cause, names: Names) -> Issue:
     incident = without_roles(cause.rows[0])
     mark = level_mark(incident.level)
     return Issue(
-        states.TONES.index(mark.tone), INCIDENT, str(cause.number), incident_title(incident), mark,
-        cause_text(incident, names), reverse("incident", args=[slug, cause.number]), since=cause.began_at,
-    )  # fmt: skip
+        states.TONES.index(mark.tone),
+        INCIDENT,
+        str(cause.number),
+        incident_title(incident),
+        mark,
+        cause_text(incident, names),
+        reverse("incident", args=[slug, cause.number]),
+        since=cause.began_at,
+    )
 
 
 def _joined_volumes(issue: Issue, volumes: Sequence[Issue], cause: Cause, names: Names, slug: str) -> Issue:

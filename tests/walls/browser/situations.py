@@ -1,30 +1,21 @@
-"""The situations that a wall must show well. `python -m tests.walls.browser.situations FOLDER [NAME …]` records them.
-
-This runs in a process of its own, because Django allows no queries in a thread that controls a browser.
-"""
+"""The situations that a wall must show well, produced by the simulator. `record.py` stores them."""
 
 import json
-import sys
-from pathlib import Path
 
-import django
 import pytest
+from django.contrib.auth.models import User
+from django.db import connection, transaction
+from django.test.utils import setup_test_environment
 
-django.setup()
-
-from django.contrib.auth.models import User  # noqa: E402
-from django.db import connection, transaction  # noqa: E402
-from django.test.utils import setup_test_environment  # noqa: E402
-
-from clustermgr.backends.simulator.machines import samples  # noqa: E402
-from clustermgr.maintenance.domain.patching.run import NodeWork, Run  # noqa: E402
-from clustermgr.maintenance.services import patching  # noqa: E402
-from clusters.domain.commands import Failback, PauseNode, ResumeNode  # noqa: E402
-from clusters.domain.faults import FaultType  # noqa: E402
-from clusters.domain.items import Role  # noqa: E402
-from clusters.domain.states import DrainState, NodeState, RoleState  # noqa: E402
-from clusters.live import updates  # noqa: E402
-from tests.walls.browser.room import Room  # noqa: E402
+from clustermgr.backends.simulator.machines import samples
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.services import patching
+from clusters.domain.commands import Failback, PauseNode, ResumeNode
+from clusters.domain.faults import FaultType
+from clusters.domain.items import Role
+from clusters.domain.states import DrainState, NodeState, RoleState
+from clusters.live import updates
+from tests.walls.browser.room import Room
 
 AMS, UTR = "AMS-CLUSTER01", "UTR-CLUSTER01"
 
@@ -60,7 +51,10 @@ def planned_work(room):
     room.wait_until(lambda: node(room, UTR, "UTR-HV01").state is NodeState.DOWN, UTR, seconds=5)
     room.request(AMS, PauseNode("AMS-HV03"))
     roles = room.clusters[AMS].engine.facts
-    is_halfway = lambda: any(30 <= (role.progress or 0) <= 80 for role in roles.roles_on("AMS-HV03"))  # noqa: E731
+
+    def is_halfway():
+        return any(30 <= (role.progress or 0) <= 80 for role in roles.roles_on("AMS-HV03"))
+
     room.wait_until(lambda: node(room, AMS, "AMS-HV03").drain_done >= 3 and is_halfway(), AMS)
     room.record("draining")
 
@@ -175,7 +169,7 @@ SITUATIONS = {
 }
 
 
-def main(folder, names):
+def record(folder, names):
     setup_test_environment()
     connection.creation.create_test_db(verbosity=0, autoclobber=True, serialize=False)
     for name in names or SITUATIONS:
@@ -186,7 +180,3 @@ def main(folder, names):
             produce(room)
             (folder / f"{name}.json").write_text(json.dumps(room.film))
             transaction.set_rollback(True)
-
-
-if __name__ == "__main__":
-    main(Path(sys.argv[1]), sys.argv[2:])

@@ -59,7 +59,7 @@ def films(tmp_path_factory):
     folder = tmp_path_factory.mktemp("situations")
     kept = {name: value for name, value in os.environ.items() if name not in ("DATABASE_URL", "REDIS_URL")}
     environment = {**kept, "DJANGO_SETTINGS_MODULE": "tests.settings", "CLUSTERMGR_VAR_DIR": str(folder)}
-    command = [sys.executable, "-m", "tests.walls.browser.situations", str(folder)]
+    command = [sys.executable, "-m", "tests.walls.browser.record", str(folder)]
     subprocess.run(command, cwd=ROOT, env=environment, check=True, timeout=1200)
     return folder
 

@@ -81,9 +81,14 @@ class Command(BaseCommand):
                 self.stdout.write(f"{demo.name} was added: {demo.description}.")
         if options["full"] and not Wall.objects.exists():
             Wall.objects.create(
-                name="Demo", slug=DEMO_WALL, language=settings.LANGUAGE_CODE, time_zone=own_zone(), shows_accounts=True,
-                dim_from=None, dim_until=None,
-            )  # fmt: skip
+                name="Demo",
+                slug=DEMO_WALL,
+                language=settings.LANGUAGE_CODE,
+                time_zone=own_zone(),
+                shows_accounts=True,
+                dim_from=None,
+                dim_until=None,
+            )
 
 
 def _add(group: tuple[Demo, ...], length: timedelta) -> list[Cluster]:
