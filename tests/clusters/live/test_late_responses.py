@@ -145,6 +145,15 @@ def test_a_closed_dialog_does_not_open_again(page: Page) -> None:
     expect(page.locator("#dialog > *")).to_have_count(0)
 
 
+def test_an_update_before_a_dialog_does_not_block_its_buttons(page: Page) -> None:
+    select(page, 3)
+    page.clock.set_fixed_time(page.evaluate("Date.now() / 1000"))
+    page.evaluate("window.clusterConsole.rememberLayout()")
+    page.keyboard.press("m")
+    page.locator("#dialog [data-close]").click()
+    expect(page.locator("#dialog")).to_be_hidden()
+
+
 def test_a_button_pressed_twice_sends_one_request(page: Page) -> None:
     select(page, 3)
     choose(page, "live-migrate")

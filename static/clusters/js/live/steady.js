@@ -4,8 +4,10 @@
     TARGETS = '#rows > .row, a[href], button, summary, [role="menuitem"]';
   let layouts = [];
 
-  const nameOf = (target) =>
-    target.id || ['href', 'hx-post', 'hx-get', 'aria-label'].map((name) => target.getAttribute(name)).join(' ');
+  const addressOf = (target) =>
+    ['href', 'hx-post', 'hx-get', 'aria-label'].map((name) => target.getAttribute(name)).join(' ');
+  /* Without its text, a new button would count as another one that has moved. */
+  const nameOf = (target) => target.id || addressOf(target).trim() || target.textContent.trim();
   const hasPlace = ({ width, height }) => width && height;
 
   /* Remember where everything is. Call this before an update from the server changes the page. */
