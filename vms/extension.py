@@ -1,9 +1,8 @@
 """What virtual machines add to the core."""
 
 from clusters.domain import protections
-from clusters.domain.actions import changes, goals, origins, registry, role_interruptions, side_effects
+from clusters.domain.actions import goals, registry, role_interruptions
 from clusters.domain.observing.remembered import REMEMBERED
-from clusters.domain.requests import claims
 from clusters.domain.text import synonyms
 from clusters.extending import Extension
 from clusters.incidents import reported
@@ -18,15 +17,13 @@ from clusters.presenters.properties.edits import OWN_FIELDS
 from clusters.presenters.words.property_headings import TIMES
 from vms import admin, live, models, words
 from vms.domain import items
-from vms.domain.actions import ACTIONS, SUPERSEDED, cloning, machine_losses
-from vms.domain.actions.goals import GOALS
-from vms.domain.actions.side_effects import SIDE_EFFECTS
+from vms.domain.actions import ACTIONS, cloning, machine_losses
+from vms.domain.actions.goals import is_held
 from vms.domain.cloning import unconnected
-from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.comparison import COMPARISON
 from vms.domain.events import EVENTS
 from vms.domain.identities import IDENTITIES
-from vms.domain.protections import LOSSES, machines_on
+from vms.domain.protections import machines_on
 from vms.domain.replicas.failover_tests import forgotten_tests
 from vms.domain.rights import RIGHTS
 from vms.domain.rules import RULES, STORED_CLASSES
@@ -51,14 +48,9 @@ EXTENSION = Extension(
         kind_plus(items.UnconnectedClone, models.UnconnectedClone, has_history=False),
     ),
     actions=(
-        registry.ACTIONS.plus_new(registry.by_name(*ACTIONS)),
+        *registry.actions_plus(*ACTIONS),
         synonyms.SYNONYMS.plus(SYNONYMS),
-        goals.GOALS.plus(GOALS),
-        side_effects.FIELDS.plus(SIDE_EFFECTS),
-        claims.SUPERSEDED.plus(SUPERSEDED),
-        claims.SETTINGS.plus(SetMachine.name, SetOfflineAction.name),
-        changes.MERGED.plus(SetMachine),
-        origins.OF_FORMS.plus({SetMachine.name: "configure-machine"}),
+        goals.HELD.plus(is_held),
     ),
     rules=(
         *RULES,
@@ -67,7 +59,6 @@ EXTENSION = Extension(
         *COMPARISON,
         *EVENTS,
         reported.OVERDUE.plus(forgotten_tests),
-        protections.LOSSES.plus(LOSSES),
         protections.STORED_ON.plus(machines_on),
         role_interruptions.TAKEN_OFFLINE.plus(machine_losses.turned_off),
         role_interruptions.BROUGHT_ONLINE.plus(cloning.started_on_network),

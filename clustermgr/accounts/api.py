@@ -27,9 +27,9 @@ from clusters.api.tasks.stored_rows import row_of
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.messages import say
 from clusters.domain.requests.rights.action_sets import possible_actions
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.legible import legible
+from clusters.domain.values.releases import Release
 
 TAG = "Rights"
 ROLE = "The access role: Reader, Use machines, Operate machines, Operator, or Chosen actions."

@@ -34,8 +34,8 @@ from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.requests.approvals import LIFETIME, Outcome, Topic
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 from clusters.ledger import snapshots
 from clusters.models import Approval, Cluster
 from clusters.operations import approvals

@@ -21,8 +21,8 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.form_problems import require_valid
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 from clusters.presenters.words.sentences import sentence
 
 TAG = "Housekeeping"

@@ -26,8 +26,8 @@ from clusters.api.schemas import Output, json_response
 from clusters.api.tasks.console_settings import ClusterSelection, SelectedClusters, selected_clusters
 from clusters.api.tasks.form_problems import require_valid
 from clusters.api.tasks.stored_rows import newest_first, row_of
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 
 TAG = "Walls"
 NAME = "A name that no other wall has."

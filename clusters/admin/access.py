@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy
 from clusters.admin.readonly import BySuperusers, Scoped
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.requests.rights.action_sets import possible_actions
-from clusters.domain.requests.rights.releases import PRESENT
+from clusters.domain.values.releases import PRESENT
 from clusters.ledger import notify
 from clusters.models import Grant, GroupGrant, LimitedPermission
 

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters import models
 from clusters.ledger import mapping
 from clusters.presenters.words import states, values
-from clusters.presenters.words.actions import OPERATIONS, operation_label
+from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.events import event_name, event_text
 from clusters.presenters.words.fields import VALUES, Format, field_word, state_from, text_from, value_word
 from clusters.presenters.words.sentences import sentence
@@ -40,7 +40,7 @@ SENTENCES = frozenset({"information", "hint", "message", "evidence", "error", "m
 """Fields that contain a message in every table."""
 
 RECORDS: Mapping[tuple[type[Model], str], Format] = {
-    (models.Operation, "action"): text_from(OPERATIONS),
+    (models.Operation, "action"): operation_label,
     (models.Operation, "status"): state_from(states.OPERATION),
     (models.Operation, "subject_kind"): kind_word,
     (models.Transition, "kind"): kind_word,

@@ -16,10 +16,10 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release, release_from, release_of
 from clusters.domain.requests.scopes import Scope, included
 from clusters.domain.state import State
 from clusters.domain.text.similar_names import similar_names
+from clusters.domain.values.releases import Release, release_from
 from clusters.models import ApiToken, Cluster
 
 
@@ -93,7 +93,7 @@ class Caller:
     def require_release_for(self, commands: Iterable[Command], state: State) -> None:
         """Do the same for commands that are already stored, and are to be approved, repeated or undone."""
         for action in filter(None, (action_of(command, state) for command in commands)):
-            self.require_release(release_of(action.name))
+            self.require_release(action.since)
 
 
 class ApiRequest(HttpRequest):

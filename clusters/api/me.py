@@ -12,8 +12,8 @@ from clusters.api.routes import route
 from clusters.api.schemas import Output, json_response
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Rights
-from clusters.domain.requests.rights.releases import release_from
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import release_from
 
 PermissionName = Literal["reader", "operator"]
 

@@ -9,8 +9,8 @@ from typing import Any, Literal, TypeVar
 
 from django.http import HttpResponseBase
 
-from clusters.domain.requests.rights.releases import FIRST, Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import FIRST, Release
 from clusters.extending import extensions
 
 Method = Literal["GET", "POST", "PATCH", "DELETE"]

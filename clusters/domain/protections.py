@@ -11,12 +11,12 @@ from datetime import datetime
 from typing import ClassVar
 
 from clusters.domain import commands
-from clusters.domain.commands import CLUSTER, Command, for_command
+from clusters.domain.commands import CLUSTER
 from clusters.domain.items import Disk, Resource, key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows, Table
+from clusters.domain.values.tables import Rows
 
 KINDS = ("role", "disk", "cluster")
 """Kinds of objects that can be protected. A virtual machine is protected as its role."""
@@ -62,17 +62,14 @@ def shares_objects(stored: State, observed: State, own_kinds: Iterable[str] = ()
     return all(stored.kinds.get(kind) is observed.kinds.get(kind) for kind in kinds)
 
 
-def refusal(state: State, command: Command) -> Message:
-    """Return which protection forbids the command, or NOTHING."""
-    if not may_refuse(state, type(command)):
-        return NOTHING
-    found = (find(state, key) for key in LOSSES[type(command)](state, command))
-    return next((_reason(state, protection, command.subject) for protection in found if protection), NOTHING)
+def refusal(state: State, subject: Key, lost: Iterable[Key]) -> Message:
+    """Return which protection forbids that a command for `subject` deletes or removes these objects, or NOTHING."""
+    found = (find(state, key) for key in lost)
+    return next((_reason(state, protection, subject) for protection in found if protection), NOTHING)
 
 
-def may_refuse(state: State, command: type) -> bool:
-    """Return whether the cluster has protections, and commands of this class can delete or remove something."""
-    return command in LOSSES and bool(state.kinds.get(Protection.kind))
+def has_protections(state: State) -> bool:
+    return bool(state.kinds.get(Protection.kind))
 
 
 def cluster_refusal(state: State) -> Message:
@@ -98,43 +95,28 @@ def role_with_disks(state: State, role: str) -> Iterator[Key]:
     yield from (key_of(disk) for disk in state.all(Disk) if disk.role == role)
 
 
-def _disk_with_role(state: State, identity: str) -> Iterator[Key]:
+def disk_with_role(state: State, identity: str) -> Iterator[Key]:
     """Yield the disk and its role if it has one. A disk without a role leaves nothing when it is assigned."""
     if (disk := state.find(Disk, identity)) and disk.role:
         yield from (key_of(disk), Key("role", disk.role))
 
 
-def _disk_with_users(state: State, identity: str) -> Iterator[Key]:
+def disk_with_users(state: State, identity: str) -> Iterator[Key]:
     yield Key("disk", identity)
-    yield from _disk_with_role(state, identity)
+    yield from disk_with_role(state, identity)
     for stored_on in STORED_ON:
         yield from stored_on(state, identity)
 
 
-def _resource_with_role(state: State, command: commands.RemoveResource) -> Iterator[Key]:
+def resource_with_role(state: State, command: commands.RemoveResource) -> Iterator[Key]:
     """Yield the role, and the disk if the resource is one: both have the same id."""
     if resource := state.find(Resource, command.resource):
         yield from (Key("role", resource.role), Key("disk", resource.id))
 
 
-def _unshared_disk(state: State, command: commands.SetDisk) -> Iterable[Key]:
-    return _disk_with_users(state, command.disk) if ("shared", "off") in command.values else ()
+def unshared_disk(state: State, command: commands.SetDisk) -> Iterable[Key]:
+    return disk_with_users(state, command.disk) if ("shared", "off") in command.values else ()
 
 
 STORED_ON: Rows[Callable[[State, str], Iterable[Key]]] = Rows()
 """Functions that return the roles with files on a disk. `vms` adds its own."""
-
-LOSSES: Table[type, Callable[[State, Command], Iterable[Key]]] = Table(
-    dict(
-        [
-            for_command(commands.RemoveRole, lambda state, command: role_with_disks(state, command.role)),
-            for_command(commands.RemoveResource, _resource_with_role),
-            for_command(commands.RemoveDisk, lambda state, command: _disk_with_users(state, command.disk)),
-            for_command(commands.RepairDisk, lambda state, command: _disk_with_users(state, command.disk)),
-            for_command(commands.AssignDisk, lambda state, command: _disk_with_role(state, command.disk)),
-            for_command(commands.SetDisk, _unshared_disk),
-            for_command(commands.EvictNode, lambda state, command: (CLUSTER,)),
-        ]
-    )
-)
-"""By command: the objects that it deletes or removes, or from which it takes a part. `vms` adds its own."""

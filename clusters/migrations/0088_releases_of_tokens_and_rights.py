@@ -9,7 +9,7 @@ from datetime import timedelta
 from django.db import migrations, models
 from django.db.migrations.recorder import MigrationRecorder
 
-from clusters.domain.requests.rights.releases import present_release
+from clusters.domain.values.releases import present_release
 
 V1_2, V1_3 = 102, 103
 LAST_OF_1_2, FIRST_OF_1_3 = "0060_processes", "0061_data_892097f5"

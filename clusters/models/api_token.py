@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from clusters.domain.requests.rights.releases import present_release
+from clusters.domain.values.releases import present_release
 
 
 class ApiToken(models.Model):

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from clusters.domain.actions.permits import Limit, LimitKind, Permit
 from clusters.domain.requests.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
-from clusters.domain.requests.rights.releases import present_release, release_from
+from clusters.domain.values.releases import present_release, release_from
 from clusters.models.cluster import Cluster
 
 LIMIT_KINDS = {

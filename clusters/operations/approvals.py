@@ -17,7 +17,7 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.audit.recording import record
 from clusters.domain import codec
-from clusters.domain.actions.command_risks import effects_of, highest_risk, risk_for_tokens, risk_of
+from clusters.domain.actions.command_risks import Assessment, highest_risk, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import Command
@@ -113,19 +113,20 @@ def of_commands(
     commands = list(by_token.values())
     encoded = [codec.encode(command) for command in commands]
     subjects = dict.fromkeys(command.subject for command in commands)
+    assessed = Assessment(commands, state)
     return Proposal(
         Topic.COMMANDS,
-        max(risk_of(command, state) for command in commands),
+        assessed.risk,
         {
             "commands": encoded,
             "tokens": list(by_token),
             "batch": batch,
             "left_out": refusals(left_out),
             **({"only_if_safe": True} if only_if_safe else {}),
-            "risk_for_tokens": int(max(risk_for_tokens(command, state) for command in commands)),
+            "risk_for_tokens": int(assessed.risk_for_tokens),
         },
         [item.name if (item := state.get(key)) else key.id for key in subjects],
-        effects_of(commands, state),
+        assessed.effects,
         identity=[*encoded, "only_if_safe"] if only_if_safe else encoded,
     )
 

@@ -5,8 +5,7 @@ from dataclasses import replace
 
 from django.db.models import Max, Q
 
-from clusters.domain.actions import side_effects
-from clusters.domain.actions.command_risks import effects_beyond
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.observing.remembered import with_remembered
 from clusters.domain.operations import Operation, Status
@@ -37,7 +36,8 @@ def without_risen(cluster_id: int, observed: State | None, stored: Sequence[Oper
 
 
 def _unaccepted(cluster_id: int, operation: Operation, state: State) -> tuple[Message, ...]:
-    if not any(side_effects.effects(operation.command, state)):
+    assessed = Assessment([operation.command], state)
+    if not assessed.side_effects:
         return ()
     # The changes of one object in one request were accepted together, and each finds what the earlier ones left.
     subject = operation.command.subject
@@ -48,4 +48,4 @@ def _unaccepted(cluster_id: int, operation: Operation, state: State) -> tuple[Me
     accepted = rows.aggregate(risk=Max("accepted_risk"), immediate=Max("accepted_immediate_risk"))
     if accepted["risk"] is None:  # stored by an earlier version
         return ()
-    return effects_beyond(operation.command, state, accepted["risk"], accepted["immediate"])
+    return assessed.effects_beyond(accepted["risk"], accepted["immediate"])

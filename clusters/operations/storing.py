@@ -15,15 +15,16 @@ from django.utils import timezone
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.audit.origin import note_refusal
-from clusters.domain import codec, protections
-from clusters.domain.actions.command_risks import immediate_risk, risk_of
+from clusters.domain import codec
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Risk
+from clusters.domain.actions.registry import against_protections, row_of
 from clusters.domain.commands import Command, RenameCluster, StartUpdating
 from clusters.domain.commands.proof import needing_proof
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests import undo
-from clusters.domain.requests.claims import SETTINGS, claims, is_shared
+from clusters.domain.requests.claims import claims, is_setting, is_shared
 from clusters.domain.state import State
 from clusters.ledger import ledger, snapshots
 from clusters.ledger.cluster_names import name_in_use
@@ -167,12 +168,13 @@ def _against_other_requests(cluster: Cluster, command: Command) -> Message:
 
 def _against_protections(cluster: Cluster, command: Command, state: State) -> Message:
     """Another request may have protected an object since the state was read."""
-    is_loss = type(command) in protections.LOSSES
-    return protections.refusal(with_stored(cluster.pk, state), command) if is_loss else NOTHING
+    is_loss = row_of(command).deletes is not None
+    return against_protections(with_stored(cluster.pk, state), command) if is_loss else NOTHING
 
 
 def _operation(by: User | Operation, reason: str, batch: str, cluster: Cluster, state: State, one: Wanted) -> Operation:
     command = one.command
+    assessed = Assessment([command], state)
     return Operation(
         key=f"{cluster.key_prefix}{uuid4().hex}",
         cluster=cluster,
@@ -185,8 +187,8 @@ def _operation(by: User | Operation, reason: str, batch: str, cluster: Cluster, 
         # From the present state, because the command replaces the values that undo restores.
         undo=codec.encode(undo.undo_command(command, state)),
         setting_lines=stored_words.of_command(command, state),
-        accepted_risk=max(one.accepted, risk_of(command, state)),
-        accepted_immediate_risk=max(one.accepted, immediate_risk(command, state)),
+        accepted_risk=max(one.accepted, assessed.risk),
+        accepted_immediate_risk=max(one.accepted, assessed.immediate_risk),
         only_if_safe=one.only_if_safe,
         reason=reason[:500],
         message={},
@@ -232,6 +234,6 @@ class _Claims:
 def _conflicts(command: Command, batch: str, other: Operation, key: Key) -> bool:
     """Changes of settings in the same request do not conflict. Each has its own claims, so that the object stays
     reserved until the last of them has ended. The same command twice for one object does conflict."""
-    is_part = batch and other.batch == batch and {command.name, other.action} <= SETTINGS
+    is_part = batch and other.batch == batch and is_setting(command.name) and is_setting(other.action)
     is_twice = other.action == command.name and Key(other.subject_kind, other.subject) == command.subject
     return (is_twice or not is_part) and not is_shared(key, command, other.action, other.subject)

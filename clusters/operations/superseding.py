@@ -3,10 +3,10 @@
 from django.utils import timezone
 
 from clusters.domain import codec
+from clusters.domain.actions.registry import row_of
 from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.requests.claims import SUPERSEDED
 from clusters.ledger.endings import end_operations
 from clusters.models import Claim, Cluster, Operation
 
@@ -17,13 +17,14 @@ def find_superseded(cluster: Cluster, command: Command) -> Operation | None:
 
     A queued operation does not end: the controller would still start it.
     """
-    if not isinstance(command, ResumeNode) and command.name not in SUPERSEDED:
+    superseded = [other.name for other in row_of(command).supersedes]
+    if not isinstance(command, ResumeNode) and not superseded:
         return None
     begun = Operation.objects.filter(cluster=cluster, status__in=list(OPEN - {Status.QUEUED}))
     if isinstance(command, ResumeNode):
         return begun.filter(action=PauseNode.name, command__drain=True, subject=command.node).first()
     on_subject = begun.filter(subject_kind=command.subject.kind, subject=command.subject.id)
-    return on_subject.filter(action__in=SUPERSEDED[command.name]).first()
+    return on_subject.filter(action__in=superseded).first()
 
 
 def end_superseded(superseded: Operation, by: Command, number: int) -> None:

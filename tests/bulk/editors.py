@@ -12,7 +12,6 @@ from clustermgr.bulk.domain.shared_settings import SHARED
 from clustermgr.bulk.presenters import texts
 from clusters.domain import codec
 from clusters.domain.actions import registry
-from clusters.domain.actions.json_answers import is_list
 from clusters.domain.commands import values_in
 from clusters.domain.commands.setting_values import Flag, Names, Number, WrongValue
 from clusters.domain.items import Role, key_of
@@ -111,7 +110,7 @@ class Editors:
         for action, key in (*actions, (registry.ACTIONS["configure-machine"], key_of(role))):
             for question in (one for one in action.questions if one.name in (setting, QUESTIONS.get(setting))):
                 value = self._as_json(setting, text)
-                value = ",".join(value) if isinstance(value, list) and not is_list(question) else value
+                value = ",".join(value) if isinstance(value, list) and not question.is_list else value
                 needs_period = action.name == "set-failover"
                 body = {"objects": [key.id], **({"failover_period_h": 6} if needs_period else {}), question.name: value}
                 return str(self.api.post(f"clusters/c/actions/{action.name}", body).json())

@@ -1,13 +1,12 @@
 """What commands for virtual machines delete or remove, for delete protection."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 
-from clusters.domain.commands import Command, for_command
 from clusters.domain.items import Disk, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.protections import role_with_disks
 from clusters.domain.state import State
-from vms.domain.commands import DeleteMachine, DiscardMachine, RemoveMachine, SetMachine, StopTestFailover
+from vms.domain.commands import DeleteMachine, DiscardMachine, StopTestFailover
 from vms.domain.items import VirtualMachine
 from vms.domain.volumes import may_own_files_on
 
@@ -18,7 +17,7 @@ def machines_on(state: State, disk: str) -> Iterator[Key]:
     return (Key("role", machine.id) for machine in machines)
 
 
-def _deleted(state: State, command: DeleteMachine) -> Iterator[Key]:
+def deleted(state: State, command: DeleteMachine) -> Iterator[Key]:
     """Yield the role, and every disk from which files of the machine would be deleted."""
     yield from role_with_disks(state, command.role)
     machine = state.find(VirtualMachine, command.role)
@@ -27,24 +26,13 @@ def _deleted(state: State, command: DeleteMachine) -> Iterator[Key]:
     )
 
 
-def _discarded(state: State, command: DiscardMachine) -> Iterator[Key]:
+def discarded(state: State, command: DiscardMachine) -> Iterator[Key]:
     """Yield the roles with the name of the incomplete machine, because its files are found by that name."""
     yield command.subject
     yield from (key_of(role) for role in state.all(Role) if role.name.casefold() == command.machine.casefold())
 
 
-def _tested(state: State, command: StopTestFailover) -> Iterator[Key]:
+def tested(state: State, command: StopTestFailover) -> Iterator[Key]:
     replica = state.find(Role, command.role)
     if replica and replica.replication and replica.replication.test:
         yield Key(Role.kind, replica.replication.test.role)
-
-
-LOSSES: dict[type, Callable[[State, Command], Iterable[Key]]] = dict(
-    [
-        for_command(DeleteMachine, _deleted),
-        for_command(RemoveMachine, lambda state, command: role_with_disks(state, command.role)),
-        for_command(DiscardMachine, _discarded),
-        for_command(StopTestFailover, _tested),
-        for_command(SetMachine, lambda state, command: (command.subject,) if command.detached_disks else ()),
-    ]
-)

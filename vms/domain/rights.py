@@ -2,27 +2,14 @@
 
 from collections.abc import Iterator
 
-from clusters.domain.actions import side_effects
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import CLUSTER, Command
 from clusters.domain.messages import say
-from clusters.domain.requests.rights import action_sets, reach, releases
+from clusters.domain.requests.rights import reach
 from clusters.domain.requests.rights.reach import Need
 from clusters.domain.state import State
 from vms.domain import commands
 from vms.domain.items import FileType, StoredFile, VirtualMachine
-
-OF_MACHINES = frozenset({
-    "save", "shut-down", "shut-down-forced", "turn-off", "stop-machine", "pause-machine", "resume-machine",
-    "reset-machine", "delete-saved-state", "cancel-migration", "live-migrate", "live-migrate-best", "quick-migrate",
-    "quick-migrate-best", "move-machine", "move-machine-best", "configure-machine", "set-offline-action", "set-machine",
-    "set-monitoring", "refresh-configuration", "repair-machine", "reset-monitored", "remove-machine", "delete-machine",
-    "create-checkpoint", "apply-checkpoint", "rename-checkpoint", "delete-checkpoint", "move-storage",
-})  # fmt: skip
-
-ADDED_IN_1_3 = (
-    "clone-machine", "remove-answer-file", "pause-replication", "resume-replication", "resynchronize-replication",
-    "start-test-failover", "stop-test-failover", "break-backup", "break-backup-leftover", "break-replication-link",
-)  # fmt: skip
 
 CHANGE_FILES = (commands.DeleteMachine, commands.MoveStorage, commands.ApplyCheckpoint, commands.DeleteCheckpoint)
 
@@ -41,7 +28,7 @@ def _changed_tags(command: Command, state: State) -> Iterator[str]:
 
 def _turned_off_later(command: Command, state: State) -> Iterator[Need]:
     """A setting that makes other actions turn the machine off needs the permission to do so."""
-    if any(effect.is_later for effect in side_effects.effects(command, state)):
+    if any(effect.is_later for effect in Assessment([command], state).side_effects):
         only_stop_action = isinstance(command, commands.SetMachine) and "offline_action" not in dict(command.values)
         yield Need(command.subject, say("offline-action-needs-turn-off"), "turn-off", spares_1_2=only_stop_action)
 
@@ -75,10 +62,6 @@ def _files(machine: VirtualMachine) -> set[str]:
 
 
 RIGHTS = (
-    action_sets.OF_MACHINES.plus(*OF_MACHINES),
-    action_sets.IRREVERSIBLE.plus("remove-machine", "delete-checkpoint"),
-    releases.ADDED_ACTIONS.plus(dict.fromkeys(ADDED_IN_1_3, releases.Release.V1_3)),
-    reach.MOVES.plus(commands.LiveMigrate, commands.QuickMigrate),
     reach.FINDERS.plus(_turned_off_later, _foreign_files, _shared_disks),
     reach.TAG_CHANGES.plus(_changed_tags),
 )

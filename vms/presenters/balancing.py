@@ -26,8 +26,8 @@ from clusters.operations.services import connection_error
 from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.lists.rows import href
-from clusters.presenters.words.actions import choice_label
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import choice_label
 from clusters.presenters.words.sentences import sentence
 from vms.domain.balancing import movable, refusal
 from vms.domain.items import VirtualMachine

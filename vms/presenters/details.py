@@ -21,9 +21,10 @@ from clusters.presenters.details.usage import usage_address
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Note, TableRow
 from clusters.presenters.words import replication, states, values
-from clusters.presenters.words.actions import CHOICES, action_label
+from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.durations import duration
+from clusters.presenters.words.questions import CHOICES
 from clusters.presenters.words.sentences import drift_text, sentence
 from vms.domain.items import GuestService, Heartbeat, OfflineAction, Power, VirtualMachine
 from vms.domain.offline import DEFAULT, choices

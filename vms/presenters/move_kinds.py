@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.move_kinds import Interruption, KindOfMove
-from clusters.presenters.words.actions import choice_label
+from clusters.presenters.words.questions import choice_label
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
 SHORT, LONG = 16, 56

@@ -1,16 +1,18 @@
 """The texts of virtual machines, in Microsoft's terms."""
 
+from django.utils.translation import gettext_lazy as lazy
+
 from clusters.presenters.actions.current_values import KNOWN, READS, UNREAD
-from clusters.presenters.words.actions import ACTIONS, CHOICES, OPERATIONS, QUESTIONS
+from clusters.presenters.words.action_texts import OperationText
+from clusters.presenters.words.actions import ACTIONS, OTHER_OPERATIONS
 from clusters.presenters.words.catalogue.eventlog import EVENTS
 from clusters.presenters.words.comparison import PARTS
 from clusters.presenters.words.events import CATEGORIES, LOGS, SOURCES
 from clusters.presenters.words.fields import FIELDS, VALUES
 from clusters.presenters.words.property_headings import HEADINGS
+from clusters.presenters.words.questions import CHOICES, QUESTIONS
 from clusters.presenters.words.sentences import catalogue_plus
-from clusters.presenters.words.submenus import HINTS
 from vms.words import (
-    action_descriptions,
     actions,
     answer_files,
     backups,
@@ -22,6 +24,7 @@ from vms.words import (
     lifecycle_sentences,
     loss_sentences,
     needs,
+    of_actions,
     repairs,
     replicas,
     sentences,
@@ -32,17 +35,14 @@ TEXTS = (
     *catalogue_plus(
         lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, needs.SENTENCES, repairs.SENTENCES, sentences.SENTENCES
     ),
-    *catalogue_plus(backups.SENTENCES),
+    *catalogue_plus(backups.SENTENCES, answer_files.SENTENCES),
     *cloning.TEXTS,
-    *action_descriptions.TEXTS,
-    ACTIONS.plus(actions.ACTIONS | lifecycle_actions.ACTIONS | repairs.ACTIONS),
-    OPERATIONS.plus(actions.OPERATIONS | lifecycle_actions.OPERATIONS | repairs.OPERATIONS),
+    ACTIONS.plus(of_actions.TEXTS),
+    OTHER_OPERATIONS.plus({"open-screen": OperationText(lazy("Connect to the screen"))}),
     QUESTIONS.plus(actions.QUESTIONS | lifecycle_actions.QUESTIONS),
     CHOICES.plus(actions.CHOICES),
     *replicas.TEXTS,
-    *answer_files.TEXTS,
     HEADINGS.plus(settings.HEADINGS),
-    HINTS.plus(actions.HINTS),
     KNOWN.plus(actions.KNOWN | lifecycle_actions.KNOWN),
     READS.plus(actions.READS | lifecycle_actions.READS),
     UNREAD.plus(actions.UNREAD),

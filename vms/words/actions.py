@@ -9,7 +9,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.current_values import Read
 from clusters.presenters.words import states
-from clusters.presenters.words.action_texts import ActionText, ChoiceText, QuestionText
+from clusters.presenters.words.action_texts import ChoiceText, QuestionText
 from clusters.presenters.words.fields import state_from, text_from
 from vms.domain.actions import settings
 from vms.domain.items import OfflineAction, VirtualMachine
@@ -43,83 +43,11 @@ SETTINGS: dict[str, Promise] = {
     "memory_mb": lazy("memory (MB)"), "cpus": lazy("processors"), "disk": lazy("disk"), "network": lazy("network"),
 }  # fmt: skip
 
-OPERATIONS = {
-    "live-migrate": lazy("Live migration"),
-    "quick-migrate": lazy("Quick migration"),
-    "cancel-migration": lazy("Cancel live migration"),
-    "save-vm": lazy("Save"),
-    "shut-down-vm": lazy("Shut down"),
-    "turn-off-vm": lazy("Turn off"),
-    "set-offline-action": lazy("Offline action"),
-    "set-vm": lazy("Change settings"),
-    "change-outside": lazy("Change outside"),
-    "refresh-configuration": lazy("Refresh configuration"),
-    "reset-monitored": lazy("Reset monitored state"),
-    "open-screen": lazy("Connect to the screen"),
-    "add-vm": lazy("Make highly available"),
-    "remove-vm": lazy("Remove from the cluster"),
-}
-_LABELS_AND_VERBS = {
-    "add-machine": (
-        lazy("Make a virtual machine highly available"),
-        lazy("Make a virtual machine highly available in %(what)s"),
-    ),
-    "remove-machine": (lazy("Remove from the cluster"), lazy("Remove %(what)s from the cluster")),
-    "save": (lazy("Save"), lazy("Save %(what)s")),
-    "shut-down": (lazy("Shut down"), lazy("Shut down %(what)s")),
-    "shut-down-forced": (lazy("Shut down (forced)"), lazy("Shut down %(what)s (forced)")),
-    "turn-off": (lazy("Turn off"), lazy("Turn off %(what)s")),
-    "stop-machine": (lazy("Take offline"), lazy("Take %(what)s offline")),
-    "live-migrate-best": (
-        lazy("Live migrate to the best node"),
-        lazy("Live migrate %(what)s to the best possible node"),
-    ),
-    "live-migrate": (lazy("Live migration"), lazy("Live migrate %(what)s")),
-    "quick-migrate-best": (
-        lazy("Quick migrate to the best node"),
-        lazy("Quick migrate %(what)s to the best possible node"),
-    ),
-    "quick-migrate": (lazy("Quick migration"), lazy("Quick migrate %(what)s")),
-    "move-machine-best": (lazy("Move to the best node"), lazy("Move %(what)s to the best possible node")),
-    "move-machine": (lazy("Move"), lazy("Move %(what)s")),
-    "set-offline-action": (lazy("Offline action"), lazy("Change the offline action of %(what)s")),
-    "set-machine": (lazy("Memory and processors"), lazy("Change memory and processors of %(what)s")),
-    "set-monitoring": (lazy("Configure monitoring"), lazy("Configure monitoring of %(what)s")),
-    "refresh-configuration": (lazy("Refresh configuration"), lazy("Refresh the configuration of %(what)s")),
-    "reset-monitored": (lazy("Reset monitored state"), lazy("Reset the monitored state of %(what)s")),
-}
-ACTIONS = {
-    **{name: ActionText(label=label, verb=verb) for name, (label, verb) in _LABELS_AND_VERBS.items()},
-    "cancel-migration": ActionText(
-        label=lazy("Cancel live migration"),
-        verb=lazy("Cancel the live migration of %(what)s"),
-        button=lazy("Cancel migration"),
-        keep=lazy("Keep migrating"),
-    ),
-    "change-outside": ActionText(
-        label=lazy("Change settings outside"),
-        verb=lazy("Change settings of %(what)s outside"),
-        hint=lazy("as Hyper-V Manager would"),
-    ),
-}
-HINTS = {
-    "shut-down": lazy("Closes the applications first"),
-    "save": lazy("Keeps the memory on disk, and continues from there"),
-    "pause-machine": lazy("The virtual machine stops responding"),
-    "stop-machine": lazy("Uses the offline action, and the cluster does not start it again"),
-    "shut-down-forced": lazy("Does not wait for applications"),
-    "reset-machine": lazy("Like the reset button. Data can be lost."),
-    "turn-off": lazy("Like cutting the power. Data can be lost."),
-    "live-migrate": lazy("Keeps it running. No interruption."),
-    "quick-migrate": lazy("Saves it and continues on another node. Short interruption."),
-    "move-machine": lazy("Uses the offline action, and starts it on another node"),
-    "move-storage": lazy("Moves the disks to another volume, also while it runs"),
-    "remove-machine": lazy("The virtual machine continues without failover"),
-    "delete-machine": lazy("Also deletes its disks"),
-}
 QUESTIONS = {
     "config": QuestionText(
-        lazy("Virtual machine"), none=lazy("The path of its libvirt XML file, on storage that all nodes reach.")
+        lazy("Virtual machine"),
+        none=lazy("The path of its libvirt XML file, on storage that all nodes reach."),
+        description="A machine from the list unclustered-machines, or the path of its libvirt XML file",
     ),
     "action": QuestionText(lazy("Cluster-controlled offline action")),
     "memory_mb": QuestionText(lazy("Memory (MB)")),

@@ -2,9 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.action_texts import ActionText
-from clusters.presenters.words.actions import ACTIONS, OPERATIONS
-from clusters.presenters.words.sentences import Sentences, catalogue_plus
+from clusters.presenters.words.sentences import Sentences
 
 SETUP_LABELS = {
     "computer_name": lazy("Computer name"),
@@ -35,10 +33,4 @@ SENTENCES = Sentences(
             "A checkpoint may need this file. Delete the checkpoints, or change the password in Windows."
         ),
     }
-)
-REMOVE = lazy("Remove the answer file")
-TEXTS = (
-    *catalogue_plus(SENTENCES),
-    ACTIONS.plus({"remove-answer-file": ActionText(label=REMOVE, verb=lazy("Remove the answer file of %(what)s"))}),
-    OPERATIONS.plus({"remove-answer-file": REMOVE}),
 )

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import pgettext_lazy
 
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
@@ -12,14 +11,12 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.presenters.actions.current_values import KNOWN, READS
 from clusters.presenters.words import values
-from clusters.presenters.words.action_texts import ActionText, QuestionText
-from clusters.presenters.words.actions import ACTIONS, OPERATIONS, QUESTIONS
+from clusters.presenters.words.action_texts import QuestionText
 from clusters.presenters.words.catalogue.refusals import memory
-from clusters.presenters.words.command_fields import OTHER_NAMES
 from clusters.presenters.words.names import name_of
+from clusters.presenters.words.questions import QUESTIONS
 from clusters.presenters.words.sentences import Sentences, catalogue_plus, reasons
 from vms.domain import sizing
-from vms.domain.commands import CloneMachine
 
 REFUSALS = {
     "clone-needs-off": lazy("Shut it down first, for a consistent copy."),
@@ -102,11 +99,8 @@ def _nodes(state: State, key: Key) -> Sequence[tuple[str, str]]:
 
 
 ACTION = "clone-machine"
-LABEL = pgettext_lazy("verb", "Clone")
 TEXTS = (
     *catalogue_plus(SENTENCES),
-    ACTIONS.plus({ACTION: ActionText(LABEL, lazy("Clone %(what)s"))}),
-    OPERATIONS.plus({CloneMachine.name: LABEL}),
     QUESTIONS.plus_new(
         {
             "clone_name": QuestionText(lazy("Name of the clone")),
@@ -118,7 +112,6 @@ TEXTS = (
             "start": QuestionText(lazy("Start the clone")),
         }
     ),
-    OTHER_NAMES.plus({(CloneMachine, "machine"): "clone_name", (CloneMachine, "node"): "owner"}),
     KNOWN.plus({(ACTION, "volume"): _volumes, (ACTION, "owner"): _nodes}),
     READS.plus(
         {

@@ -1,4 +1,4 @@
-"""Texts of the actions that create, configure, pause and delete virtual machines, their checkpoints and storage."""
+"""The questions of the actions that create and configure virtual machines, their checkpoints and storage."""
 
 from collections.abc import Sequence
 
@@ -8,56 +8,23 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.current_values import Read
-from clusters.presenters.words.action_texts import ActionText, QuestionText
+from clusters.presenters.words.action_texts import QuestionText
 from vms.domain.conditions import other_volumes
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
-OPERATIONS = {
-    "create-vm": lazy("Create a virtual machine"),
-    "discard-vm": lazy("Delete an incomplete virtual machine"),
-    "delete-vm": lazy("Delete with disks"),
-    "pause-vm": lazy("Pause"),
-    "resume-vm": lazy("Resume"),
-    "reset-vm": lazy("Reset"),
-    "delete-saved-state": lazy("Delete saved state"),
-    "create-checkpoint": lazy("Create a checkpoint"),
-    "apply-checkpoint": lazy("Apply a checkpoint"),
-    "delete-checkpoint": lazy("Delete a checkpoint"),
-    "rename-checkpoint": lazy("Rename a checkpoint"),
-    "move-storage": lazy("Move the storage"),
-    "evacuate-volume": lazy("Evacuate the volume"),
-}
-_LABELS_AND_VERBS = {
-    "create-machine": (lazy("New virtual machine"), lazy("Create a virtual machine on %(what)s")),
-    "discard-machine": (
-        lazy("Delete an incomplete virtual machine"),
-        lazy("Delete an incomplete virtual machine from %(what)s"),
-    ),
-    "delete-machine": (lazy("Delete with disks"), lazy("Delete %(what)s and its disks")),
-    "configure-machine": (lazy("Settings"), lazy("Change the settings of %(what)s")),
-    "pause-machine": (lazy("Pause"), lazy("Pause %(what)s")),
-    "resume-machine": (lazy("Resume"), lazy("Resume %(what)s")),
-    "reset-machine": (lazy("Reset"), lazy("Reset %(what)s")),
-    "delete-saved-state": (lazy("Delete saved state"), lazy("Delete the saved state of %(what)s")),
-    "create-checkpoint": (lazy("Create a checkpoint"), lazy("Create a checkpoint of %(what)s")),
-    "apply-checkpoint": (lazy("Apply a checkpoint"), lazy("Apply a checkpoint of %(what)s")),
-    "delete-checkpoint": (lazy("Delete a checkpoint"), lazy("Delete a checkpoint of %(what)s")),
-    "rename-checkpoint": (lazy("Rename a checkpoint"), lazy("Rename a checkpoint of %(what)s")),
-    "move-storage": (lazy("Virtual machine storage"), lazy("Move the storage of %(what)s to another volume")),
-    "evacuate-volume": (lazy("Evacuate the volume"), lazy("Move all virtual machines from %(what)s to other volumes")),
-}
-ACTIONS = {name: ActionText(label=label, verb=verb) for name, (label, verb) in _LABELS_AND_VERBS.items()}
 QUESTIONS = {
     "machine": QuestionText(lazy("Name of the virtual machine")),
     "size_mb": QuestionText(lazy("Size of the disk (MB)")),
-    "volume": QuestionText(lazy("Volume")),
+    "volume": QuestionText(lazy("Volume"), description="The volume that gets the disks"),
     "label": QuestionText(lazy("Name of the checkpoint")),
     "memory": QuestionText(lazy("Include the memory"), default="on"),
-    "checkpoint": QuestionText(lazy("Checkpoint")),
+    "checkpoint": QuestionText(lazy("Checkpoint"), description="The checkpoint, by name or id"),
     "keep_as": QuestionText(lazy("First create a checkpoint of the present state, with this name")),
     "with_later": QuestionText(lazy("Also delete the checkpoints that continue it")),
     "notes": QuestionText(lazy("Notes")),
-    "tags": QuestionText(lazy("Tags, separated by commas")),
+    "tags": QuestionText(
+        lazy("Tags, separated by commas"), description="All tags of the machine; they replace the present ones"
+    ),
 }
 
 

@@ -5,7 +5,6 @@ from collections.abc import Iterable
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.action_texts import ActionText
 from clusters.presenters.words.sentences import Sentences
 
 CORRECTIONS: dict[str, Promise] = {
@@ -52,8 +51,6 @@ def _listed(codes: str) -> str:
     return corrections(codes.split(","))
 
 
-OPERATIONS = {"repair-vm": lazy("Repair")}
-ACTIONS = {"repair-machine": ActionText(label=lazy("Repair"), verb=lazy("Repair %(what)s"))}
 SENTENCES = Sentences({
     **BEFORE,
     "repaired": lazy("Corrected: %(what)s."),

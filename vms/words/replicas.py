@@ -2,8 +2,8 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.presenters.words.action_texts import ActionText, ChoiceText, QuestionText
-from clusters.presenters.words.actions import ACTIONS, CHOICES, OPERATIONS, QUESTIONS
+from clusters.presenters.words.action_texts import ChoiceText, QuestionText
+from clusters.presenters.words.questions import CHOICES, QUESTIONS
 from clusters.presenters.words.sentences import Sentences, catalogue_plus
 
 OF_REPLICAS = {
@@ -57,21 +57,10 @@ OF_REPLICAS = {
 }
 SENTENCES = Sentences(OF_REPLICAS)
 
-ACTION_TEXTS = {
-    "pause-replication": ActionText(lazy("Pause replication"), lazy("Pause the replication of %(what)s")),
-    "resume-replication": ActionText(lazy("Resume replication"), lazy("Resume the replication of %(what)s")),
-    "resynchronize-replication": ActionText(
-        lazy("Start resynchronization"), lazy("Resynchronize the replica of %(what)s")
-    ),
-    "start-test-failover": ActionText(lazy("Test failover"), lazy("Start a test failover of %(what)s")),
-    "stop-test-failover": ActionText(lazy("Stop test failover"), lazy("Stop the test failover of %(what)s")),
-}
 RESULTS = {"not-checked": lazy("Not checked"), "worked": lazy("It worked"), "failed": lazy("It did not work")}
 
 TEXTS = (
     *catalogue_plus(SENTENCES),
-    ACTIONS.plus(ACTION_TEXTS),
-    OPERATIONS.plus({name: text.label for name, text in ACTION_TEXTS.items()}),
     QUESTIONS.plus({"result": QuestionText(lazy("Did the test machine work?"), default="not-checked")}),
     CHOICES.plus({("result", result): ChoiceText(label) for result, label in RESULTS.items()}),
 )

@@ -19,8 +19,8 @@ from clustermgr.accounts.services.right_words import ROLES, label_with_object, l
 from clusters.domain.actions.permits import Limit, LimitKind
 from clusters.domain.items import Node, Role
 from clusters.domain.requests.rights.action_sets import BEST, possible_actions
-from clusters.domain.requests.rights.releases import PRESENT
 from clusters.domain.states import RoleType
+from clusters.domain.values.releases import PRESENT
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 

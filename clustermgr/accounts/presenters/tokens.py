@@ -13,9 +13,9 @@ from django.utils.translation import ngettext, pgettext
 
 from clusters.access import permissions
 from clusters.access.token_lists import REMINDER_TIME
-from clusters.domain.requests.rights.releases import LAST_CHANGE, release_from
 from clusters.domain.requests.scopes import Scope, included
 from clusters.domain.text.typed_networks import short_form
+from clusters.domain.values.releases import LAST_CHANGE, release_from
 from clusters.models import ApiToken, Cluster, Program
 from clusters.presenters.words.states import StateMark
 

@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from clustermgr.accounts.services.holders import Holder
 from clusters.domain.actions.permits import Limit, LimitKind, Permit
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
-from clusters.domain.requests.rights.releases import PRESENT, Release, release_from
+from clusters.domain.values.releases import PRESENT, Release, release_from
 from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
 
 Row = User | Grant | GroupGrant | LimitedPermission

@@ -7,10 +7,12 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
 from clustermgr.accounts.services.given_rights import AccessRole, Right
+from clusters.domain.actions.definition import RightSet
 from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, LimitKind
+from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Node, Role
-from clusters.domain.requests.rights.action_sets import BEST, OF_NODES, OF_OTHER_ROLES, OF_RESOURCES
-from clusters.domain.requests.rights.releases import Release
+from clusters.domain.requests.rights.action_sets import BEST
+from clusters.domain.values.releases import Release
 from clusters.models.limited_permission import ACTION_SETS
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_label
@@ -34,12 +36,13 @@ def permitted_label(action: str) -> str:
 
 def label_with_object(action: str) -> str:
     """Return the name with its kind of object, for actions that have the same name."""
-    texts = (
-        (OF_RESOURCES, _("%(action)s (resource)")),
-        (OF_NODES, _("%(action)s (node)")),
-        (OF_OTHER_ROLES, _("%(action)s (other roles)")),
-    )
-    text = next((text for names, text in texts if action in names), _("%(action)s (machine)"))
+    texts = {
+        RightSet.RESOURCES: _("%(action)s (resource)"),
+        RightSet.NODES: _("%(action)s (node)"),
+        RightSet.OTHER_ROLES: _("%(action)s (other roles)"),
+    }
+    right_set = ACTIONS[action].right_set if action in ACTIONS else RightSet.MACHINES
+    text = texts.get(right_set) or _("%(action)s (machine)")
     return text % {"action": permitted_label(action)}
 
 

@@ -25,8 +25,8 @@ from clusters.api.tasks.form_problems import require_valid
 from clusters.api.tasks.stored_rows import newest_first, row_of
 from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 from clusters.presenters.words.sentences import sentence
 
 TAG = "Alerts"

@@ -11,8 +11,8 @@ from clusters.api.caller import ApiRequest
 from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.form_problems import require_valid
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 
 TAG = "Alerts"
 TIME = "A time of day in `time_zone`, such as 22:00."

@@ -19,8 +19,8 @@ from clusters.api.routes import route
 from clusters.api.schemas import Input, Output, json_response
 from clusters.api.tasks.console_settings import ALL, ONE_OR_ALL, one_or_all
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 
 TAG = "Alerts"
 ENABLED = "Whether the rule sends alerts. Incidents are recorded in any case."

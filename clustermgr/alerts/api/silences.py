@@ -23,9 +23,9 @@ from clusters.api.tasks.form_problems import require_valid
 from clusters.api.tasks.stored_rows import newest_first, row_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.times.periods import FIRST_YEAR, LAST_YEAR
+from clusters.domain.values.releases import Release
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of

@@ -16,7 +16,7 @@ from clustermgr.maintenance.domain.patching.schedule import PatchingRoutine
 from clustermgr.maintenance.words.run_settings import routine_settings, run_settings
 from clustermgr.maintenance.words.schedules import repetition_text
 from clusters.domain import codec
-from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
@@ -89,7 +89,7 @@ def _of_commands(approval: Approval, cluster: Cluster, state: State) -> Details:
     commands = commands_of(approval)
     names = names_of(state)
     earlier = [codec.decode(effect) for effect in approval.effects]
-    effects = (Effect(sentence(effect, names), effect not in earlier) for effect in effects_of(commands, state))
+    effects = (Effect(sentence(effect, names), effect not in earlier) for effect in Assessment(commands, state).effects)
     is_few = len(commands) <= MAX_FORECAST_OBJECTS
     checked = commands if is_few and len(commands) > 1 else []  # each needs several queries
     reasons = (

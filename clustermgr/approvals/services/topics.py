@@ -13,7 +13,7 @@ from clustermgr.maintenance.domain.patching.run import Run
 from clustermgr.maintenance.domain.validation.run import Validation, begin
 from clustermgr.maintenance.services import patching, schedules, validation
 from clusters.domain import codec, protections
-from clusters.domain.actions.command_risks import content_effects, refusals_together, risk_of
+from clusters.domain.actions.command_risks import Assessment, risk_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests.approvals import CLOCK_TOLERANCE, ApprovalLevel, Outcome, Topic
 from clusters.ledger import clocks, snapshots
@@ -53,8 +53,8 @@ def _against_commands(case: Case) -> Message:
     commands = commands_of(case.approval)
     state = snapshots.current(case.cluster.pk).state
     if worse := [command for command in commands if risk_of(command, state) > case.approval.risk]:
-        return say("approval-risk-has-risen", why=to_parameter(content_effects(worse, state)))
-    if together := refusals_together(commands, state):
+        return say("approval-risk-has-risen", why=to_parameter(Assessment(worse, state).content_effects))
+    if together := Assessment(commands, state).refusals_together():
         return together[0]
     # One possible command is enough: as without approval, the others are then refused one by one.
     reasons = (one.refusal or services.expected_refusal(case.cluster, one.command, state) for one in _requests(case))

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain import codec
 from clusters.domain.actions.nodes import OTHER_MACHINES
 from clusters.domain.actions.origins import action_of
+from clusters.domain.actions.registry import row_of
 from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic
 from clusters.domain.state import State
 from clusters.models import Approval
 from clusters.presenters.words.actions import action_label, operation_label
-from clusters.presenters.words.command_fields import IN_TITLE
 from clusters.presenters.words.states import StateMark
 
 MAX_NAMES = 3  # in a title
@@ -78,7 +78,7 @@ def _label(stored: dict[str, Any]) -> str:
     """Return the name of the operation, or that of its action if opposite actions share the command."""
     with suppress(codec.Unreadable):  # of another version
         command = codec.decode(stored)
-        action = action_of(command, State()) if type(command) in IN_TITLE else None
+        action = action_of(command, State()) if row_of(command).chooses_action else None
         if action and action.questions in ((), (OTHER_MACHINES,)):
             return action_label(action.name)
     return operation_label(stored["$"].partition(".")[2], stored)

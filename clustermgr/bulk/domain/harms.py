@@ -3,8 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from clusters.domain.actions import side_effects
-from clusters.domain.actions.command_risks import NAMES
+from clusters.domain.actions.command_risks import NAMES, Assessment
 from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -33,7 +32,7 @@ def unaccepted(role: str, commands: Sequence[Command], state: State, accepted: A
 
 def _harmful(commands: Iterable[Command], state: State) -> Iterator[Message]:
     for command in commands:
-        yield from (one.message for one in side_effects.effects(command, state) if one.risk >= Risk.INTERRUPTS)
+        yield from (one.message for one in Assessment([command], state).side_effects if one.risk >= Risk.INTERRUPTS)
 
 
 def loses_spare_node(before: Margin, after: Margin) -> bool:

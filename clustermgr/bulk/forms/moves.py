@@ -7,8 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 
 from clusters.domain.state import State
-from clusters.presenters.words.actions import action_label
-from clusters.presenters.words.submenus import HINTS
+from clusters.presenters.words.actions import action_hint, action_label
 
 KINDS = {"vm": ("live-migrate", "quick-migrate", "move-machine"), "role": ("move-role",)}
 BEST = "-best"
@@ -20,7 +19,7 @@ class MoveForm(forms.Form):
     def __init__(self, kind: str, state: State | None, sent: Mapping[str, Any] | None, chosen: str = "") -> None:
         super().__init__(sent, label_suffix="")
         labels = {name: action_label(name) for name in KINDS[kind]}
-        self.hints = {name: HINTS.get(name, "") for name in labels}
+        self.hints = {name: action_hint(name) for name in labels}
         self.fields["way"] = forms.ChoiceField(
             label=_("Kind of move"),
             choices=[(name, f"{label}: {self.hints[name]}".rstrip(": ")) for name, label in labels.items()],

@@ -9,7 +9,8 @@ from clustermgr.bulk.domain.shared_settings import SHARED
 from clustermgr.bulk.domain.wishes import How, Wish
 from clustermgr.bulk.presenters import texts
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import LISTS, Action, AnswerKind
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import LISTS, AnswerKind
 from clusters.domain.commands.setting_values import WrongValue
 from clusters.domain.messages import say
 from clusters.domain.state import State

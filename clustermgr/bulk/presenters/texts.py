@@ -13,8 +13,8 @@ from clusters.domain.commands.role_settings import POSSIBLE_OWNERS, ROLE_SETTING
 from clusters.domain.commands.setting_values import Choice, Flag, Names, Nodes
 from clusters.domain.text.name_lists import split_names
 from clusters.presenters.words import property_headings
-from clusters.presenters.words.actions import question_label
 from clusters.presenters.words.property_headings import Heading
+from clusters.presenters.words.questions import question_label
 from vms.domain.hardware import BootDevice
 from vms.domain.setting_rows import BootOrder
 from vms.presenters.machine_settings import BY_NAME

@@ -20,8 +20,8 @@ from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response
 from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import Release
 from clusters.models import Cluster
 from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.words.names import names_of

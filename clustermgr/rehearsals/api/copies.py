@@ -14,9 +14,9 @@ from clusters.api.reading.lists import refuse_unknown_parameters
 from clusters.api.routes import route
 from clusters.api.schemas import Input, json_response
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import Release
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.times.moments import YEARS, whole_second
+from clusters.domain.values.releases import Release
 from clusters.presenters.current_state import load_state_once
 
 TAG = "Copies"

@@ -16,9 +16,9 @@ from clusters.api.problems import ApiProblem
 from clusters.api.reading.addresses import kind_routes
 from clusters.api.routes import Route, declared
 from clusters.domain.messages import say
-from clusters.domain.requests.rights.releases import FIRST
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.values.legible import legible
+from clusters.domain.values.releases import FIRST
 
 PREFIX = "api/v1/"
 YES = frozenset({"1", "on", "t", "true", "y", "yes"})  # as pydantic reads a flag

@@ -15,7 +15,6 @@ from clusters.domain.actions.definition import Action, Group
 from clusters.domain.actions.permits import LimitKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.requests.rights.action_sets import possible_actions
-from clusters.domain.requests.rights.releases import release_of
 
 RESPONSES = {200: ActionResult | ActionCheck, 202: ActionResult}
 RESULT, CHECK = ({"$ref": f"#/components/schemas/{answer.__name__}"} for answer in (ActionResult, ActionCheck))
@@ -48,6 +47,6 @@ def _route(action: Action, *, is_first: bool) -> Route:
         tag="Simulation" if action.group is Group.BREAK else "Actions",
         can_check=True,
         accepts_limits=action.name in possible_actions(LimitKind.CLUSTER),
-        since=release_of(action.name),
+        since=action.since,
         extra=extra if is_first else extra | {"responses": REFERENCES},
     )(view)

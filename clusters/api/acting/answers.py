@@ -7,8 +7,8 @@ from clusters.api.acting.bodies import ActionBody, is_required
 from clusters.api.problems import ApiProblem, remedy_of
 from clusters.api.reading.finding import Finder
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, AnswerKind, Question, Unanswered
-from clusters.domain.actions.json_answers import is_list
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import AnswerKind, Question, Unanswered
 from clusters.domain.commands import Command, setting_text
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
@@ -53,7 +53,7 @@ class Answers:
 
     def _text(self, question: Question, key: Key) -> str:
         value = self._given[question.name]
-        if not is_list(question):
+        if not question.is_list:
             return self._identity(question, key, setting_text(value).strip())
         parts = [self._identity(question, key, part.strip()) for part in value or ()]
         if any("," in part for part in parts):  # commands separate the values by commas

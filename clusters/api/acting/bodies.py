@@ -8,12 +8,11 @@ from pydantic import BeforeValidator, Field, create_model
 
 from clusters.api.priorities import as_number
 from clusters.api.schemas import Input
-from clusters.domain.actions.definition import Action, AnswerKind, Question
-from clusters.domain.actions.json_answers import is_list
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import CLUSTER
 from clusters.domain.values.priorities import BY_NAME
-from clusters.presenters.words.action_descriptions import FIELD_DESCRIPTIONS
-from clusters.presenters.words.actions import CHOICES, choice_label, question_label
+from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
 
 MAX_OBJECTS = 1000
@@ -92,7 +91,7 @@ def _field(action: Action, question: Question) -> tuple[Any, Any]:
 
 
 def _value_type(question: Question) -> Any:
-    if is_list(question):
+    if question.is_list:
         return Annotated[list[Name], Field(min_length=0 if question.accepts("") else 1, max_length=MAX_OBJECTS)]
     match question.answer:
         case AnswerKind.CHOICE:
@@ -141,7 +140,7 @@ def _as_typed(question: Question, value: object) -> object:
 
 
 def _description(question: Question) -> str:
-    label = FIELD_DESCRIPTIONS.get(question.name) or question_label(question.name)
+    label = QUESTIONS[question.name].description or question_label(question.name)
     named = [choice for choice in question.choices if (question.name, choice) in CHOICES]
     parts = [
         label.partition(", separated by")[0].rstrip(".?") + ".",

@@ -21,7 +21,7 @@ from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import MessageOut, Output, message_json
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.actions import registry
-from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Action
 from clusters.domain.editing.weakening import weakenings
 from clusters.domain.verdicts.verdict import Limit, Verdict, join, no
@@ -65,7 +65,7 @@ def check_action(request: ApiRequest, moment: LatestMoment, action: Action, body
     needed = [step for step in steps if step.is_needed]
     keys = [step.key for step in needed if step.key]
     commands = [step.command for step in needed if step.command]
-    effects = (*content_effects(commands, state), *registry.consequences(action, state, keys))
+    effects = (*Assessment(commands, state).content_effects, *registry.consequences(action, state, keys))
     fields: CheckFields = {
         "changed": bool(needed),
         "may_request": may_request and not plans.are_all_denied(steps, denied),

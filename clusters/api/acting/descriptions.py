@@ -2,7 +2,8 @@
 
 from django.utils import translation
 
-from clusters.presenters.words.action_descriptions import DESCRIPTIONS
+from clusters.domain.actions import registry
+from clusters.domain.actions.definition import Group
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.sentences import sentence
 
@@ -10,11 +11,11 @@ CHECKING = "With `check=yes`, nothing is requested: the answer has the effects, 
 
 
 def action_description(name: str) -> str:
-    """Return the summary in the first line, and then paragraphs. An action without texts is shown by its label."""
+    """Return the summary in the first line, and then paragraphs."""
     with translation.override("en"):
         label = action_label(name)
-        parts = DESCRIPTIONS.get(name, (label,))
+        parts = ACTIONS[name].description
         summary, *effects = (part if isinstance(part, str) else sentence(part) for part in parts)
-        if not effects and name in ACTIONS and ACTIONS[name].hint:
+        if not effects and registry.ACTIONS[name].group is Group.BREAK and ACTIONS[name].hint:
             effects = [f"Effect: {ACTIONS[name].hint}."]
     return "\n\n".join((summary, " ".join((summary, *effects)), f"On the pages: {label}.", CHECKING))

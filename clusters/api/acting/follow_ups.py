@@ -16,7 +16,7 @@ from clusters.api.problems import ApiProblem
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain import codec
-from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.origins import destroys
 from clusters.domain.messages import Message, say
 from clusters.domain.requests.scopes import Scope
@@ -109,7 +109,7 @@ def _check(request: ApiRequest, operation: Operation, stored: codec.Json, refusa
         permissions.require_command(request.caller.user, cluster, command, state)
     if refusal := services.expected_refusal(cluster, command, state):
         raise ApiProblem(409, refusal, names=names)
-    effects = [message_json(effect, names) for effect in effects_of([command], state)]
+    effects = [message_json(effect, names) for effect in Assessment([command], state).effects]
     needs_approval = approvals.is_needed_for(cluster, [command])
     return json_response(
         FollowUpCheck(risk=risk_name([command], state), needs_approval=needs_approval, effects=effects)

@@ -17,13 +17,13 @@ from clusters.api.reading.finding import Finder
 from clusters.api.routes import route
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, AnswerKind, Question
-from clusters.domain.actions.json_answers import Value, is_list, to_json
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.json_answers import Value, to_json
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import CLUSTER, setting_text
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.requests.rights.releases import release_of
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
@@ -32,8 +32,9 @@ from clusters.operations import services
 from clusters.presenters.actions.current_values import current
 from clusters.presenters.actions.fields import dialog_field
 from clusters.presenters.current_state import state_of
-from clusters.presenters.words.actions import action_label, question_label
+from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import question_label
 
 MAX_SELECTED = 100
 KINDS: Any = Literal[tuple(sorted({kind for action in registry.ACTIONS.values() for kind in action.kinds}))]
@@ -95,7 +96,7 @@ def permission_refusal(caller: Caller, cluster: Cluster, action: Action, state: 
     """Return why the caller may request the action for none of the objects, or NOTHING."""
     try:
         caller.require(scope_of(action))
-        caller.require_release(release_of(action.name))
+        caller.require_release(action.since)
         permissions.require_action(caller.audience, cluster, action.name, state, keys or [CLUSTER])
     except (ApiProblem, permissions.Denied) as refused:
         return refused.message
@@ -171,7 +172,7 @@ def _question_json(
     return {
         "name": question.name,
         "title": question_label(question.name),
-        "type": "array" if is_list(question) else TYPES.get(question.answer, "string"),
+        "type": "array" if question.is_list else TYPES.get(question.answer, "string"),
         "required": is_required(action, question),
         "value": None if present is None else to_json(question, text),
         "options": None if field.widget in ("text", "number", "flag") else options,

@@ -10,7 +10,7 @@ from clusters.api.acting.objects import find_key
 from clusters.api.caller import Caller
 from clusters.api.reading.finding import Finder
 from clusters.api.reading.moments import LatestMoment
-from clusters.domain.actions import answer_checks, goals, registry
+from clusters.domain.actions import answer_checks, registry
 from clusters.domain.actions.definition import Action, ActionContext
 from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import Command, MaintainCluster, MaintainNode, ManageRole
@@ -123,7 +123,9 @@ def _with_goals(moment: LatestMoment, action: Action, steps: Sequence[Step]) -> 
             return step
         applies = action.applies(state, step.key)
         subject = step.command.subject
-        if (applies or isinstance(step.command, SWITCHES)) and goals.is_reached(state, step.command):
+        if (applies or isinstance(step.command, SWITCHES)) and registry.row_of(step.command).is_reached(
+            state, step.command
+        ):
             doubt = outdated or (services.Busy(users[subject], subject).message if subject in users else NOTHING)
             return replace(step, refusal=doubt, is_reached=not doubt)
         return step if applies else replace(step, refusal=outdated or _other_action(action, state, step.key))

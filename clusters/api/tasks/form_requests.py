@@ -18,7 +18,7 @@ from clusters.api.reading.moments import LatestMoment, moment_of
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.actions import admission
-from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import Command
 from clusters.domain.editing.weakening import weakenings
@@ -133,7 +133,7 @@ def _checked(moment: LatestMoment, commands: Sequence[Command]) -> OnlyWithCheck
         "verdict": verdict_json(join((verdict, Verdict(remarks=weakenings(commands, moment.state)))), names),
         "risk": risk_name(commands, moment.state),
         "needs_approval": approvals.is_needed_for(moment.cluster, commands),
-        "effects": [message_json(effect, names) for effect in content_effects(commands, moment.state)],
+        "effects": [message_json(effect, names) for effect in Assessment(commands, moment.state).content_effects],
     }
 
 

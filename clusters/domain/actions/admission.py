@@ -3,10 +3,9 @@
 The check is necessary because a page may show an older state than that of the cluster.
 """
 
-from clusters.domain import protections
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.actions.registry import actions_sending, against_protections
 from clusters.domain.commands import CLUSTER, Command, role_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
@@ -15,9 +14,9 @@ from clusters.domain.versions.features import not_in_version
 
 def refusal(command: Command, context: ActionContext) -> Message:
     """Return why no action allows the command now, or NOTHING."""
-    if reason := protections.refusal(context.state, command):
+    if reason := against_protections(context.state, command):
         return reason
-    rows = [row for row in ACTIONS.values() if row.command is type(command)]
+    rows = actions_sending(command.name)
     # Some actions exist for roles and for virtual machines. The object no longer exists if neither is found.
     objects = [key for key in _objects_of(command) if any(key.kind in row.kinds for row in rows)]
     # What a command creates is no object yet. The action belongs to the cluster.

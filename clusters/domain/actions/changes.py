@@ -3,22 +3,15 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from clusters.domain.actions.definition import Action, Unanswered
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import Unanswered
+from clusters.domain.actions.registry import row_of
 from clusters.domain.commands import (
     Command,
-    SetCluster,
-    SetDependencies,
-    SetNode,
-    SetResource,
-    SetRole,
     WithValues,
     values_in,
 )
 from clusters.domain.keys import Key
-from clusters.domain.values.tables import Rows
-
-MERGED: Rows[type[WithValues]] = Rows([SetRole, SetResource, SetNode, SetCluster, SetDependencies])
-"""Commands of these classes for the same object become one. `vms` adds its own."""
 
 
 def change(action: Action, key: Key, answers: Mapping[str, str]) -> Command:
@@ -36,7 +29,7 @@ def merge(changes: Iterable[Command]) -> tuple[Command, ...]:
     for command in changes:
         place = type(command), command.subject
         earlier = merged.get(place)
-        if isinstance(earlier, WithValues) and type(command) in MERGED:
+        if isinstance(earlier, WithValues) and row_of(command).merges:
             command = replace(earlier, values=(*earlier.values, *values_in(command)))
         merged[place] = command
     return tuple(merged.values())

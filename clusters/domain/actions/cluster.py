@@ -4,16 +4,18 @@ from collections.abc import Mapping
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
+from clusters.domain.actions import goals
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    AnswerKind,
+    CommandRow,
     Group,
-    Question,
+    RightSet,
     Risk,
-    Unanswered,
+    covered,
     kinds,
 )
+from clusters.domain.actions.questions import AnswerKind, Question, Unanswered
 from clusters.domain.actions.submenus import ADD, POWER, PROPERTIES
 from clusters.domain.commands import Command
 from clusters.domain.commands.quorum import is_share
@@ -25,6 +27,7 @@ from clusters.domain.placement.balancing import BalancerLevel, Mode
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState, WitnessKind
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.releases import Release
 from clusters.domain.versions import properties
 from clusters.domain.versions.windows_versions import windows_version
 
@@ -75,6 +78,17 @@ def add_node(key: Key, answers: Mapping[str, str]) -> Command:
     return commands.AddNode(answers["server"].strip(), int(answers["cpus"]), int(answers["memory_mb"]))
 
 
+# Any property but those of the load balancing counts as interrupting.
+SET_CLUSTER = CommandRow(
+    commands.SetCluster,
+    side_effects=covered("values"),
+    deletes=None,
+    goal=lambda state, command: set(command.values) <= set(state.cluster.properties),
+    is_setting=True,
+    merges=True,
+    asked_as={name: question for question, name in BALANCER.items()},
+)
+
 ACTIONS = (
     # Its page also has the checks.
     Action(
@@ -83,8 +97,14 @@ ACTIONS = (
         group=Group.CHANGE,
         place=5,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="server",
-        command=commands.AddNode,
+        sends=CommandRow(
+            commands.AddNode,
+            side_effects=covered("server cpus memory_mb hardware site version without_networks has_storage"),
+            deletes=None,
+        ),
         make=add_node,
         check=when.has_quorum,
         questions=(
@@ -100,8 +120,15 @@ ACTIONS = (
         group=Group.CHANGE,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="scale",
-        command=commands.SetWitness,
+        sends=CommandRow(
+            commands.SetWitness,
+            side_effects=covered("type disk share account voters dynamic disk_only"),
+            deletes=None,
+            goal=goals.has_witness,
+        ),
         make=set_witness,
         check=when.has_quorum,
         effects=lambda state, key: (say("quorum-changes-while-running"),),
@@ -119,8 +146,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=15,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="arrows-right-left",
-        command=commands.SetCluster,
+        sends=SET_CLUSTER,
         make=lambda key, answers: commands.SetCluster(
             tuple((name, answers[question]) for question, name in BALANCER.items() if question in answers)
         ),
@@ -140,8 +169,11 @@ ACTIONS = (
         group=Group.CHANGE,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
+        is_form=True,
         icon="settings",
-        command=commands.SetCluster,
+        sends=SET_CLUSTER,
         make=lambda key, answers: commands.SetCluster(((answers["property"], answers.get("value", "")),)),
         check=when.has_quorum,
         effects=lambda state, key: (say("property-holds-for-all-nodes"),),
@@ -155,8 +187,12 @@ ACTIONS = (
         group=Group.MORE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="player-play",
-        command=commands.StartCluster,
+        sends=CommandRow(
+            commands.StartCluster, side_effects=covered(), deletes=None, goal=goals.all_nodes(*IN_SERVICE)
+        ),
         make=lambda key, answers: commands.StartCluster(),
         check=any_node_down,
         effects=lambda state, key: (say("roles-start-by-priority"),),
@@ -168,8 +204,16 @@ ACTIONS = (
         group=Group.DANGER,
         place=10,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="power",
-        command=commands.StopCluster,
+        sends=CommandRow(
+            commands.StopCluster,
+            side_effects=covered(),
+            deletes=None,
+            goal=goals.all_nodes(NodeState.DOWN),
+            goal_needs_quorum=False,
+        ),
         make=lambda key, answers: commands.StopCluster(),
         check=any_node_up,
         effects=stop_cluster_effects,
@@ -181,8 +225,16 @@ ACTIONS = (
         group=Group.BREAK,
         place=10,
         risk=Risk.HARMLESS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="clock",
-        command=commands.SetClock,
+        sends=CommandRow(
+            commands.SetClock,
+            side_effects=covered("speed"),
+            deletes=None,
+            goal=lambda state, command: goals.is_simulated(state) and state.cluster.speed == command.speed,
+            goal_needs_quorum=False,
+        ),
         make=lambda key, answers: commands.SetClock(float(answers["speed"])),
         questions=(Question("speed", AnswerKind.CHOICE, ("0", "1", "10", "100")),),
     ),
@@ -192,8 +244,16 @@ ACTIONS = (
         group=Group.BREAK,
         place=20,
         risk=Risk.HARMLESS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="heartbeat",
-        command=commands.SetLife,
+        sends=CommandRow(
+            commands.SetLife,
+            side_effects=covered("on"),
+            deletes=None,
+            goal=lambda state, command: goals.is_simulated(state) and state.cluster.alive == command.on,
+            goal_needs_quorum=False,
+        ),
         make=lambda key, answers: commands.SetLife(answers["on"] == "on"),
         questions=(Question("on", AnswerKind.FLAG),),
     ),

@@ -1,12 +1,23 @@
 """Actions for the cluster's own name and core resources."""
 
-from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    covered,
+    kinds,
+)
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import POWER, PROPERTIES
 from clusters.domain.commands import Command, MoveCore, RenameCluster
 from clusters.domain.editing import cluster_changes
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 
 CLUSTER = kinds("cluster")
 
@@ -29,8 +40,16 @@ ACTIONS = (
         group=Group.CHANGE,
         place=2,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="file-text",
-        command=RenameCluster,
+        sends=CommandRow(
+            RenameCluster,
+            side_effects=covered("new_name"),
+            deletes=None,
+            is_setting=True,
+            asked_as={"new_name": "cluster_name"},
+        ),
         make=lambda key, answers: RenameCluster(answers["cluster_name"].strip()),
         effects=lambda state, key: (say("cluster-keeps-its-address"),),
         questions=(Question("cluster_name", AnswerKind.TEXT),),
@@ -43,8 +62,15 @@ ACTIONS = (
         group=Group.MORE,
         place=5,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="arrow-right",
-        command=MoveCore,
+        sends=CommandRow(
+            MoveCore,
+            side_effects=covered("target"),
+            deletes=None,
+            goal=lambda state, command: bool(command.target) and command.target == state.cluster.current_host,
+        ),
         make=lambda key, answers: MoveCore(answers.get("target", "")),
         check=core_can_move,
         effects=lambda state, key: (say("only-core-resources-move"),),

@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from clusters.domain.actions.definition import Action, AnswerKind, Question, no_effects
+from clusters.domain.actions.definition import Action, no_effects
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import Command, SetCluster
 from clusters.domain.keys import Key
 

@@ -1,14 +1,14 @@
 """The risk and the effects of commands. Operations store only the command, and several actions may share its class."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import cached_property
 
-from clusters.domain.actions import registry, side_effects
-from clusters.domain.actions.definition import Action, Risk
-from clusters.domain.actions.field_effects import CommandEffect
+from clusters.domain.actions import registry
+from clusters.domain.actions.definition import Action, CommandEffect, Risk
 from clusters.domain.actions.origins import action_of
-from clusters.domain.commands import Command, values_in
+from clusters.domain.commands import Command, fields_in, values_in
 from clusters.domain.editing.weakening import weakenings
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
@@ -18,72 +18,128 @@ NAMES = "names"
 """The parameter with the roles that an effect is about."""
 
 
+class Assessment:
+    """The commands of one request in one state. Their actions and effects are determined once, when first needed."""
+
+    def __init__(self, commands: Iterable[Command], state: State) -> None:
+        self.commands = tuple(commands)
+        self.state = state
+
+    @cached_property
+    def actions(self) -> tuple[Action | None, ...]:
+        """The action of each command."""
+        return tuple(action_of(command, self.state) for command in self.commands)
+
+    @cached_property
+    def side_effects(self) -> tuple[CommandEffect, ...]:
+        """What the commands do because of their content and the state."""
+        return tuple(effect for command in self.commands for effect in _side_effects(command, self.state))
+
+    @cached_property
+    def declared_risk(self) -> Risk:
+        """The highest risk of their actions."""
+        risks = map(_declared_risk, self.commands, self.actions)
+        return max(risks, default=Risk.HARMLESS)
+
+    @property
+    def risk(self) -> Risk:
+        """The declared risk, or that of a side effect if it is higher. Dialogs, rights and approval decide by it."""
+        return self._risk_with(self.side_effects)
+
+    @property
+    def immediate_risk(self) -> Risk:
+        """The risk without what a stored setting makes other actions do later."""
+        return self._risk_with(self._immediate())
+
+    @property
+    def risk_for_tokens(self) -> Risk:
+        """The risk that decides which scope a token needs to approve the commands."""
+        return self._risk_with(self._later())
+
+    @property
+    def effects(self) -> tuple[Message, ...]:
+        """The effects of their content first, then those that their dialogs always name."""
+        usual = (registry.consequences(action, self.state, keys) for action, keys in self._selections())
+        return tuple(dict.fromkeys((*self.content_effects, *(effect for found in usual for effect in found))))
+
+    @property
+    def content_effects(self) -> tuple[Message, ...]:
+        """The side effects, and what the cluster then survives less."""
+        return (*_joined(self.side_effects), *self._weakenings)
+
+    @property
+    def immediate_effects(self) -> tuple[Message, ...]:
+        """The same, without what a stored setting makes other actions do later."""
+        return (*_joined(self._immediate()), *self._weakenings)
+
+    @property
+    def later_effects(self) -> tuple[Message, ...]:
+        """Only what the stored settings make other actions do later."""
+        return _joined(self._later())
+
+    def effects_beyond(self, risk: int, immediate: int) -> tuple[Message, ...]:
+        """Return the effects that exceed earlier values of `risk` and `immediate_risk`.
+
+        Both count, so that a setting that destroys later does not cover an interruption now.
+        """
+        return _joined(effect for effect in self.side_effects if effect.risk > (risk if effect.is_later else immediate))
+
+    def refusals_together(self) -> list[Message]:
+        """Return why the commands are not possible together, although each of them may be."""
+        return [reason for action, keys in self._selections() if (reason := action.together(self.state, keys))]
+
+    @cached_property
+    def _weakenings(self) -> tuple[Message, ...]:
+        return tuple(weakenings(self.commands, self.state))
+
+    def _risk_with(self, effects: Iterable[CommandEffect]) -> Risk:
+        return max((self.declared_risk, *(effect.risk for effect in effects)))
+
+    def _immediate(self) -> Iterator[CommandEffect]:
+        return (effect for effect in self.side_effects if not effect.is_later)
+
+    def _later(self) -> Iterator[CommandEffect]:
+        return (effect for effect in self.side_effects if effect.is_later)
+
+    def _selections(self) -> Iterator[tuple[Action, list[Key]]]:
+        keys = defaultdict[str, list[Key]](list)
+        for command, action in zip(self.commands, self.actions, strict=True):
+            if action and command.subject.kind in action.kinds and command.subject in self.state:
+                keys[action.name].append(command.subject)
+        return ((registry.ACTIONS[name], selected) for name, selected in keys.items())
+
+
 def risk_of(command: Command, state: State) -> Risk:
-    """Return the risk of the command in this state: the declared one, or that of its content if that is higher.
-
-    Dialogs, permissions and approval decide by it.
-    """
-    return max((declared_risk(command, state), *(effect.risk for effect in side_effects.effects(command, state))))
-
-
-def immediate_risk(command: Command, state: State) -> Risk:
-    """Return the risk without what a stored setting makes other actions do later."""
-    return max((declared_risk(command, state), *(effect.risk for effect in _immediate([command], state))))
-
-
-def risk_for_tokens(command: Command, state: State) -> Risk:
-    """Return the risk that decides which scope a token needs to approve the command."""
-    later = (effect.risk for effect in side_effects.effects(command, state) if effect.is_later)
-    return max((declared_risk(command, state), *later))
-
-
-def declared_risk(command: Command, state: State) -> Risk:
-    """Return the risk of the command's action. If it changes several settings, the highest one counts."""
-    if action := action_of(command, state):
-        return action.risk
-    changed = dict(values_in(command)).keys()
-    risks = [row.risk for row in _rows(command) if changed & {question.name for question in row.questions}]
-    return max(risks, default=_risk_of_class(command))
+    """Return the risk of a single command."""
+    return Assessment([command], state).risk
 
 
 def highest_risk(command: Command) -> Risk:
     """Return a risk that no command of this class exceeds."""
-    return Risk.DESTROYS if side_effects.has_finders(type(command)) else _risk_of_class(command)
+    return Risk.DESTROYS if any(registry.row_of(command).side_effects.values()) else _risk_of_class(command)
 
 
-def effects_of(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return what the commands do: the effects of their content first, then those that their dialogs always name."""
-    usual = (registry.consequences(action, state, keys) for action, keys in _selections(commands, state))
-    return tuple(dict.fromkeys((*content_effects(commands, state), *(effect for found in usual for effect in found))))
+def _side_effects(command: Command, state: State) -> Iterator[CommandEffect]:
+    """The effect of a setting counts only if the command changes the setting."""
+    named = {*fields_in(command), *dict(values_in(command))}
+    finders = registry.row_of(command).side_effects.items()
+    for find in dict.fromkeys(find for name, find in finders if name in named):
+        yield from find(command, state) if find else ()
 
 
-def content_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return what the commands do because of their content and the state, and what the cluster then survives less."""
-    effects = (effect for command in commands for effect in side_effects.effects(command, state))
-    return (*_joined(effects), *weakenings(commands, state))
+def _declared_risk(command: Command, action: Action | None) -> Risk:
+    """If the command changes the settings of several actions, the highest risk counts."""
+    if action:
+        return action.risk
+    changed = dict(values_in(command)).keys()
+    rows = registry.actions_sending(command.name)
+    risks = [row.risk for row in rows if changed & {question.name for question in row.questions}]
+    return max(risks, default=_risk_of_class(command))
 
 
-def immediate_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return the same, without what a stored setting makes other actions do later."""
-    return (*_joined(_immediate(commands, state)), *weakenings(commands, state))
-
-
-def later_effects(commands: Sequence[Command], state: State) -> tuple[Message, ...]:
-    """Return only what the stored settings make other actions do later."""
-    return _joined(effect for one in commands for effect in side_effects.effects(one, state) if effect.is_later)
-
-
-def effects_beyond(command: Command, state: State, risk: int, immediate: int) -> tuple[Message, ...]:
-    """Return the effects that exceed earlier results of `risk_of` and `immediate_risk`.
-
-    Both count, so that a setting that destroys later does not cover an interruption now.
-    """
-    effects = side_effects.effects(command, state)
-    return _joined(effect for effect in effects if effect.risk > (risk if effect.is_later else immediate))
-
-
-def _immediate(commands: Sequence[Command], state: State) -> Iterator[CommandEffect]:
-    return (effect for one in commands for effect in side_effects.effects(one, state) if not effect.is_later)
+def _risk_of_class(command: Command) -> Risk:
+    """Patching a node has no action."""
+    return max((row.risk for row in registry.actions_sending(command.name)), default=Risk.INTERRUPTS)
 
 
 def _joined(effects: Iterable[CommandEffect]) -> tuple[Message, ...]:
@@ -98,26 +154,3 @@ def _joined(effects: Iterable[CommandEffect]) -> tuple[Message, ...]:
 
 def _with_names(message: Message, names: str) -> Message:
     return replace(message, params=tuple(sorted((*message.params, (NAMES, names))))) if names else message
-
-
-def _risk_of_class(command: Command) -> Risk:
-    """Patching a node has no action."""
-    return max((row.risk for row in _rows(command)), default=Risk.INTERRUPTS)
-
-
-def refusals_together(commands: Sequence[Command], state: State) -> list[Message]:
-    """Return why the commands are not possible together, although each of them may be."""
-    return [reason for action, keys in _selections(commands, state) if (reason := action.together(state, keys))]
-
-
-def _selections(commands: Sequence[Command], state: State) -> Iterator[tuple[Action, list[Key]]]:
-    keys = defaultdict[str, list[Key]](list)
-    for command in commands:
-        action = action_of(command, state)
-        if action and command.subject.kind in action.kinds and command.subject in state:
-            keys[action.name].append(command.subject)
-    return ((registry.ACTIONS[name], selected) for name, selected in keys.items())
-
-
-def _rows(command: Command) -> list[Action]:
-    return [row for row in registry.ACTIONS.values() if row.command is type(command)]

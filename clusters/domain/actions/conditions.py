@@ -299,3 +299,16 @@ def another_node_up(context: ActionContext, key: Key) -> Message:
         return GONE
     others = [node for node in context.state.all(Node) if node.id != disk.owner and node.state is NodeState.UP]
     return NOTHING if others else say("no-other-node-up")
+
+
+def is_maintained(state: State, key: Key) -> bool:
+    node = state.find(Node, key.id)
+    return node is not None and node.information.code == "node-maintenance"
+
+
+def is_cluster_maintained(state: State, key: Key) -> bool:
+    return state.cluster.hint.code == "cluster-maintenance-mode"
+
+
+def is_unmanaged(state: State, key: Key) -> bool:
+    return any(resource.locked for resource in state.resources_of(key.id))

@@ -1,23 +1,24 @@
 """The class Action: a row with everything that pages, menus and the administration need to know about one action.
 
 The modules beside this one contain the rows, `registry` finds them. Presenters have the texts, by the action's name.
+A field that decides about harm has no default, so that it cannot be forgotten.
 """
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
-from enum import IntEnum, StrEnum
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass, field
+from enum import Enum, IntEnum, auto
 from functools import cached_property
+from typing import Any, Generic
 
-from clusters.domain.commands import Command, InjectFault, StartUpdating
-from clusters.domain.commands.role_settings import MAX_INT
-from clusters.domain.commands.setting_values import Number, Text, ValueKind
+from clusters.domain.actions.questions import Question
+from clusters.domain.commands import C, Command, InjectFault, StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.migration_networks import without_migration_network
 from clusters.domain.state import State
-from clusters.domain.text.amounts import amount, is_between
+from clusters.domain.values.releases import Release
 from clusters.domain.values.tables import Rows
 
 GUARDS: Rows[Callable[[State, type, Key], Message]] = Rows()
@@ -78,6 +79,18 @@ class Risk(IntEnum):
     DESTROYS = 3
 
 
+class RightSet(Enum):
+    """Which limited rights can include an action. `requests/rights` checks the further objects that it affects."""
+
+    USE = auto()  # also those who may only use a machine
+    MACHINES = auto()
+    IRREVERSIBLE = auto()  # of machines, but their operators could not reverse it, although its risk is lower
+    RESOURCES = auto()
+    OTHER_ROLES = auto()
+    NODES = auto()
+    WHOLE_CLUSTER = auto()  # none: it needs an operator of the whole cluster
+
+
 class Group(IntEnum):
     """Blocks of a menu, in FCM's order."""
 
@@ -97,97 +110,6 @@ class Submenu:
     group: Group
     place: int
     icon: str
-
-
-MAX_DIGITS = 20
-UNITS_OF = {"seconds": "s", "percent": "%"}
-"""Units of the questions whose names do not end in theirs."""
-
-
-class AnswerKind(StrEnum):
-    """The kind of value that a question asks for."""
-
-    NODE = "node"  # one node; placement.rank says which fit
-    NODES = "nodes"  # several nodes
-    RESOURCES = "resources"  # several other resources of the same role
-    CHOICE = "choice"
-    NUMBER = "number"
-    HOUR = "hour"  # 0 to 23, or empty
-    FLAG = "flag"  # "on" or "off"
-    TEXT = "text"
-    DISK = "disk"
-    OBJECT = "object"  # one of the objects that the dialog lists
-
-
-LISTS = frozenset({AnswerKind.NODES, AnswerKind.RESOURCES})
-"""Answers with several values."""
-
-
-class Unanswered(ValueError):
-    """The answer to the question `name` is missing or invalid. For a setting, `why` is the reason of its row."""
-
-    def __init__(self, name: str, action: str = "", why: Message = NOTHING) -> None:
-        super().__init__(f"{action} needs a valid answer for {name}")
-        self.name = name
-        self.why = why
-
-
-@dataclass(frozen=True, slots=True)
-class Question:
-    """A value that the user enters for an action. `name` is also the name of the item's field, if there is one.
-
-    `optional`: without an answer nothing changes. `clears`: an empty answer removes the value.
-    """
-
-    name: str
-    answer: AnswerKind
-    choices: tuple[str, ...] = ()
-    optional: bool = False
-    clears: bool = False
-    least: int = 0  # of a number
-    most: int = MAX_INT
-    ordered: bool = False  # of nodes: the first is tried first
-    kind: ValueKind | None = None  # of the setting that it asks for
-
-    @classmethod
-    def of_number(cls, name: str, kind: ValueKind) -> "Question":
-        """Return the question for a setting, with the limits of its row."""
-        assert isinstance(kind, Number)
-        return cls(name, AnswerKind.NUMBER, clears=kind.may_be_empty, least=kind.least, most=kind.most, kind=kind)
-
-    def refusal(self, text: str) -> Message:
-        """Return which limit of its row an answer exceeds, or NOTHING."""
-        text = self.read(text)
-        if isinstance(self.kind, Number):
-            return self.kind.against(int(text)) if text.isdecimal() and len(text) < MAX_DIGITS else NOTHING
-        return self.kind.against(text) if isinstance(self.kind, Text) else NOTHING
-
-    def accepts(self, text: str) -> bool:
-        """Return whether the text is a valid answer."""
-        if not text:
-            return self.clears or self.optional
-        text = self.read(text)
-        match self.answer:
-            case AnswerKind.CHOICE:
-                return text in self.choices
-            case AnswerKind.NUMBER:
-                return is_between(text, self.least, self.most)
-            case AnswerKind.HOUR:
-                return is_between(text, 0, 23)
-            case AnswerKind.FLAG:
-                return text in ("on", "off")
-            case _:
-                # The cluster checks whether the node or disk exists.
-                return True
-
-    def read(self, text: str) -> str:
-        """Return the answer as commands need it: a number as digits, in the unit at the end of the question's name."""
-        if self.answer not in (AnswerKind.NUMBER, AnswerKind.HOUR) or not text:
-            return text
-        try:
-            return str(amount(text, UNITS_OF.get(self.name, self.name.rpartition("_")[2])))
-        except ValueError:
-            return text
 
 
 def always(context: ActionContext, key: Key) -> Message:
@@ -219,6 +141,67 @@ class Series:
     refuses: Callable[[State, Sequence[Command]], Message]
 
 
+@dataclass(frozen=True, slots=True)
+class CommandEffect:
+    """What a command does because of its content and the present state.
+
+    `is_later`: the command only stores a setting, with which another action does this.
+    """
+
+    risk: Risk
+    message: Message
+    is_later: bool = False
+
+
+Finder = Callable[[Any, State], Iterable[CommandEffect]]
+"""Return the effects of a command in this state."""
+
+ADDED, REMOVED = "added", "removed"
+"""Instead of a field in `also_changes`: the command adds or removes its object."""
+
+
+def covered(names: str = "", /, **finders: Finder) -> dict[str, Finder | None]:
+    """Return the side effects of a command's fields. `names`, with spaces between them, never raise the risk."""
+    return {**dict.fromkeys(names.split()), **finders}
+
+
+def is_own_undo(state: State, command: Command) -> bool:
+    """The undo of a setting has the present values."""
+    return command.undo(state) == command
+
+
+@dataclass(frozen=True, slots=True)
+class CommandRow(Generic[C]):
+    """What the console knows about a class of commands. Actions that send the same class share its row.
+
+    `side_effects`: what each field, and each setting in `values`, can do beyond the risk of the action.
+    `deletes`: returns the objects that it deletes, removes or takes a part from, for delete protection.
+    `goal`: returns whether the command would change nothing. An unknown value is never the goal.
+    `also_changes`: the fields of objects that it changes without naming them. Each has the fields of the command of
+    which one must have a value for that.
+    """
+
+    command: type[C]
+    _: KW_ONLY
+    side_effects: Mapping[str, Finder | None]
+    deletes: Callable[[State, C], Iterable[Key]] | None
+    goal: Callable[[State, C], bool] = is_own_undo
+    # Without quorum, a role may be offline only until quorum returns, and a node that seems down may run on the other
+    # side of a split.
+    goal_needs_quorum: bool = True
+    supersedes: tuple[type[Command], ...] = ()  # it ends open operations of these classes on the same object
+    moves_role: bool = False
+    is_setting: bool = False  # one request may have several settings of an object, which run one after the other
+    merges: bool = False  # the `values` of several commands for one object can become one command
+    chooses_action: tuple[str, ...] = ()  # the fields that decide which of its actions it is
+    asked_as: Mapping[str, str] = field(default_factory=dict)  # by field: its question, if that has another name
+    also_changes: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+
+    def is_reached(self, state: State, command: C) -> bool:
+        """Return whether the cluster is already as the command would make it, so that programs can ask again."""
+        return (bool(state.cluster.has_quorum) or not self.goal_needs_quorum) and self.goal(state, command)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
     """An action that users can do with an object. `letter` is the keyboard shortcut.
@@ -229,8 +212,10 @@ class Action:
     group: Group
     place: int  # order in the group, in steps of ten, so that `vms` can insert actions
     risk: Risk
+    right_set: RightSet
+    since: Release  # tokens and limited rights of older versions lack it
     icon: str
-    command: type
+    sends: CommandRow[Any]
     make: Make
     check: Check = always
     effects: Effects = no_effects
@@ -247,6 +232,12 @@ class Action:
     may_move_roles: bool = False  # the cluster may move or stop roles because of this setting
     uses_migration_slot: bool = False
     in_console: Callable[[Command], bool] | None = None  # which of its commands also work on a read-only cluster
+    is_form: bool = False  # its form sets any value of its command, also those that other actions ask for
+
+    @property
+    def command(self) -> type[Command]:
+        """Return the class of its commands."""
+        return self.sends.command
 
     @property
     def wants_reason(self) -> bool:

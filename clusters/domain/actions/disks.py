@@ -2,19 +2,22 @@
 
 from collections.abc import Callable
 
-from clusters.domain import commands
+from clusters.domain import commands, protections
 from clusters.domain.actions import conditions as when
+from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    AnswerKind,
     Check,
+    CommandRow,
     Group,
-    Question,
+    RightSet,
     Risk,
+    covered,
     first,
     kinds,
 )
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import ADD, MAINTENANCE, MOVES
 from clusters.domain.commands import Command
 from clusters.domain.editing import disk_changes
@@ -22,9 +25,10 @@ from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.states import DiskUse
+from clusters.domain.states import DiskState, DiskUse
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unclustered_disks import UnclusteredDisk
+from clusters.domain.values.releases import Release
 
 DISK = kinds("disk")
 
@@ -80,8 +84,15 @@ ACTIONS = (
         group=Group.POWER,
         place=3,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="player-play",
-        command=commands.BringDiskOnline,
+        sends=CommandRow(
+            commands.BringDiskOnline,
+            side_effects=covered("disk"),
+            deletes=None,
+            goal=goals.of_object(Disk, lambda disk, command: disk.state in disk_changes.WORKING),
+        ),
         make=lambda key, answers: commands.BringDiskOnline(key.id),
         check=_disk_allows(lambda state, disk: disk_changes.online_refusal(disk)),
         effects=lambda state, key: (say("disk-comes-online"),),
@@ -92,8 +103,15 @@ ACTIONS = (
         group=Group.POWER,
         place=6,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="player-stop",
-        command=commands.TakeDiskOffline,
+        sends=CommandRow(
+            commands.TakeDiskOffline,
+            side_effects=covered(disk=role_interruptions.offline_with_disk),
+            deletes=None,
+            goal=goals.of_object(Disk, lambda disk, command: disk.state is DiskState.OFFLINE),
+        ),
         make=lambda key, answers: commands.TakeDiskOffline(key.id),
         check=_disk_allows(lambda state, disk: disk_changes.offline_refusal(disk)),
         effects=offline_effects,
@@ -104,8 +122,14 @@ ACTIONS = (
         group=Group.MORE,
         place=50,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="stethoscope",
-        command=commands.RepairDisk,
+        sends=CommandRow(
+            commands.RepairDisk,
+            side_effects=covered("disk replacement"),
+            deletes=lambda state, command: protections.disk_with_users(state, command.disk),
+        ),
         make=lambda key, answers: commands.RepairDisk(key.id, answers["replacement"]),
         check=first(_disk_allows(lambda state, disk: disk_changes.repair_refusal(disk)), _disk_allows(has_replacement)),
         effects=repair_effects,
@@ -119,8 +143,14 @@ ACTIONS = (
         group=Group.MORE,
         place=60,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="transfer",
-        command=commands.AssignDisk,
+        sends=CommandRow(
+            commands.AssignDisk,
+            side_effects=covered("disk", assigned_role=role_interruptions.disk_taken_away),
+            deletes=lambda state, command: protections.disk_with_role(state, command.disk),
+        ),
         make=lambda key, answers: commands.AssignDisk(key.id, answers.get("assigned_role", "")),
         check=first(_disk_allows(disk_changes.assignment_refusal), _disk_allows(has_other_place)),
         effects=lambda state, key: (say("disk-follows-new-role"),),
@@ -134,8 +164,14 @@ ACTIONS = (
         group=Group.DANGER,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="x",
-        command=commands.RemoveDisk,
+        sends=CommandRow(
+            commands.RemoveDisk,
+            side_effects=covered("disk"),
+            deletes=lambda state, command: protections.disk_with_users(state, command.disk),
+        ),
         make=lambda key, answers: commands.RemoveDisk(key.id),
         check=_disk_allows(disk_changes.removal_refusal),
         effects=lambda state, key: (say("disk-keeps-its-data"),),
@@ -147,8 +183,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=7,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="database",
-        command=commands.AddDisk,
+        sends=CommandRow(commands.AddDisk, side_effects=covered("unclustered"), deletes=None),
         make=lambda key, answers: commands.AddDisk(answers["unclustered"]),
         check=when.has_quorum,
         questions=(Question("unclustered", AnswerKind.OBJECT),),

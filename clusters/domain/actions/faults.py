@@ -3,17 +3,20 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from clusters.domain.actions import goals
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    AnswerKind,
     Check,
+    CommandRow,
     Effects,
     Group,
-    Question,
+    RightSet,
     Risk,
+    covered,
     kinds,
 )
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import ClearFault, Command, InjectFault
 from clusters.domain.faults import OF_POOLS, Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault, Role
@@ -21,6 +24,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 from clusters.domain.versions.profiles import simulated_version
 
 
@@ -32,6 +36,7 @@ class FaultDefinition:
     kinds: frozenset[str]
     icon: str
     questions: tuple[Question, ...] = ()
+    since: Release = Release.V1_2
 
 
 NODES = Question("side", AnswerKind.NODES)
@@ -55,11 +60,11 @@ FAULT_DEFINITIONS = (
     FaultDefinition(FaultType.PARTITION, kinds("cluster"), "affiliate", (NODES,)),
     FaultDefinition(FaultType.WITNESS, kinds("cluster", "witness"), "scale"),
     FaultDefinition(FaultType.SLOW_NETWORK, kinds("cluster"), "hourglass", (Question("mbit", NUMBER, least=1),)),
-    FaultDefinition(FaultType.REPLICATION_LINK, kinds("cluster"), "unlink"),
+    FaultDefinition(FaultType.REPLICATION_LINK, kinds("cluster"), "unlink", since=Release.V1_3),
     FaultDefinition(FaultType.VOLUME, kinds("disk"), "database-off"),
-    FaultDefinition(FaultType.DRIVE, kinds("physical-disk"), "database-off"),
-    FaultDefinition(FaultType.STORAGE_MAINTENANCE_FAILS, kinds("node"), "ban"),
-    FaultDefinition(FaultType.ENDLESS_REPAIR, kinds("cluster"), "hourglass"),
+    FaultDefinition(FaultType.DRIVE, kinds("physical-disk"), "database-off", since=Release.V1_3),
+    FaultDefinition(FaultType.STORAGE_MAINTENANCE_FAILS, kinds("node"), "ban", since=Release.V1_3),
+    FaultDefinition(FaultType.ENDLESS_REPAIR, kinds("cluster"), "hourglass", since=Release.V1_3),
     FaultDefinition(FaultType.GUEST_HANG, MACHINE, "snowflake"),
     FaultDefinition(FaultType.GUEST_CRASH, MACHINE, "bug"),
     FaultDefinition(
@@ -71,8 +76,12 @@ FAULT_DEFINITIONS = (
     FaultDefinition(FaultType.GUEST_DEAF, MACHINE, "ban"),
     FaultDefinition(FaultType.GUEST_SLOW, MACHINE, "hourglass", (Question("seconds", NUMBER),)),
     FaultDefinition(FaultType.MIGRATION_FAILS, MACHINE, "transfer", (Question("percent", NUMBER, most=100),)),
-    FaultDefinition(FaultType.BACKUP, MACHINE, "database", (Question("minutes", NUMBER, least=1, most=100_000),)),
-    FaultDefinition(FaultType.BACKUP_LEFTOVER, MACHINE, "history", (Question("hours", NUMBER, most=100_000),)),
+    FaultDefinition(
+        FaultType.BACKUP, MACHINE, "database", (Question("minutes", NUMBER, least=1, most=100_000),), since=Release.V1_3
+    ),
+    FaultDefinition(
+        FaultType.BACKUP_LEFTOVER, MACHINE, "history", (Question("hours", NUMBER, most=100_000),), since=Release.V1_3
+    ),
     FaultDefinition(FaultType.RESOURCE_FAILS, kinds("resource"), "flask"),
     FaultDefinition(
         FaultType.START_FAILS, kinds("resource"), "ban", (Question("node", AnswerKind.NODE, optional=True),)
@@ -88,6 +97,12 @@ def fault(definition: FaultDefinition, key: Key, answers: Mapping[str, str]) -> 
     return Fault(definition.type, target, tuple((name, answers[name]) for name in names if answers.get(name)))
 
 
+# A fault stands for an event that nobody requests or approves.
+INJECT_FAULT = CommandRow(
+    InjectFault, side_effects=covered("fault"), deletes=None, goal=goals.has_fault, goal_needs_quorum=False
+)
+
+
 def _inject(definition: FaultDefinition) -> Action:
     def make(key: Key, answers: Mapping[str, str]) -> Command:
         return InjectFault(fault(definition, key, answers))
@@ -100,8 +115,10 @@ def _inject(definition: FaultDefinition) -> Action:
         group=Group.BREAK,
         place=place,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=definition.since,
         icon=definition.icon,
-        command=InjectFault,
+        sends=INJECT_FAULT,
         make=make,
         check=_not_active(definition),
         applies=lambda state, key: _applies(definition.type, state),
@@ -145,6 +162,15 @@ def _any_fault(context: ActionContext, key: Key) -> Message:
     return NOTHING if context.state.all(ActiveFault) else say("no-active-faults")
 
 
+CLEAR_FAULT = CommandRow(
+    ClearFault,
+    side_effects=covered("type target"),
+    deletes=None,
+    goal=lambda state, command: goals.is_simulated(state) and not state.all(ActiveFault),
+    goal_needs_quorum=False,
+    chooses_action=("type", "target"),
+)
+
 ACTIONS = (
     *(_inject(definition) for definition in FAULT_DEFINITIONS),
     Action(
@@ -153,8 +179,10 @@ ACTIONS = (
         group=Group.BREAK,
         place=400,
         risk=Risk.HARMLESS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="arrow-back-up",
-        command=ClearFault,
+        sends=CLEAR_FAULT,
         make=_clear,
     ),
     Action(
@@ -163,8 +191,10 @@ ACTIONS = (
         group=Group.BREAK,
         place=410,
         risk=Risk.HARMLESS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="circle-check",
-        command=ClearFault,
+        sends=CLEAR_FAULT,
         make=lambda key, answers: ClearFault(),
         check=_any_fault,
     ),

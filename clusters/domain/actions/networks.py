@@ -1,12 +1,15 @@
 """Actions that change networks, and which of them carry live migrations."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, kinds
+from clusters.domain.actions import role_interruptions
+from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, kinds
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
 from clusters.domain.editing import networks
 from clusters.domain.messages import say
 from clusters.domain.states import NetworkUse
+from clusters.domain.values.releases import Release
 
 USES = tuple(use.value for use in (NetworkUse.CLUSTER_AND_CLIENT, NetworkUse.CLUSTER_ONLY, NetworkUse.NONE))
 
@@ -18,8 +21,12 @@ ACTIONS = (
         group=Group.CHANGE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="settings",
-        command=SetNetwork,
+        sends=CommandRow(
+            SetNetwork, side_effects=covered("network name metric", use=role_interruptions.addresses_lost), deletes=None
+        ),
         make=lambda key, answers: SetNetwork(key.id, (("use", answers["use"]),)),
         check=when.has_quorum,
         effects=lambda state, key: (say("unused-networks-without-traffic"),),
@@ -33,11 +40,13 @@ ACTIONS = (
         group=Group.CHANGE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="arrows-right-left",
-        command=SetMigrationNetworks,
+        sends=CommandRow(SetMigrationNetworks, side_effects=covered("networks"), deletes=None),
         make=lambda key, answers: SetMigrationNetworks(tuple(filter(None, answers["networks"].split(",")))),
         check=when.has_quorum,
-        questions=(Question("networks", AnswerKind.TEXT),),
+        questions=(Question("networks", AnswerKind.TEXT, with_commas=True),),
         refuses=networks.refusal,
         submenu=PROPERTIES,
     ),

@@ -3,8 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.field_effects import CommandEffect
+from clusters.domain.actions.definition import CommandEffect, Risk
 from clusters.domain.commands import Command, ShutDownNode, StopNode
 from clusters.domain.items import Role
 from clusters.domain.keys import Key

@@ -5,22 +5,31 @@ from functools import partial
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions import node_stops, risks
-from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first, kinds
+from clusters.domain.actions import goals, node_effects, node_stops, risks, role_interruptions
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    covered,
+    first,
+    kinds,
+)
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import POWER, PROPERTIES
-from clusters.domain.items import Node, Role, key_of
+from clusters.domain.items import Node, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement import backups
 from clusters.domain.placement.capacity import node_refusal
-from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
-from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState, RoleType
-from clusters.domain.values.traits import Trait
+from clusters.domain.states import NodeState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.releases import Release
 from clusters.domain.verdicts.outage import restart
-from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.storage import verdict_on_pools
 
 NODE = kinds("node")
@@ -28,100 +37,10 @@ TARGET = Question("target", AnswerKind.NODE, optional=True)
 OTHER_MACHINES = Question("stop_other_machines", AnswerKind.FLAG, optional=True)
 
 
-def _owned(state: State, node: str) -> list[Role]:
-    return [role for role in state.all(Role) if role.owner == node and role.type not in INTERNAL_ROLES]
-
-
-def _roles(state: State, node: str) -> list[Role]:
-    return [role for role in _owned(state, node) if role.state is not RoleState.OFFLINE]
-
-
-def drain_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a drain (D05-D07)."""
-    moves = say("drain-moves-roles", count=len(_owned(state, key.id)))
-    # Without this threshold, a drain live migrates all virtual machines that support it, whatever their priority.
-    has_threshold = "MoveTypeThreshold" in dict(state.cluster.properties)
-    waits = backups.announced_wait(backups.holding_node(state, key.id))
-    has_machines = any(role.type is RoleType.VIRTUAL_MACHINE for role in state.all(Role))
-    unseen = (say("drain-may-miss-backups"),) if has_machines and Trait.WINDOWS in state.cluster.traits else ()
-    saved = (say("drain-low-priority-saved"),) if has_threshold else ()
-    return (*waits, moves, *saved, *unseen)
-
-
 def one_node_remains(state: State, keys: Sequence[Key]) -> Message:
     """Return why these nodes cannot be drained together: one node must be left for their roles."""
     left = any(not node_refusal(node) and key_of(node) not in keys for node in state.all(Node))
     return NOTHING if left else say("no-node-would-be-left")
-
-
-def pause_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a pause without a drain (D08)."""
-    return (say("roles-stay", count=len(_roles(state, key.id))), say("node-accepts-no-roles"))
-
-
-def _failing_over(state: State, key: Key) -> tuple[Message, ...]:
-    """Return how many roles fail over, if any, or that all stop."""
-    if stops_cluster(state, key.id):
-        return (say("cluster-stops-with-node", node=key.id),)
-    count = len(_roles(state, key.id))
-    return (say("roles-fail-over", count=count),) if count else ()
-
-
-def _storage_risks(state: State, key: Key) -> tuple[Message, ...]:
-    """Return running backups and an unread pool. A person can confirm before the forecast has named them."""
-    missing = (reason.message for reason in verdict_on_pools(state, restart(key.id)).missing)
-    unread = (message for message in missing if message.code in UNREAD_POOL)
-    return (*backups.interruption(backups.holding_node(state, key.id)), *unread)
-
-
-def stop_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of stopping the Cluster service (D14)."""
-    return (*_storage_risks(state, key), *_failing_over(state, key), say("node-inactive-until-started"))
-
-
-def shutdown_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a shutdown. With DrainOnShutdown the node is drained first."""
-    roles = (say("drain-on-shutdown"),) if drains_on_shutdown(state, key.id) else _failing_over(state, key)
-    lacks_mode = needs_maintenance_step(state) and key.id not in nodes_in_maintenance(state)
-    warnings = (say("storage-maintenance-is-missing"),) if lacks_mode else ()
-    return (*_storage_risks(state, key), *warnings, *roles, say("node-shuts-down"))
-
-
-def restart_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a restart."""
-    return (*shutdown_effects(state, key)[:-1], say("node-restarts-and-joins"))
-
-
-def failback_effects(state: State, key: Key) -> tuple[Message, ...]:
-    return (*_cancelled_drain(state, key), say("drained-roles-return"))
-
-
-def resume_effects(state: State, key: Key) -> tuple[Message, ...]:
-    return (*_cancelled_drain(state, key), say("nothing-returns"))
-
-
-def _cancelled_drain(state: State, key: Key) -> tuple[Message, ...]:
-    node = state.find(Node, key.id)
-    return (say("drain-is-cancelled"),) if node and node.drain is DrainState.DRAINING else ()
-
-
-def force_quorum_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a forced start: the node's configuration replaces that of the others (Q13)."""
-    return (say("force-quorum-authoritative"), say("force-quorum-two-halves"), say("force-quorum-stops-machines"))
-
-
-def evict_effects(state: State, key: Key) -> tuple[Message, ...]:
-    return (*_storage_risks(state, key), *_failing_over(state, key), say("evicted-must-be-added-again"))
-
-
-def end_quarantine_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of ending a quarantine: the node may join immediately (R05)."""
-    return (say("quarantine-has-a-cause"),)
-
-
-def vote_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a changed vote, which stays until it is changed again (Q11)."""
-    return (say("vote-changes-quorum"),)
 
 
 def pool_can_spare_node(context: ActionContext, key: Key) -> Message:
@@ -143,6 +62,41 @@ def _shutdown(key: Key, answers: Mapping[str, str], *, restart: bool) -> command
     return commands.ShutDownNode(key.id, restart=restart, stop_other_machines=answers.get(OTHER_MACHINES.name) == "on")
 
 
+PAUSE_NODE = CommandRow(
+    commands.PauseNode,
+    side_effects=covered("node target before_updates not_after needs_proof", drain=role_interruptions.drained_anyway),
+    deletes=None,
+    goal=goals.of_object(Node, goals.is_paused),
+    chooses_action=("drain",),
+)
+RESUME_NODE = CommandRow(
+    commands.ResumeNode,
+    side_effects=covered("node", failback=role_interruptions.failed_back),
+    deletes=None,
+    goal=goals.of_object(Node, goals.is_resumed),
+    chooses_action=("failback",),
+)
+START_NODE = CommandRow(
+    commands.StartNode,
+    side_effects=covered("node force_quorum prevent_quorum clear_quarantine"),
+    deletes=None,
+    goal=goals.of_object(Node, lambda node, command: node.state in IN_SERVICE),
+    chooses_action=("force_quorum", "prevent_quorum", "clear_quarantine"),
+)
+SET_STORAGE_MAINTENANCE = CommandRow(
+    commands.SetStorageMaintenance, side_effects=covered("node on"), deletes=None, chooses_action=("on",)
+)
+SHUT_DOWN_NODE = CommandRow(
+    commands.ShutDownNode,
+    side_effects=covered(
+        "node restart not_after needs_proof",
+        stops_cluster=node_stops.stopped_cluster,
+        stop_other_machines=node_stops.stopped_other_machines,
+    ),
+    deletes=None,
+    chooses_action=("restart",),
+)
+
 ACTIONS = (
     Action(
         name="pause-drain",
@@ -150,11 +104,13 @@ ACTIONS = (
         group=Group.POWER,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="door-exit",
-        command=commands.PauseNode,
+        sends=PAUSE_NODE,
         make=lambda key, answers: commands.PauseNode(key.id, drain=True, target=answers.get("target", "")),
         check=first(when.drain_in_version, when.node_in_service, when.node_not_drained, when.another_member_up),
-        effects=drain_effects,
+        effects=node_effects.drain_effects,
         failing=risks.of_emptying,
         together=one_node_remains,
         questions=(TARGET,),
@@ -166,11 +122,13 @@ ACTIONS = (
         group=Group.POWER,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="player-pause",
-        command=commands.PauseNode,
+        sends=PAUSE_NODE,
         make=lambda key, answers: commands.PauseNode(key.id, drain=False),
         check=first(when.can_pause_without_drain, when.node_in_service, when.node_not_paused),
-        effects=pause_effects,
+        effects=node_effects.pause_effects,
         letter="p",
     ),
     Action(
@@ -179,11 +137,13 @@ ACTIONS = (
         group=Group.POWER,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="home-move",
-        command=commands.ResumeNode,
+        sends=RESUME_NODE,
         make=lambda key, answers: commands.ResumeNode(key.id, commands.Failback.IMMEDIATE),
         check=first(when.drain_in_version, when.node_in_service, when.node_paused),
-        effects=failback_effects,
+        effects=node_effects.failback_effects,
         letter="r",
     ),
     Action(
@@ -192,11 +152,13 @@ ACTIONS = (
         group=Group.POWER,
         place=40,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="player-play",
-        command=commands.ResumeNode,
+        sends=RESUME_NODE,
         make=lambda key, answers: commands.ResumeNode(key.id, commands.Failback.NONE),
         check=first(when.node_in_service, when.node_paused),
-        effects=resume_effects,
+        effects=node_effects.resume_effects,
     ),
     Action(
         name="start-node",
@@ -204,8 +166,10 @@ ACTIONS = (
         group=Group.MORE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="plug-connected",
-        command=commands.StartNode,
+        sends=START_NODE,
         make=lambda key, answers: commands.StartNode(key.id),
         check=first(when.node_stopped, when.node_has_power),
         effects=lambda state, key: (say("node-joins"),),
@@ -217,8 +181,10 @@ ACTIONS = (
         group=Group.MORE,
         place=15,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="plug-connected",
-        command=commands.StartNode,
+        sends=START_NODE,
         make=lambda key, answers: commands.StartNode(key.id, prevent_quorum=True),
         check=first(when.has_start_options, when.node_stopped, when.node_has_power),
         effects=lambda state, key: (say("node-forms-no-cluster"),),
@@ -231,23 +197,35 @@ ACTIONS = (
         group=Group.MORE,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="player-stop",
-        command=commands.StopNode,
+        sends=CommandRow(
+            commands.StopNode,
+            side_effects=covered(
+                "needs_proof", node=role_interruptions.offline_with_node, stops_cluster=node_stops.stopped_cluster
+            ),
+            deletes=None,
+            goal=goals.of_object(Node, lambda node, command: node.state is NodeState.DOWN),
+        ),
         make=lambda key, answers: commands.StopNode(key.id),
         check=when.node_started,
-        effects=stop_effects,
+        effects=node_effects.stop_effects,
         failing=risks.of_emptying,
         joint_effects=node_stops.joint_effects,
         submenu=POWER,
     ),
+    # Older tokens and rights have this mode, too: it is a step of patching a node, which they were allowed to do.
     Action(
         name="start-storage-maintenance",
         kinds=NODE,
         group=Group.MORE,
         place=24,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="database",
-        command=commands.SetStorageMaintenance,
+        sends=SET_STORAGE_MAINTENANCE,
         make=lambda key, answers: commands.SetStorageMaintenance(key.id, on=True),
         check=first(when.node_in_service, when.node_paused, when.node_not_draining, has_pool, pool_can_spare_node),
         effects=lambda state, key: (say("storage-maintenance-starts"),),
@@ -262,8 +240,10 @@ ACTIONS = (
         group=Group.MORE,
         place=25,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="database",
-        command=commands.SetStorageMaintenance,
+        sends=SET_STORAGE_MAINTENANCE,
         make=lambda key, answers: commands.SetStorageMaintenance(key.id, on=False),
         check=first(when.node_in_service, has_pool),
         effects=lambda state, key: (say("storage-maintenance-ends"),),
@@ -276,11 +256,22 @@ ACTIONS = (
         group=Group.MORE,
         place=30,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="scale",
-        command=commands.SetNode,
+        sends=CommandRow(
+            commands.SetNode,
+            side_effects=covered("node assigned_vote"),
+            deletes=None,
+            goal=goals.of_object(
+                Node, lambda node, command: commands.present_values(node, command.values) == command.values
+            ),
+            is_setting=True,
+            merges=True,
+        ),
         make=lambda key, answers: commands.SetNode(key.id, (("assigned_vote", answers["assigned_vote"]),)),
         check=when.has_quorum,
-        effects=vote_effects,
+        effects=node_effects.vote_effects,
         questions=(Question("assigned_vote", AnswerKind.CHOICE, ("1", "0")),),
         submenu=PROPERTIES,
     ),
@@ -290,11 +281,13 @@ ACTIONS = (
         group=Group.DANGER,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="power",
-        command=commands.ShutDownNode,
+        sends=SHUT_DOWN_NODE,
         make=partial(_shutdown, restart=False),
         check=first(when.node_started, when.node_has_power),
-        effects=shutdown_effects,
+        effects=node_effects.shutdown_effects,
         joint_effects=node_stops.joint_effects,
         questions=(OTHER_MACHINES,),
         refuses=node_stops.against_other_machines,
@@ -306,11 +299,13 @@ ACTIONS = (
         group=Group.DANGER,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="rotate-clockwise",
-        command=commands.ShutDownNode,
+        sends=SHUT_DOWN_NODE,
         make=partial(_shutdown, restart=True),
         check=first(when.node_started, when.node_has_power),
-        effects=restart_effects,
+        effects=node_effects.restart_effects,
         joint_effects=node_stops.joint_effects,
         questions=(OTHER_MACHINES,),
         refuses=node_stops.against_other_machines,
@@ -323,11 +318,13 @@ ACTIONS = (
         group=Group.DANGER,
         place=30,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="alert-triangle",
-        command=commands.StartNode,
+        sends=START_NODE,
         make=lambda key, answers: commands.StartNode(key.id, force_quorum=True),
         check=first(when.has_start_options, when.node_not_member, when.no_quorum_yet, when.node_has_power),
-        effects=force_quorum_effects,
+        effects=node_effects.force_quorum_effects,
         submenu=POWER,
     ),
     # Needs the node's name: each time an unstable node leaves, its virtual machines fail (R04).
@@ -337,11 +334,13 @@ ACTIONS = (
         group=Group.DANGER,
         place=40,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="lock",
-        command=commands.StartNode,
+        sends=START_NODE,
         make=lambda key, answers: commands.StartNode(key.id, clear_quarantine=True),
         check=first(when.has_start_options, when.node_quarantined),
-        effects=end_quarantine_effects,
+        effects=node_effects.end_quarantine_effects,
         submenu=POWER,
     ),
     Action(
@@ -350,10 +349,16 @@ ACTIONS = (
         group=Group.DANGER,
         place=50,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="trash",
-        command=commands.EvictNode,
+        sends=CommandRow(
+            commands.EvictNode,
+            side_effects=covered("node needs_proof"),
+            deletes=lambda state, command: (commands.CLUSTER,),
+        ),
         make=lambda key, answers: commands.EvictNode(key.id),
         check=when.not_the_last_node,
-        effects=evict_effects,
+        effects=node_effects.evict_effects,
     ),
 )

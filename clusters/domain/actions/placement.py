@@ -3,9 +3,20 @@
 from collections.abc import Callable, Mapping
 
 from clusters.domain.actions import conditions as when
+from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    CommandRow,
+    Group,
+    Make,
+    RightSet,
+    Risk,
+    covered,
+    kinds,
+)
 from clusters.domain.actions.nodes import NODE
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD, PROPERTIES
 from clusters.domain.affinity import RuleType, Strength
@@ -14,14 +25,17 @@ from clusters.domain.editing import affinity_changes
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 
 RULE = kinds("rule")
 SETTINGS = (
     Question("rule_type", AnswerKind.CHOICE, tuple(RuleType)),
-    Question("members", AnswerKind.TEXT),
+    Question("members", AnswerKind.TEXT, with_commas=True),
     Question("strength", AnswerKind.CHOICE, tuple(Strength)),
 )
+
+RULE_EFFECTS = covered("rule", **dict.fromkeys(("rule_type", "strength", "members"), role_interruptions.moved_by_rule))
 
 
 def create(command: Callable[[str, Values], Command], *questions: str) -> Make:
@@ -52,8 +66,12 @@ ACTIONS = (
         group=Group.MORE,
         place=31,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="world",
-        command=SetSite,
+        sends=CommandRow(
+            SetSite, side_effects=covered("node", site=role_interruptions.moved_by_site), deletes=None, is_setting=True
+        ),
         make=lambda key, answers: SetSite(key.id, answers["site"].strip()),
         check=when.has_quorum,
         effects=site_effects,
@@ -66,8 +84,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="affiliate",
-        command=AddAffinityRule,
+        sends=CommandRow(AddAffinityRule, side_effects=RULE_EFFECTS, deletes=None, goal=goals.has_rule),
         make=create(AddAffinityRule, "rule_type", "members", "strength"),
         check=when.has_quorum,
         effects=rule_effects,
@@ -82,8 +102,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="affiliate",
-        command=SetAffinityRule,
+        sends=CommandRow(SetAffinityRule, side_effects=RULE_EFFECTS, deletes=None, goal=goals.has_rule),
         make=lambda key, answers: SetAffinityRule(key.id, given(answers, "rule_type", "members", "strength")),
         check=when.has_quorum,
         effects=rule_effects,
@@ -97,8 +119,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="trash",
-        command=RemoveAffinityRule,
+        sends=CommandRow(RemoveAffinityRule, side_effects=covered("rule"), deletes=None),
         make=lambda key, answers: RemoveAffinityRule(key.id),
         check=when.has_quorum,
         effects=lambda state, key: (say("roles-stay-without-rule"),),

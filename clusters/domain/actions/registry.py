@@ -5,6 +5,8 @@ Menus, dialogs and the check of a request use the same functions. `vms` adds its
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
+from typing import Any
 
 from clusters.domain import protections
 from clusters.domain.actions import (
@@ -25,13 +27,14 @@ from clusters.domain.actions import (
     upkeep,
 )
 from clusters.domain.actions.conditions import GONE
-from clusters.domain.actions.definition import Action, ActionContext, Group, Unanswered
+from clusters.domain.actions.definition import Action, ActionContext, CommandRow, Group, covered
 from clusters.domain.actions.permits import Rights
+from clusters.domain.actions.questions import Unanswered
 from clusters.domain.commands import Command, PatchNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
-from clusters.domain.values.tables import Table
+from clusters.domain.values.tables import Addition, Table
 from clusters.domain.versions.features import missing_feature
 
 
@@ -52,14 +55,46 @@ ACTIONS = Table(by_name(
 """All actions by name."""
 
 
-WITHOUT_ACTION: tuple[tuple[type, str], ...] = ((PatchNode, "node"),)
-"""Commands that only a patching run requests, each with the kind of object."""
+PATCH_NODE = CommandRow(PatchNode, side_effects=covered("node return_minutes not_after"), deletes=None)
+"""The only command without an action. Patching runs request it."""
+
+
+def actions_plus(*rows: Action) -> tuple[Addition, ...]:
+    """Return the addition of these actions."""
+    return ACTIONS.plus_new(by_name(*rows)), Addition(actions_sending.cache_clear)
+
+
+@cache
+def actions_sending(command: str) -> tuple[Action, ...]:
+    """Return the actions that send the command with this name."""
+    return tuple(row for row in ACTIONS.values() if row.command.name == command)
+
+
+def row_named(command: str) -> CommandRow[Any] | None:
+    """Return the row for the name that an operation has stored. Not every operation has a command."""
+    if actions := actions_sending(command):
+        return actions[0].sends
+    return PATCH_NODE if command == PatchNode.name else None
+
+
+def row_of(command: Command | type[Command]) -> CommandRow[Any]:
+    """Return the row of the command. Raises LookupError if no action sends it."""
+    if row := row_named(command.name):
+        return row
+    raise LookupError(f"no action sends {command.name}")
 
 
 def commands() -> tuple[tuple[type, str], ...]:
     """Return the classes of all commands that the console requests, each with the kind of object."""
     of_actions = ((row.command, kind) for row in ACTIONS.values() for kind in sorted(row.kinds))
-    return tuple(dict.fromkeys((*of_actions, *WITHOUT_ACTION)))
+    return tuple(dict.fromkeys((*of_actions, (PatchNode, "node"))))
+
+
+def against_protections(state: State, command: Command) -> Message:
+    """Return which protection forbids the command, or NOTHING."""
+    if not protections.has_protections(state) or (deletes := row_of(command).deletes) is None:
+        return NOTHING
+    return protections.refusal(state, command.subject, deletes(state, command))
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,18 +202,18 @@ def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> 
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".
     limit = context.refusals.reason(action.command, key, in_console=action.in_console is not None)
     never = limit or missing_feature(context.state, action.command) or context.guard(action.command, key)
-    return never or _against_protections(action, context.state, key) or action.check(context, key)
+    return never or _against_any_answers(action, context.state, key) or action.check(context, key)
 
 
-def _against_protections(action: Action, state: State, key: Key) -> Message:
+def _against_any_answers(action: Action, state: State, key: Key) -> Message:
     """Return which protection forbids the action whatever the answers are. `admission` checks the answers."""
-    if not protections.may_refuse(state, action.command):
+    if action.sends.deletes is None or not protections.has_protections(state):
         return NOTHING
     try:
         unanswered = action.make(key, {question.name: "" for question in action.questions})
     except ValueError:
         return NOTHING
-    return protections.refusal(state, unanswered)
+    return against_protections(state, unanswered)
 
 
 def _entry(action: Action, context: ActionContext, keys: Sequence[Key], rights: Rights) -> OfferedAction:

@@ -1,10 +1,11 @@
 """The action that creates Windows' own validation report."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, Group, Risk, kinds
+from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, kinds
 from clusters.domain.actions.submenus import IN_TABS
 from clusters.domain.commands import CreateWindowsReport
 from clusters.domain.messages import say
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 
 WINDOWS_REPORT = Action(
@@ -13,8 +14,10 @@ WINDOWS_REPORT = Action(
     group=Group.CHANGE,
     place=25,
     risk=Risk.REVERSIBLE,
+    right_set=RightSet.WHOLE_CLUSTER,
+    since=Release.V1_2,
     icon="file-text",
-    command=CreateWindowsReport,
+    sends=CommandRow(CreateWindowsReport, side_effects=covered(), deletes=None),
     make=lambda key, answers: CreateWindowsReport(),
     check=when.has_quorum,
     effects=lambda state, key: (say("report-interrupts-nothing"), say("report-is-on-validation-page")),

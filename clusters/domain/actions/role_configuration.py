@@ -2,12 +2,25 @@
 
 from collections.abc import Mapping
 
-from clusters.domain import commands
+from clusters.domain import commands, protections
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions import risks
+from clusters.domain.actions import goals, risks
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first, kinds
-from clusters.domain.actions.roles import RESOURCE, given
+from clusters.domain.actions.definition import (
+    ADDED,
+    REMOVED,
+    Action,
+    ActionContext,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    covered,
+    first,
+    kinds,
+)
+from clusters.domain.actions.questions import AnswerKind, Question
+from clusters.domain.actions.roles import RESOURCE, SET_ROLE, given
 from clusters.domain.actions.submenus import ADD, PROPERTIES, REMOVE
 from clusters.domain.commands import Command
 from clusters.domain.editing import dependencies, new_roles, role_removal, share_changes
@@ -17,6 +30,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, RoleType
 from clusters.domain.unread import has_unread_dependencies
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.windows_versions import is_windows
 
@@ -107,6 +121,14 @@ def share_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 CHECK = first(when.has_quorum, when.role_not_moving)
 
+ADD_RESOURCE = CommandRow(
+    commands.AddResource,
+    side_effects=covered("role resource_type runs address"),
+    deletes=None,
+    asked_as={"runs": "free_disk"},
+    also_changes={ADDED: ()},
+)
+
 ACTIONS = (
     # Its page also shows the resources that the role gets.
     Action(
@@ -115,8 +137,16 @@ ACTIONS = (
         group=Group.POWER,
         place=7,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="box",
-        command=commands.CreateRole,
+        sends=CommandRow(
+            commands.CreateRole,
+            side_effects=covered("new_role role_type runs access_name address disk node priority"),
+            deletes=None,
+            asked_as={"disk": "free_disk"},
+            also_changes={ADDED: ()},
+        ),
         make=create_role,
         check=when.has_quorum,
         effects=lambda state, key: (say("role-starts"),),
@@ -136,8 +166,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=5,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="file-text",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=lambda key, answers: commands.SetRole(key.id, (("name", answers["role_name"].strip()),)),
         check=when.has_quorum,
         effects=lambda state, key: (say("access-name-stays"),),
@@ -152,8 +184,15 @@ ACTIONS = (
         group=Group.CHANGE,
         place=50,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="folder",
-        command=commands.AddShare,
+        sends=CommandRow(
+            commands.AddShare,
+            side_effects=covered("role share disk folder"),
+            deletes=None,
+            asked_as={"share": "share_name", "disk": "role_disk"},
+        ),
         make=add_share,
         check=first(CHECK, has_disk, has_server_online),
         effects=share_effects,
@@ -172,8 +211,12 @@ ACTIONS = (
         group=Group.DANGER,
         place=40,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="unlink",
-        command=commands.RemoveShare,
+        sends=CommandRow(
+            commands.RemoveShare, side_effects=covered("role share"), deletes=None, asked_as={"share": "shared"}
+        ),
         make=lambda key, answers: commands.RemoveShare(key.id, answers["shared"]),
         check=first(CHECK, has_shares, has_server_online),
         effects=lambda state, key: (say("share-files-stay"),),
@@ -188,8 +231,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=60,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="database",
-        command=commands.AddResource,
+        sends=ADD_RESOURCE,
         make=lambda key, answers: commands.AddResource(key.id, commands.NewResource.DISK, answers["free_disk"]),
         check=first(CHECK, has_free_disk),
         effects=lambda state, key: (say("added-resource-starts"),),
@@ -204,8 +249,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=61,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="plus",
-        command=commands.AddResource,
+        sends=ADD_RESOURCE,
         make=add_resource,
         check=CHECK,
         effects=lambda state, key: (say("added-resource-starts"),),
@@ -224,8 +271,15 @@ ACTIONS = (
         group=Group.DANGER,
         place=50,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="trash",
-        command=commands.RemoveRole,
+        sends=CommandRow(
+            commands.RemoveRole,
+            side_effects=covered("role"),
+            deletes=lambda state, command: protections.role_with_disks(state, command.role),
+            also_changes={REMOVED: ()},
+        ),
         make=lambda key, answers: commands.RemoveRole(key.id),
         check=CHECK,
         effects=removal_effects,
@@ -240,8 +294,17 @@ ACTIONS = (
         group=Group.CHANGE,
         place=5,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="route",
-        command=commands.SetDependencies,
+        sends=CommandRow(
+            commands.SetDependencies,
+            side_effects=covered("resource depends_on depends_on_any"),
+            deletes=None,
+            goal=goals.has_dependencies,
+            is_setting=True,
+            merges=True,
+        ),
         make=lambda key, answers: commands.SetDependencies(key.id, given(answers, "depends_on", "depends_on_any")),
         check=first(when.has_quorum, has_read_dependencies),
         effects=lambda state, key: (say("dependencies-decide-order"),),
@@ -255,8 +318,15 @@ ACTIONS = (
         group=Group.DANGER,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="trash",
-        command=commands.RemoveResource,
+        sends=CommandRow(
+            commands.RemoveResource,
+            side_effects=covered("resource"),
+            deletes=protections.resource_with_role,
+            also_changes={REMOVED: ()},
+        ),
         make=lambda key, answers: commands.RemoveResource(key.id),
         check=when.has_quorum,
         effects=resource_removal_effects,

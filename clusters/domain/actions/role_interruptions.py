@@ -5,9 +5,8 @@ from dataclasses import replace
 from ipaddress import ip_address, ip_network
 
 from clusters.domain import affinity, commands
-from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.field_effects import CommandEffect
-from clusters.domain.actions.upkeep import is_maintained
+from clusters.domain.actions.conditions import is_maintained
+from clusters.domain.actions.definition import CommandEffect, Risk
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.editing import affinity_changes, disk_changes
 from clusters.domain.editing.dependencies import dependents

@@ -4,8 +4,20 @@ from collections.abc import Mapping
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, always, first, kinds
+from clusters.domain.actions import goals, risks, role_interruptions
+from clusters.domain.actions.definition import (
+    Action,
+    CommandRow,
+    Group,
+    Make,
+    RightSet,
+    Risk,
+    always,
+    covered,
+    first,
+    kinds,
+)
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import MOVES, POWER, PROPERTIES
 from clusters.domain.commands import Values, role_settings
 from clusters.domain.editing.dependencies import dependents
@@ -13,7 +25,8 @@ from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from clusters.domain.states import RoleType
+from clusters.domain.states import ResourceState, RoleState, RoleType
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 
 ROLE = kinds("role", "vm")
@@ -77,6 +90,42 @@ def anti_affinity_effects(state: State, key: Key) -> tuple[Message, ...]:
     return say("anti-affinity-preferred"), say("roles-separated-immediately")
 
 
+STOP_ROLE = CommandRow(
+    commands.StopRole,
+    side_effects=covered(role=role_interruptions.taken_offline),
+    deletes=None,
+    goal=goals.of_object(Role, lambda role, command: role.state is RoleState.OFFLINE),
+)
+MOVE_ROLE = CommandRow(
+    commands.MoveRole,
+    side_effects=covered("target", role=role_interruptions.taken_offline),
+    deletes=None,
+    goal=goals.of_object(Role, goals.is_on_target),
+    moves_role=True,
+)
+SET_ROLE = CommandRow(
+    commands.SetRole,
+    side_effects=covered(
+        "role name priority failover_threshold failover_period_h retry_period_s failback failback_from_h "
+        "failback_to_h apart_always",
+        preferred_owners=role_interruptions.other_owner_preferred,
+        anti_affinity=role_interruptions.separated,
+    ),
+    deletes=None,
+    is_setting=True,
+    merges=True,
+    asked_as={"name": "role_name", "failover_threshold": "leaves_after", "retry_period_s": "forgets_after_s"},
+)
+SET_RESOURCE = CommandRow(
+    commands.SetResource,
+    side_effects=covered(" ".join(("resource", *POLICIES)), possible_owners=role_interruptions.owner_excluded),
+    deletes=None,
+    goal=goals.has_resource_settings,
+    is_setting=True,
+    merges=True,
+    asked_as={"restart_threshold": "leaves_after", "retry_period_s": "forgets_after_s"},
+)
+
 ACTIONS = (
     Action(
         name="start-role",
@@ -84,8 +133,15 @@ ACTIONS = (
         group=Group.POWER,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.USE,
+        since=Release.V1_2,
         icon="player-play",
-        command=commands.StartRole,
+        sends=CommandRow(
+            commands.StartRole,
+            side_effects=covered(role=role_interruptions.brought_online),
+            deletes=None,
+            goal=goals.is_started,
+        ),
         make=lambda key, answers: commands.StartRole(key.id),
         check=first(when.has_quorum, when.role_not_running, when.owner_not_paused),
         effects=lambda state, key: (say("role-starts"),),
@@ -98,8 +154,10 @@ ACTIONS = (
         group=Group.POWER,
         place=65,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.OTHER_ROLES,
+        since=Release.V1_2,
         icon="player-stop",
-        command=commands.StopRole,
+        sends=STOP_ROLE,
         make=lambda key, answers: commands.StopRole(key.id),
         check=first(when.has_quorum, when.role_not_offline),
         effects=stop_effects,
@@ -112,8 +170,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=50,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.OTHER_ROLES,
+        since=Release.V1_2,
         icon="star",
-        command=commands.MoveRole,
+        sends=MOVE_ROLE,
         make=lambda key, answers: commands.MoveRole(key.id),
         check=first(when.has_quorum, when.role_not_moving, when.another_node_fits),
         effects=move_effects,
@@ -127,8 +187,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=60,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.OTHER_ROLES,
+        since=Release.V1_2,
         icon="arrow-right",
-        command=commands.MoveRole,
+        sends=MOVE_ROLE,
         make=lambda key, answers: commands.MoveRole(key.id, answers["target"]),
         check=first(when.has_quorum, when.role_not_moving, when.another_node_fits),
         effects=move_effects,
@@ -145,8 +207,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="adjustments",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=set_role("priority"),
         check=always,
         effects=lambda state, key: (say("priority-orders-starts"),),
@@ -160,8 +224,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="users",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=set_role("preferred_owners"),
         check=always,
         effects=lambda state, key: (say("preferred-is-not-possible"),),
@@ -175,8 +241,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=set_role("failover_threshold", "failover_period_h", "failback", "failback_from_h", "failback_to_h"),
         check=always,
         effects=lambda state, key: (say("failback-needs-preferred-owner"),),
@@ -196,12 +264,14 @@ ACTIONS = (
         group=Group.CHANGE,
         place=40,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="affiliate",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=set_role("anti_affinity"),
         check=always,
         effects=anti_affinity_effects,
-        questions=(Question("anti_affinity", AnswerKind.TEXT, clears=True),),
+        questions=(Question("anti_affinity", AnswerKind.TEXT, clears=True, with_commas=True),),
         may_move_roles=True,
         submenu=PROPERTIES,
     ),
@@ -211,8 +281,15 @@ ACTIONS = (
         group=Group.POWER,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.RESOURCES,
+        since=Release.V1_2,
         icon="player-play",
-        command=commands.BringOnline,
+        sends=CommandRow(
+            commands.BringOnline,
+            side_effects=covered(resource=role_interruptions.brought_online),
+            deletes=None,
+            goal=goals.of_object(Resource, lambda resource, command: resource.state is ResourceState.ONLINE),
+        ),
         make=lambda key, answers: commands.BringOnline(key.id),
         check=first(when.has_quorum, when.resource_not_online, when.owner_not_paused, when.owner_starts_resources),
         effects=lambda state, key: (say("dependencies-start-first"),),
@@ -223,8 +300,15 @@ ACTIONS = (
         group=Group.POWER,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.RESOURCES,
+        since=Release.V1_2,
         icon="player-stop",
-        command=commands.TakeOffline,
+        sends=CommandRow(
+            commands.TakeOffline,
+            side_effects=covered(resource=role_interruptions.machine_taken_offline),
+            deletes=None,
+            goal=goals.of_object(Resource, lambda resource, command: resource.state is ResourceState.OFFLINE),
+        ),
         make=lambda key, answers: commands.TakeOffline(key.id),
         check=first(when.has_quorum, when.resource_not_offline),
         effects=take_offline_effects,
@@ -236,8 +320,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.RESOURCES,
+        since=Release.V1_2,
         icon="users",
-        command=commands.SetResource,
+        sends=SET_RESOURCE,
         make=lambda key, answers: commands.SetResource(key.id, given(answers, "possible_owners")),
         check=always,
         effects=lambda state, key: (say("possible-owners-restrict"),),
@@ -251,8 +337,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.RESOURCES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.SetResource,
+        sends=SET_RESOURCE,
         make=lambda key, answers: commands.SetResource(key.id, given(answers, *POLICIES)),
         questions=(
             Question("restart_action", AnswerKind.CHOICE, ("0", "1", "2")),
@@ -270,8 +358,12 @@ ACTIONS = (
         group=Group.MORE,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="bug",
-        command=commands.SimulateFailure,
+        sends=CommandRow(
+            commands.SimulateFailure, side_effects=covered(resource=role_interruptions.failed_machine), deletes=None
+        ),
         make=lambda key, answers: commands.SimulateFailure(key.id),
         check=when.resource_online,
         effects=lambda state, key: (say("failure-counts-as-real"),),

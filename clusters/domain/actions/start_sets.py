@@ -1,20 +1,23 @@
 """Actions for sets of start order."""
 
 from clusters.domain.actions import conditions as when
+from clusters.domain.actions import goals
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, kinds
+from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, kinds
 from clusters.domain.actions.placement import create
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.roles import given
 from clusters.domain.actions.submenus import ADD
 from clusters.domain.commands import AddStartSet, ChangeStartSet, RemoveStartSet
 from clusters.domain.editing import start_sets
 from clusters.domain.messages import say
+from clusters.domain.values.releases import Release
 
 SET = kinds("set")
 FIELDS = ("members", "providers", "trigger", "startup_delay_s")
 SETTINGS = (
-    Question("members", AnswerKind.TEXT),
-    Question("providers", AnswerKind.TEXT, clears=True),
+    Question("members", AnswerKind.TEXT, with_commas=True),
+    Question("providers", AnswerKind.TEXT, clears=True, with_commas=True),
     Question("trigger", AnswerKind.CHOICE, start_sets.TRIGGERS),
     Question("startup_delay_s", AnswerKind.NUMBER, most=start_sets.MAX_DELAY_SECONDS),
 )
@@ -27,8 +30,15 @@ ACTIONS = (
         group=Group.CHANGE,
         place=40,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="list-details",
-        command=AddStartSet,
+        sends=CommandRow(
+            AddStartSet,
+            side_effects=covered("start_set members providers trigger startup_delay_s"),
+            deletes=None,
+            goal=goals.has_start_set,
+        ),
         make=create(AddStartSet, *FIELDS),
         check=when.has_quorum,
         effects=lambda state, key: (say("start-sets-wait"),),
@@ -42,8 +52,15 @@ ACTIONS = (
         group=Group.CHANGE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="list-details",
-        command=ChangeStartSet,
+        sends=CommandRow(
+            ChangeStartSet,
+            side_effects=covered("start_set members providers trigger startup_delay_s"),
+            deletes=None,
+            goal=goals.has_start_set,
+        ),
         make=lambda key, answers: ChangeStartSet(key.id, given(answers, *FIELDS)),
         check=when.has_quorum,
         effects=lambda state, key: (say("start-sets-wait"),),
@@ -56,8 +73,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="trash",
-        command=RemoveStartSet,
+        sends=CommandRow(RemoveStartSet, side_effects=covered("start_set"), deletes=None),
         make=lambda key, answers: RemoveStartSet(key.id),
         check=when.has_quorum,
         effects=lambda state, key: (say("roles-start-by-priority-only"),),

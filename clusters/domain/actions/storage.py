@@ -1,18 +1,21 @@
 """Actions of disks and shared volumes."""
 
+from clusters.domain import protections
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions import risks
+from clusters.domain.actions import goals, risks, role_interruptions
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    AnswerKind,
+    CommandRow,
     Group,
     Make,
-    Question,
+    RightSet,
     Risk,
+    covered,
     first,
     kinds,
 )
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import MAINTENANCE, MOVES, SHARED_VOLUME
 from clusters.domain.commands import MoveDisk, SetDisk
 from clusters.domain.items import Disk
@@ -21,6 +24,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.domain.unread import has_unread_maintenance
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 
 DISK = kinds("disk")
@@ -55,6 +59,20 @@ def move_effects(state: State, key: Key) -> tuple[Message, ...]:
     return (say("coordinator-moves" if is_shared(state, key) else "disk-changes-owner"),)
 
 
+SET_DISK = CommandRow(
+    SetDisk,
+    side_effects=covered("disk shared redirected", maintenance=role_interruptions.offline_with_disk),
+    deletes=protections.unshared_disk,
+    goal=goals.has_modes,
+    chooses_action=("values",),
+)
+MOVE_DISK = CommandRow(
+    MoveDisk,
+    side_effects=covered("target", disk=role_interruptions.moved_with_disk),
+    deletes=None,
+    goal=goals.of_object(Disk, lambda disk, command: bool(command.target) and disk.owner == command.target),
+)
+
 ACTIONS = (
     Action(
         name="share-disk",
@@ -62,8 +80,10 @@ ACTIONS = (
         group=Group.POWER,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="stack-2",
-        command=SetDisk,
+        sends=SET_DISK,
         make=set_mode("shared", "on"),
         check=first(when.has_quorum, when.disk_available),
         effects=lambda state, key: (say("becomes-shared-volume"),),
@@ -75,8 +95,10 @@ ACTIONS = (
         group=Group.POWER,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="database",
-        command=SetDisk,
+        sends=SET_DISK,
         make=set_mode("shared", "off"),
         check=first(when.has_quorum, when.disk_shared),
         effects=lambda state, key: (say("shared-path-disappears"),),
@@ -88,8 +110,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="star",
-        command=MoveDisk,
+        sends=MOVE_DISK,
         make=lambda key, answers: MoveDisk(key.id),
         check=MOVABLE,
         effects=move_effects,
@@ -102,8 +126,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="arrow-right",
-        command=MoveDisk,
+        sends=MOVE_DISK,
         make=lambda key, answers: MoveDisk(key.id, answers["target"]),
         check=MOVABLE,
         effects=move_effects,
@@ -118,8 +144,10 @@ ACTIONS = (
         group=Group.MORE,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="player-pause",
-        command=SetDisk,
+        sends=SET_DISK,
         make=set_mode("maintenance", "on"),
         check=first(when.has_quorum, when.disk_not_in_maintenance),
         effects=maintenance_effects,
@@ -131,8 +159,10 @@ ACTIONS = (
         group=Group.MORE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="player-play",
-        command=SetDisk,
+        sends=SET_DISK,
         make=set_mode("maintenance", "off"),
         check=first(when.has_quorum, may_be_in_maintenance),
         submenu=MAINTENANCE,
@@ -144,8 +174,10 @@ ACTIONS = (
         group=Group.MORE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="replace",
-        command=SetDisk,
+        sends=SET_DISK,
         make=set_mode("redirected", "on"),
         check=first(when.has_quorum, when.disk_shared, when.disk_not_redirected),
         effects=lambda state, key: (say("io-through-coordinator"),),
@@ -158,8 +190,10 @@ ACTIONS = (
         group=Group.MORE,
         place=40,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="transfer",
-        command=SetDisk,
+        sends=SET_DISK,
         make=set_mode("redirected", "off"),
         check=first(when.has_quorum, when.disk_shared, when.disk_redirected),
         applies=is_shared,

@@ -1,11 +1,22 @@
 """The action that starts Cluster-Aware Updating."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, Group, Risk, first, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    covered,
+    first,
+    kinds,
+)
 from clusters.domain.commands import StartUpdating
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 from clusters.domain.values.updating import HAS_ROLE
 
 
@@ -31,8 +42,10 @@ ACTIONS = (
         group=Group.MORE,
         place=30,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="refresh",
-        command=StartUpdating,
+        sends=CommandRow(StartUpdating, side_effects=covered(), deletes=None),
         make=lambda key, answers: StartUpdating(),
         check=first(when.has_quorum, is_not_running),
         effects=effects,

@@ -2,22 +2,31 @@
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
+from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Make, Question, Risk, always, first
-from clusters.domain.actions.nodes import NODE, stop_effects
-from clusters.domain.actions.roles import RESOURCE, ROLE, set_role
+from clusters.domain.actions.definition import (
+    Action,
+    CommandRow,
+    Group,
+    Make,
+    RightSet,
+    Risk,
+    always,
+    covered,
+    first,
+)
+from clusters.domain.actions.node_effects import stop_effects
+from clusters.domain.actions.nodes import NODE
+from clusters.domain.actions.questions import AnswerKind, Question
+from clusters.domain.actions.roles import RESOURCE, ROLE, SET_RESOURCE, SET_ROLE, set_role
 from clusters.domain.actions.submenus import PACEMAKER, PROPERTIES
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
-
-
-def is_maintained(state: State, key: Key) -> bool:
-    node = state.find(Node, key.id)
-    return node is not None and node.information.code == "node-maintenance"
 
 
 def is_lost(state: State, key: Key) -> bool:
@@ -27,14 +36,6 @@ def is_lost(state: State, key: Key) -> bool:
 
 def fence_effects(state: State, key: Key) -> tuple[Message, ...]:
     return (*stop_effects(state, key), say("power-is-cut"))
-
-
-def is_cluster_maintained(state: State, key: Key) -> bool:
-    return state.cluster.hint.code == "cluster-maintenance-mode"
-
-
-def is_unmanaged(state: State, key: Key) -> bool:
-    return any(resource.locked for resource in state.resources_of(key.id))
 
 
 def set_limits(command: type[commands.SetRole | commands.SetResource], threshold: str) -> Make:
@@ -61,6 +62,28 @@ LIMITS = (
     Question("forgets_after_s", AnswerKind.NUMBER, clears=True),
 )
 
+MAINTAIN_NODE = CommandRow(
+    commands.MaintainNode,
+    side_effects=covered("node", on=role_interruptions.node_managed_again),
+    deletes=None,
+    goal=goals.of_mode(when.is_maintained),
+    chooses_action=("on",),
+)
+MAINTAIN_CLUSTER = CommandRow(
+    commands.MaintainCluster,
+    side_effects=covered(on=role_interruptions.cluster_managed_again),
+    deletes=None,
+    goal=goals.of_mode(when.is_cluster_maintained),
+    chooses_action=("on",),
+)
+MANAGE_ROLE = CommandRow(
+    commands.ManageRole,
+    side_effects=covered("role", on=role_interruptions.role_managed_again),
+    deletes=None,
+    goal=goals.of_mode(lambda state, key: not when.is_unmanaged(state, key)),
+    chooses_action=("on",),
+)
+
 ACTIONS = (
     Action(
         name="node-maintenance-on",
@@ -68,12 +91,14 @@ ACTIONS = (
         group=Group.POWER,
         place=50,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.MaintainNode,
+        sends=MAINTAIN_NODE,
         make=lambda key, answers: commands.MaintainNode(key.id, on=True),
         check=first(when.node_in_service, when.node_not_paused),
         effects=lambda state, key: (say("node-not-monitored"),),
-        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and not is_maintained(state, key),
+        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and not when.is_maintained(state, key),
         submenu=PACEMAKER,
     ),
     Action(
@@ -82,12 +107,14 @@ ACTIONS = (
         group=Group.POWER,
         place=51,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.NODES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.MaintainNode,
+        sends=MAINTAIN_NODE,
         make=lambda key, answers: commands.MaintainNode(key.id, on=False),
         check=when.node_in_service,
         effects=lambda state, key: (say("node-roles-managed-again"),),
-        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and is_maintained(state, key),
+        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_maintained(state, key),
         submenu=PACEMAKER,
     ),
     Action(
@@ -96,12 +123,16 @@ ACTIONS = (
         group=Group.MORE,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.MaintainCluster,
+        sends=MAINTAIN_CLUSTER,
         make=lambda key, answers: commands.MaintainCluster(on=True),
         check=when.has_quorum,
         effects=lambda state, key: (say("cluster-not-monitored"),),
-        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and not is_cluster_maintained(state, key),
+        applies=lambda state, key: (
+            Trait.MAINTENANCE in state.cluster.traits and not when.is_cluster_maintained(state, key)
+        ),
         submenu=PACEMAKER,
     ),
     Action(
@@ -110,12 +141,14 @@ ACTIONS = (
         group=Group.MORE,
         place=21,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.MaintainCluster,
+        sends=MAINTAIN_CLUSTER,
         make=lambda key, answers: commands.MaintainCluster(on=False),
         check=when.has_quorum,
         effects=lambda state, key: (say("all-roles-managed-again"),),
-        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and is_cluster_maintained(state, key),
+        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_cluster_maintained(state, key),
         submenu=PACEMAKER,
     ),
     Action(
@@ -124,12 +157,14 @@ ACTIONS = (
         group=Group.MORE,
         place=90,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="eye-off",
-        command=commands.ManageRole,
+        sends=MANAGE_ROLE,
         make=lambda key, answers: commands.ManageRole(key.id, on=False),
         check=when.has_quorum,
         effects=lambda state, key: (say("role-not-managed"),),
-        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and not is_unmanaged(state, key),
+        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and not when.is_unmanaged(state, key),
         submenu=PACEMAKER,
     ),
     Action(
@@ -138,12 +173,14 @@ ACTIONS = (
         group=Group.MORE,
         place=91,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="heartbeat",
-        command=commands.ManageRole,
+        sends=MANAGE_ROLE,
         make=lambda key, answers: commands.ManageRole(key.id, on=True),
         check=when.has_quorum,
         effects=lambda state, key: (say("role-managed-again"),),
-        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and is_unmanaged(state, key),
+        applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_unmanaged(state, key),
         submenu=PACEMAKER,
     ),
     Action(
@@ -152,8 +189,10 @@ ACTIONS = (
         group=Group.DANGER,
         place=60,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="plug-connected-x",
-        command=commands.FenceNode,
+        sends=CommandRow(commands.FenceNode, side_effects=covered("node"), deletes=None),
         make=lambda key, answers: commands.FenceNode(key.id),
         check=when.another_member_up,
         effects=fence_effects,
@@ -166,8 +205,10 @@ ACTIONS = (
         group=Group.DANGER,
         place=61,
         risk=Risk.DESTROYS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="power",
-        command=commands.ConfirmNodeOff,
+        sends=CommandRow(commands.ConfirmNodeOff, side_effects=covered("node"), deletes=None),
         make=lambda key, answers: commands.ConfirmNodeOff(key.id),
         check=when.another_member_up,
         effects=lambda state, key: (say("roles-run-twice-unless-off"), say("roles-start-elsewhere")),
@@ -180,8 +221,10 @@ ACTIONS = (
         group=Group.MORE,
         place=95,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="refresh",
-        command=commands.CleanUp,
+        sends=CommandRow(commands.CleanUp, side_effects=covered(role=role_interruptions.tried_again), deletes=None),
         make=lambda key, answers: commands.CleanUp(key.id),
         check=when.has_quorum,
         effects=lambda state, key: (say("failures-are-cleared"),),
@@ -194,8 +237,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=set_limits(commands.SetRole, "failover_threshold"),
         check=always,
         effects=limit_effects,
@@ -209,8 +254,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.RESOURCES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.SetResource,
+        sends=SET_RESOURCE,
         make=set_limits(commands.SetResource, "restart_threshold"),
         check=always,
         effects=limit_effects,
@@ -225,12 +272,14 @@ ACTIONS = (
         group=Group.CHANGE,
         place=41,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="affiliate",
-        command=commands.SetRole,
+        sends=SET_ROLE,
         make=set_role("apart_always"),
         check=when.has_quorum,
         effects=strict_anti_affinity_effects,
-        questions=(Question("apart_always", AnswerKind.TEXT, clears=True),),
+        questions=(Question("apart_always", AnswerKind.TEXT, clears=True, with_commas=True),),
         applies=when.cluster_has(Trait.PLACES_CONTINUOUSLY),
         submenu=PROPERTIES,
     ),

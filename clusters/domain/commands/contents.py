@@ -1,15 +1,10 @@
 """Reads the fields that several commands have in common, from a command of any class."""
 
-from collections.abc import Callable
 from dataclasses import fields
-from typing import TypeVar, cast
 
-from clusters.domain.commands.definition import C, Command, OfRole, WithTarget, WithValues
+from clusters.domain.commands.definition import Command, OfRole, WithTarget, WithValues
 from clusters.domain.commands.nodes import PauseNode
 from clusters.domain.commands.values import Values
-from clusters.domain.state import State
-
-R = TypeVar("R")
 
 
 def values_in(command: Command) -> Values:
@@ -30,8 +25,3 @@ def target_in(command: Command) -> str:
 def fields_in(command: Command) -> dict[str, object]:
     """Return the values of all fields by name, in their order."""
     return {field.name: getattr(command, field.name) for field in fields(command)}
-
-
-def for_command(kind: type[C], function: Callable[[State, C], R]) -> tuple[type, Callable[[State, Command], R]]:
-    """Return a row for a table by class of command. The type checker compares the function with the class."""
-    return kind, cast("Callable[[State, Command], R]", function)

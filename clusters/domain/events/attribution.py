@@ -9,7 +9,7 @@ from clusters.domain.items import Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
 from clusters.domain.operations import Operation
-from clusters.domain.requests.claims import DRAINING_COMMANDS, SETTINGS, changed_by, drained_node
+from clusters.domain.requests.claims import DRAINING_COMMANDS, changed_by, drained_node, is_setting
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import LOST
@@ -51,7 +51,7 @@ def _stopped_node(command: commands.Command) -> str:
 
 def _can_cause(command: commands.Command, change: Transition) -> bool:
     """A failure during an operation must not look planned: it would open no incident."""
-    if command.name in SETTINGS:
+    if is_setting(command.name):
         return (change.key.kind, change.what) in MANUAL_FIELDS
     if change.after == "failed":
         return isinstance(command, commands.SimulateFailure)

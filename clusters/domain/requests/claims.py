@@ -6,12 +6,12 @@ A drain and the move of one of its virtual machines claim the same role, so the 
 from collections.abc import Iterator
 
 from clusters.domain import commands
+from clusters.domain.actions.registry import row_named
 from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.values.tables import Members, Table
 
 DRAINING_COMMANDS = (commands.StopNode, commands.ShutDownNode, commands.EvictNode)
 RESOURCE_COMMANDS = (
@@ -23,14 +23,11 @@ RESOURCE_COMMANDS = (
     commands.SetDependencies,
 )
 
-SETTINGS = Members({
-    "set-role", "set-resource", "set-dependencies", "set-node", "set-site", "set-cluster", "rename-cluster"
-})  # fmt: skip
-"""Names of commands that change settings. One request may contain several for the same object, which run one after the
-other. `vms` adds its own."""
 
-SUPERSEDED: Table[str, frozenset[str]] = Table()
-"""By command name: the commands on the same object that it cancels and replaces. `vms` adds its own at the start."""
+def is_setting(command: str) -> bool:
+    """Return whether commands with this name change settings. One request may have several for the same object."""
+    row = row_named(command)
+    return row is not None and row.is_setting
 
 
 def drained_node(command: Command) -> str:

@@ -9,6 +9,8 @@ from typing import Any
 from django.db.models import Max, Q, QuerySet
 
 from clusters.domain import codec
+from clusters.domain.actions.definition import ADDED, REMOVED
+from clusters.domain.actions.registry import row_named
 from clusters.domain.events.narration import MANUAL_FIELDS, RECORDED_FIELDS
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -16,16 +18,7 @@ from clusters.domain.log import Cause, field_text
 from clusters.domain.observing.identities import IDENTITIES
 from clusters.domain.operations import Status
 from clusters.domain.times.comparison.differences import FieldDifference
-from clusters.domain.times.comparison.fields import (
-    ADDED,
-    EFFECTS,
-    EXISTENCE,
-    PROPERTY,
-    REMOVED,
-    Topic,
-    stored_field,
-    values_of,
-)
+from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic, stored_field, values_of
 from clusters.ledger.identities import ended_between
 from clusters.ledger.ledger import KEYS_PER_STATEMENT
 from clusters.models import Change, Operation, Transition
@@ -205,7 +198,8 @@ def _operation_of(difference: FieldDifference, commit: Commit, candidates: Itera
 
 def _is_effect(operation: Operation, difference: FieldDifference) -> bool:
     field = difference.field if difference.field != EXISTENCE else ADDED if difference.after else REMOVED
-    needed = EFFECTS.get(operation.action, {}).get(field)
+    row = row_named(operation.action)
+    needed = row.also_changes.get(field) if row else None
     return needed is not None and (not needed or any(map(operation.command.get, needed)))
 
 

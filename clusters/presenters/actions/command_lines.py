@@ -9,16 +9,18 @@ from clusters.domain import commands
 from clusters.domain.actions import registry
 from clusters.domain.actions.cluster import BALANCER
 from clusters.domain.actions.cluster_properties import with_questions
-from clusters.domain.actions.definition import Action, AnswerKind, Question
-from clusters.domain.actions.origins import QUESTIONS_OF, action_of
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.origins import action_of
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import CLUSTER, Command, fields_in, setting_text, values_in
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.state import State
 from clusters.domain.values.tables import Table
 from clusters.presenters.actions.current_values import KNOWN, current_text, value_text
-from clusters.presenters.words.actions import question_label
-from clusters.presenters.words.command_fields import EXTRA_FIELDS, IN_TITLE, OTHER_NAMES
+from clusters.presenters.words.action_texts import FieldWords
+from clusters.presenters.words.actions import operation_text
 from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.questions import question_label
 
 Line = tuple[str, str]
 """The label of a setting, and its value or its change."""
@@ -56,14 +58,14 @@ def _field_lines(command: Command, state: State, names: Names) -> Iterator[Line]
 
 
 def _is_in_title(command: Command, field: str) -> bool:
-    return field in (command.subject.kind, "role", "start_set") or field in IN_TITLE.get(type(command), ())
+    return field in (command.subject.kind, "role", "start_set") or field in registry.row_of(command).chooses_action
 
 
 def _field_line(
     command: Command, field: str, value: object, former: object, rows: list[Action], state: State, names: Names
 ) -> Iterator[Line]:
     """Yield the line of a field, unless it is empty and stays so."""
-    if extra := EXTRA_FIELDS.get(type(command), {}).get(field):
+    if extra := _field_words(command, field):
         label = str(extra.label)
         shown = [extra.text(one, names) if one is not None else "" for one in (former, value)]
     else:
@@ -78,6 +80,11 @@ def _field_line(
         yield label, change_text(*shown)
 
 
+def _field_words(command: Command, field: str) -> FieldWords | None:
+    text = operation_text(command.name)
+    return text.fields.get(field) if text else None
+
+
 def _owner(command: Command, state: State) -> str:
     return str(getattr(state.get(command.subject), "owner", ""))
 
@@ -85,7 +92,7 @@ def _owner(command: Command, state: State) -> str:
 def _setting_line(command: Command, name: str, text: str, rows: list[Action], state: State, names: Names) -> Line:
     """Return the line of one of the command's `values`."""
     item = state.get(command.subject)
-    if extra := EXTRA_FIELDS.get(type(command), {}).get(name):
+    if extra := _field_words(command, name):
         before = extra.text(getattr(item, name), names) if item else ""
         return str(extra.label), change_text(before, extra.text(text, names))
     if isinstance(command, commands.SetCluster) and name not in BALANCER.values():
@@ -118,12 +125,12 @@ def _answer_text(
 def _actions(command: Command, state: State) -> list[Action]:
     """Return the actions that make such commands, the most likely one first."""
     own = action_of(command, state)
-    rows = (row for row in registry.ACTIONS.values() if row.command is type(command))
+    rows = registry.actions_sending(command.name)
     return sorted(rows, key=lambda row: (row is not own, not row.applies(state, command.subject)))
 
 
 def _question(command: Command, field: str, rows: list[Action]) -> tuple[Action, Question]:
     """Return the question for a field. A setting that no dialog has is shown as text, by its name."""
-    wanted = (OTHER_NAMES.get((type(command), field)), field, QUESTIONS_OF.get(field))
+    wanted = (field, registry.row_of(command).asked_as.get(field))
     asked = ((row, question) for row in rows for question in row.questions if question.name in wanted)
     return next(asked, (rows[0], Question(field, AnswerKind.TEXT)))

@@ -9,7 +9,8 @@ from typing import Any
 
 from django.http import QueryDict
 
-from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Question
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import LISTS, AnswerKind, Question
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.current_values import KNOWN, current, value_text

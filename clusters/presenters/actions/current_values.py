@@ -10,7 +10,8 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions.cluster_properties import PREFIX
-from clusters.domain.actions.definition import Action, AnswerKind, Question
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.editing import disk_changes, new_roles, share_changes
 from clusters.domain.items import ClusterInfo, Disk, GroupSet, Resource, Role, Witness
@@ -24,7 +25,7 @@ from clusters.domain.values.scores import INFINITY
 from clusters.domain.values.tables import Table
 from clusters.domain.versions.properties import can_be_set, has_effect
 from clusters.presenters.words import values
-from clusters.presenters.words.actions import choice_label
+from clusters.presenters.words.questions import choice_label
 from clusters.presenters.words.references import field_with_names
 
 Read = Callable[[State, Key], Any]

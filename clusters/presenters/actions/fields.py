@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import Action, AnswerKind, Question
+from clusters.domain.actions.definition import Action
 from clusters.domain.actions.nodes import OTHER_MACHINES
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.keys import Key
@@ -18,7 +19,7 @@ from clusters.domain.versions.features import known_priorities, not_in_version
 from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.words import values
-from clusters.presenters.words.actions import CHOICES, QUESTIONS, choice_label, question_label
+from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
 
 

@@ -7,8 +7,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, AnswerKind
+from clusters.domain.actions.definition import Action
 from clusters.domain.actions.permits import Rights
+from clusters.domain.actions.questions import AnswerKind
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State

@@ -29,10 +29,10 @@ from clusters.presenters.actions.links import (
 )
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.current_state import state_of
-from clusters.presenters.words.actions import action_label
+from clusters.presenters.words.actions import action_hint, action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
-from clusters.presenters.words.submenus import HINTS, SUBMENUS
+from clusters.presenters.words.submenus import SUBMENUS
 
 MAX_NAMED = 2
 """Actions that the line of a submenu names."""
@@ -215,7 +215,7 @@ def _in_groups(lines: Iterable[Line]) -> tuple[MenuGroup, ...]:
 
 def _with_hint(line: Line) -> Line:
     """Return the line with what the action does. The number of objects that accept it is more important."""
-    hint = line.item.hint or str(HINTS.get(line.item.name, ""))
+    hint = line.item.hint or action_hint(line.item.name)
     return replace(line, item=replace(line.item, hint=hint))
 
 

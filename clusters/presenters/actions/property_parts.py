@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from django.http import QueryDict
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import LISTS, Action, Question
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import LISTS, Question
 from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.editing.dependencies import main_resources
 from clusters.domain.keys import Key

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.command_risks import immediate_effects, immediate_risk
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.commands import Command
 from clusters.domain.editing.weakening import WEAKER
@@ -42,8 +42,9 @@ class RaisedRisk:
 
 def of_commands(commands: Sequence[Command], state: State) -> RaisedRisk:
     """Return what the commands do in this state. A setting that only acts later says so beside its field."""
-    if effects := immediate_effects(commands, state):
-        return RaisedRisk(max(immediate_risk(command, state) for command in commands), effects)
+    assessed = Assessment(commands, state)
+    if effects := assessed.immediate_effects:
+        return RaisedRisk(assessed.immediate_risk, effects)
     return RaisedRisk()
 
 

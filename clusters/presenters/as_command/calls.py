@@ -9,8 +9,9 @@ from django.http import QueryDict
 from clusters.domain.actions import registry
 from clusters.domain.actions.changes import change
 from clusters.domain.actions.cluster_properties import PREFIX
-from clusters.domain.actions.definition import Action, AnswerKind, Question
+from clusters.domain.actions.definition import Action
 from clusters.domain.actions.json_answers import Value, to_json
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.presenters.actions.property_parts import PropertyPart, changed_answers

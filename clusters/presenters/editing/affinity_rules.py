@@ -18,8 +18,8 @@ from clusters.domain.limits import Refusals
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.words.actions import choice_label
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import choice_label
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 

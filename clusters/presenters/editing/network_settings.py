@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER, Command, SetMigrationNetworks, SetNetwork
 from clusters.domain.editing.networks import automatic_metrics, migration_mb_s, refusal
@@ -18,9 +18,9 @@ from clusters.models import Cluster
 from clusters.presenters.actions.links import PAGES, refusal_text
 from clusters.presenters.words import states, values
 from clusters.presenters.words.action_texts import ChoiceText
-from clusters.presenters.words.actions import CHOICES
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import CHOICES
 from clusters.presenters.words.sentences import sentence
 
 AUTOMATIC = "0"
@@ -122,7 +122,7 @@ def summarize(state: State, network: Network, seen: NetworkValues, entered: Netw
     wanted = commands(network, seen, entered)
     names = names_of(state)
     refused = next(filter(None, (refusal(state, command) for command in wanted)), None)
-    effects = () if refused else (sentence(effect, names) for effect in content_effects(wanted, state))
+    effects = () if refused else (sentence(effect, names) for effect in Assessment(wanted, state).content_effects)
     return Summary(changes, (*effects, *_slow_networks(state, entered.migration)), sentence(refused, names))
 
 

@@ -12,8 +12,8 @@ from clusters.domain.states import RoleType
 from clusters.domain.versions.features import known_priorities
 from clusters.presenters.pages.dependency_report import Picture, present_picture
 from clusters.presenters.words import values
-from clusters.presenters.words.actions import choice_label
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import choice_label
 from clusters.presenters.words.sentences import sentence
 
 RUNS_FIELDS = {

@@ -5,7 +5,7 @@ from contextlib import suppress
 from hashlib import sha256
 
 from clusters.domain import codec
-from clusters.domain.actions.command_risks import content_effects, effects_of, immediate_risk, risk_of
+from clusters.domain.actions.command_risks import Assessment, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import Command
 from clusters.domain.state import State
@@ -32,7 +32,7 @@ def undo_needs_dialog(commands: Sequence[Command], state: State) -> bool:
 
 def repetition_needs_dialog(commands: Sequence[Command], state: State) -> bool:
     """Return whether there are effects that may be new. The usual ones were confirmed with the first request."""
-    return bool(content_effects(commands, state))
+    return bool(Assessment(commands, state).content_effects)
 
 
 def follow_up_dialog(
@@ -41,8 +41,8 @@ def follow_up_dialog(
     """Return the dialog with the effects and the confirmation that the dialogs of these commands have."""
     keys = list(dict.fromkeys(command.subject for command in commands))
     names = names_of(state)
-    risk = max(Risk.INTERRUPTS, *(immediate_risk(command, state) for command in commands))
-    effects = effects_of(commands, state)
+    assessed = Assessment(commands, state)
+    risk, effects = max(Risk.INTERRUPTS, assessed.immediate_risk), assessed.effects
     objects = [name_of(state, key) for key in keys]
     title = f"{button}: {operation_label(operation.action, operation.command)}"
     return Dialog(

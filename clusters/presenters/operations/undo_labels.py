@@ -24,7 +24,7 @@ def undo_label(newest: Operation, together: Sequence[Operation], state: State) -
         if len(subjects) == 1
         else counts.of_kind(newest.subject_kind, len(subjects))
     )
-    if any(operation.action not in claims.SETTINGS for operation in together):
+    if not all(claims.is_setting(operation.action) for operation in together):
         action = operation_label(newest.action, newest.command)
         return _("Undo: %(action)s, %(subject)s") % {"action": action, "subject": what}
     keys = list({_role_or_same(state, key) for key in subjects})

@@ -23,7 +23,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.pages.starting_nodes import starting_nodes
 from clusters.presenters.words import counts, events, states
-from clusters.presenters.words.actions import ACTIONS, action_label
+from clusters.presenters.words.actions import action_hint, action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
 
@@ -155,7 +155,7 @@ def possible_faults(cluster: Cluster, kind: str, identity: str, rights: Rights) 
         if not entry.action.name.startswith(("break-", "change-outside")):
             continue
         item = menu_item(entry, [key], cluster.slug, names)
-        hint = str(ACTIONS[item.name].hint) if item.name in ACTIONS else ""
+        hint = action_hint(item.name)
         # The page tells readers once, above all actions, that they cannot use them.
         text = hint if operator_refusal(rights) else item.reason or hint
         actions.append(FaultAction(f"{item.dom_id}-{kind}", item.label, text, item.icon, item.href, item.reason))

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.command_risks import later_effects
+from clusters.domain.actions.command_risks import Assessment
 from clusters.presenters.properties.edits import Edit
 from clusters.presenters.properties.sections import Section, Setting
 from clusters.presenters.words.names import names_of
@@ -49,7 +49,7 @@ def pending_changes(edit: Edit, sections: Sequence[Section]) -> PendingChanges:
     errors = (_labeled(labels.get(name, ""), error) for name, error in edit.errors.items())
     refusal, fit = edit.own.outlook() if edit.own else ("", "")
     refusals = (sentence(reason, names) for reason in dict.fromkeys(edit.refusals.values()))
-    effects = (*edit.raised_risk.effects, *later_effects(edit.possible, edit.state))
+    effects = (*edit.raised_risk.effects, *Assessment(edit.possible, edit.state).later_effects)
     return PendingChanges(
         changes=tuple(map(_change, together.values())),
         problems=tuple(filter(None, (*errors, refusal, *refusals))),

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import LISTS, AnswerKind, Question
+from clusters.domain.actions.questions import LISTS, AnswerKind, Question
 from clusters.domain.state import State
 from clusters.domain.text.amounts import is_between
 from clusters.presenters.actions.cluster_settings import label_and_hint

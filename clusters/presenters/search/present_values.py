@@ -12,8 +12,8 @@ from clusters.domain.state import State
 from clusters.presenters.actions.current_values import KNOWN, current, is_read, value_text
 from clusters.presenters.lists.quorum import quorum_words
 from clusters.presenters.words import values
-from clusters.presenters.words.actions import question_label
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import question_label
 
 
 def _quorum(state: State) -> str:

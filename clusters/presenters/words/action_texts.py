@@ -1,10 +1,33 @@
 """The classes for the texts of actions, their questions and choices."""
 
-from dataclasses import KW_ONLY, dataclass
+from collections.abc import Callable, Mapping
+from dataclasses import KW_ONLY, dataclass, field
+from typing import Any
 
 from django.utils.functional import Promise
 
+from clusters.domain.commands import setting_text
 from clusters.domain.messages import Message
+
+
+def as_text(value: object, names: Mapping[str, str]) -> str:
+    return setting_text(value)
+
+
+@dataclass(frozen=True, slots=True)
+class FieldWords:
+    """The label of a field, and the function that shows its value."""
+
+    label: Promise
+    text: Callable[[Any, Mapping[str, str]], str] = as_text
+
+
+@dataclass(frozen=True, slots=True)
+class OperationText:
+    """The name of a command in the list of operations, and words for its fields that no question asks for."""
+
+    label: Promise
+    fields: Mapping[str, FieldWords] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,9 +37,13 @@ class ActionText:
     label: Promise  # in menus
     verb: Promise | None = None  # with the object, as title of the dialog and on its button
     _: KW_ONLY
-    hint: Promise | str = ""  # what follows, in the break panel
+    # For the schema and the help of the clients, which are in English: one line for lists, then the effects. A message
+    # is a sentence of the action's dialog.
+    description: tuple[str | Message, ...]
+    hint: Promise | str = ""  # what follows, in its submenu or the break panel
     button: Promise | None = None  # on the button of the dialog, if `verb` is too long for it
     keep: Promise | str = ""  # on the button that changes nothing, if "Cancel" could mean the action itself
+    operation: OperationText | None = None  # if `label` is not enough; only for the first action of a command
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +53,7 @@ class QuestionText:
     label: Promise
     default: str = ""  # what the field contains at first
     none: Promise | str = ""  # below the field: what it means to select no node, or what to enter
+    description: str = ""  # for the schema, if the label is clear only in the dialog
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,9 +2,10 @@
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.actions.definition import Action, AnswerKind, Question, Unanswered
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import AnswerKind, Question, Unanswered
 from clusters.domain.commands.role_settings import MAX_INT
-from clusters.presenters.words.actions import question_label
+from clusters.presenters.words.questions import question_label
 from clusters.presenters.words.sentences import sentence
 
 EXAMPLES = {"mb": "8192, 8 GB", "s": "90, 90 s, 5 min", "ms": "5000, 5 s", "h": "6, 6 h"}

@@ -17,7 +17,7 @@ from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic
 from clusters.domain.values.file_shares import FileShare
 from clusters.domain.values.tables import Table
-from clusters.presenters.words import actions, values
+from clusters.presenters.words import questions, values
 from clusters.presenters.words.fields import FIELDS, VALUES, field_word, value_word
 from clusters.presenters.words.references import REFERENCES
 
@@ -135,8 +135,8 @@ class Wording:
 def _label(field: str) -> str:
     if field.startswith(PROPERTY):
         name = field.removeprefix(PROPERTY)
-        return actions.question_label(QUESTIONS[name]) if name in QUESTIONS else name
-    return capfirst(str(LABELS.get(field) or FIELDS.get(field) or actions.question_label(field))) or ""
+        return questions.question_label(QUESTIONS[name]) if name in QUESTIONS else name
+    return capfirst(str(LABELS.get(field) or FIELDS.get(field) or questions.question_label(field))) or ""
 
 
 def _single(kind: str, field: str, value: Any) -> str:
@@ -145,7 +145,7 @@ def _single(kind: str, field: str, value: Any) -> str:
     if field == "speed_mbit":
         return values.speed(value) if value else _("unknown")
     if field in CHOICES:
-        return actions.choice_label(field, str(value))
+        return questions.choice_label(field, str(value))
     if isinstance(value, bool) or (kind, field) in VALUES:
         return value_word(kind, field, field_text(value))
     return str(value)

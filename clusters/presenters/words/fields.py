@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.values.tables import Table
-from clusters.presenters.words import actions, replication, states, values
+from clusters.presenters.words import actions, questions, replication, states, values
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 
 if TYPE_CHECKING:
@@ -243,9 +243,9 @@ VALUES: Table[tuple[str, str], Format] = Table(
         ("role", "replication_health"): text_from(replication.HEALTH),
         ("resource", "type"): text_from(values.RESOURCE_TYPES),
         ("role", "role_type"): text_from(values.ROLE_TYPES),
-        ("role", "resource_type"): lambda value: actions.choice_label("resource_type", str(value)),
+        ("role", "resource_type"): lambda value: questions.choice_label("resource_type", str(value)),
         ("resource", "state"): state_from(states.RESOURCE),
-        ("resource", "restart_action"): lambda value: actions.choice_label("restart_action", str(value)),
+        ("resource", "restart_action"): lambda value: questions.choice_label("restart_action", str(value)),
         ("set", "trigger"): text_from(values.TRIGGERS),
         ("fault", "type"): lambda value: actions.action_label(f"break-{value}").removeprefix("break-"),
     }

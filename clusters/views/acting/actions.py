@@ -15,8 +15,9 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from clusters.access import signin
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import LISTS, Action, AnswerKind, Risk
+from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.node_stops import requested_together
+from clusters.domain.actions.questions import LISTS, AnswerKind
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING

@@ -7,8 +7,8 @@ from clusters.domain import codec
 from clusters.domain.actions.permits import Limit, LimitKind
 from clusters.domain.requests.rights import requests
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
-from clusters.domain.requests.rights.releases import PRESENT, Release
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.values.releases import PRESENT, Release
 from clusters.models import ApiToken, ApprovalRule, Grant, LimitedPermission, Operation
 from clusters.presenters.current_state import state_of
 from tests.clusters.pages.limits.people import browser_of

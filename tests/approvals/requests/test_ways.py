@@ -13,7 +13,8 @@ from clustermgr.maintenance.services import patching
 from clusters.domain import protections
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import risk_of
-from clusters.domain.actions.definition import AnswerKind, Risk
+from clusters.domain.actions.definition import Risk
+from clusters.domain.actions.questions import AnswerKind
 from clusters.domain.commands import CLUSTER, SetRole, StopRole
 from clusters.domain.keys import Key
 from clusters.models import Approval, Claim, Cluster, Operation

@@ -12,8 +12,8 @@ from clustermgr.alerts.models import AlertMessage
 from clustermgr.approvals.services.details import settings_of
 from clustermgr.approvals.words.titles import title_of
 from clusters.domain import codec, commands
-from clusters.domain.actions.command_risks import effects_of
-from clusters.domain.actions.definition import AnswerKind
+from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.actions.questions import AnswerKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.commands import CLUSTER
@@ -21,8 +21,8 @@ from clusters.domain.items import GroupSet, Role
 from clusters.domain.states import RoleType
 from clusters.models import Approval
 from clusters.presenters.current_state import state_of
-from clusters.presenters.words.actions import QUESTIONS
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.questions import QUESTIONS
 from clusters.presenters.words.sentences import sentence
 from tests.approvals.requests.conftest import PAGE, receiver, with_hardware
 from tests.support.api_client import ApiClient
@@ -120,7 +120,7 @@ def from_actions(state):
 
 def words_of(command, state):
     request = Approval(topic="commands", names=["X"], content={"commands": [codec.encode(command)]})
-    effects = (sentence(effect, names_of(state)) for effect in effects_of([command], state))
+    effects = (sentence(effect, names_of(state)) for effect in Assessment([command], state).effects)
     return [title_of(request), *settings_of([command], state), *effects]
 
 

@@ -9,7 +9,7 @@ from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario import runner
 from clustermgr.backends.simulator.scenario.language import parse
-from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import (
     InjectFault,
@@ -61,7 +61,7 @@ def task_after(engine, minutes):
 @pytest.mark.parametrize("command", WAITING, ids=repr)
 def test_the_wait_names_the_machine_survives_a_restart_and_has_a_limit(engine, command):
     back_up(engine, 600)
-    assert say("will-wait-for-backup", names="web", hours=2) in effects_of([command], engine.state())
+    assert say("will-wait-for-backup", names="web", hours=2) in Assessment([command], engine.state()).effects
     engine.submit("task", command)
     assert task_after(engine, 10).message == say("waits-for-backup", names="web")
     restored = checkpoint.restore(checkpoint.save(engine), VIRTUAL_MACHINES)
@@ -102,7 +102,7 @@ def test_only_a_drain_is_safe_during_a_backup(engine):
 def test_a_presumed_backup_keeps_the_balancer_away_but_not_a_person(engine):
     engine.submit("backup", InjectFault(Fault(FaultType.BACKUP_LEFTOVER, "web", (("hours", "1"),))))
     assert not movable(ActionContext(engine.state()))(engine.facts.role("web"))
-    assert say("backup-can-fail", names="web") in effects_of([LiveMigrate("web")], engine.state())
+    assert say("backup-can-fail", names="web") in Assessment([LiveMigrate("web")], engine.state()).effects
     engine.submit("task", LiveMigrate("web"))
     assert task_after(engine, 1).phase is Phase.SUCCEEDED
 
@@ -126,7 +126,9 @@ def test_the_backup_in_a_copy_ends(engine):
 def test_only_the_offline_action_turns_off_a_locked_guest(engine):
     engine.submit("task", SetOfflineAction("web", OfflineAction.SHUT_DOWN))
     commands = MoveRole("web"), StopRole("web"), ShutDownMachine("web"), LiveMigrate("web"), MoveRole("a")
-    assert [command for command in commands if LOCKED_GUEST in effects_of([command], engine.state())] == [*commands[:2]]
+    assert [command for command in commands if LOCKED_GUEST in Assessment([command], engine.state()).effects] == [
+        *commands[:2]
+    ]
 
 
 @pytest.mark.parametrize("is_new", [True, False])

@@ -10,7 +10,7 @@ from clustermgr.backends.simulator.backend import Simulator
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, files
 from clusters.domain.actions import registry
-from clusters.domain.actions.command_risks import effects_of
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.node_stops import requested_together
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.items import Disk
@@ -165,7 +165,7 @@ def test_a_node_that_waits_for_its_turn_can_be_kept():
 )
 def test_a_request_for_several_nodes_announces_that_it_stops_all_roles(cluster, stops, kind):
     state = script_of(cluster=cluster).cluster.state()
-    effects = effects_of(requested_together(state, [kind("N1"), kind("N2")]), state)
+    effects = Assessment(requested_together(state, [kind("N1"), kind("N2")]), state).effects
     assert (say("cluster-stops-with-nodes") in effects) == stops
 
 
@@ -220,6 +220,6 @@ def test_a_disk_that_another_machine_has_is_not_moved():
 def test_all_nodes_of_a_pool_leave_after_a_warning():
     engine = script_of(cluster=POOL).cluster
     commands = requested_together(engine.state(), [ShutDownNode(node.id) for node in engine.facts.nodes()])
-    assert say("pool-stops-before-last-node") in effects_of(commands, engine.state())
+    assert say("pool-stops-before-last-node") in Assessment(commands, engine.state()).effects
     _engine, tasks = at_once(engine, commands)
     assert [task.phase for task in tasks] == [Phase.SUCCEEDED] * 4

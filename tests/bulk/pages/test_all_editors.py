@@ -8,7 +8,7 @@ from django.db import transaction
 from clustermgr.bulk.domain.shared_settings import SHARED, is_same
 from clustermgr.bulk.presenters.settings_sheet import columns
 from clustermgr.bulk.worker import BulkWorker
-from clusters.domain.actions.side_effects import FIELDS
+from clusters.domain.actions.registry import row_of
 from clusters.domain.commands.role_settings import OF_THE_ROLE
 from clusters.domain.events.narration import RECORDED_FIELDS
 from clusters.domain.times.comparison.fields import COMPARED
@@ -149,7 +149,7 @@ def test_no_editor_and_no_history_lacks_a_setting(row):
     name = row.name
     assert name in RECORDED_FIELDS["vm"]
     assert name in COMPARED["vm"]
-    assert name in FIELDS[SetMachine]
+    assert name in row_of(SetMachine).side_effects
     assert BY_NAME[name].field in dialog.FIELDS
     assert name in MachineSettings.__annotations__
     assert name in ChangedSettings.model_fields or name == "firmware"  # fixed when the machine is created

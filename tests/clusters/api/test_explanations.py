@@ -8,14 +8,12 @@ from clustermgr.server.api.problem_types import explain_problem
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.text.similar_names import similar_names
 from clusters.operations.services import add_cluster
-from clusters.presenters.words.action_descriptions import DESCRIPTIONS
 from clusters.presenters.words.sentences import CATALOGUE
 from tests.clusters.api.ansible_actions import FRAGMENT, fragment_text
 from tests.support.api_client import ApiClient, schema
 
 
 def test_each_action_has_a_description_of_its_own():
-    assert set(DESCRIPTIONS) == set(ACTIONS)
     actions = [methods["post"] for path, methods in schema()["paths"].items() if "/actions/" in path]
     assert len({action["summary"] for action in actions}) == len(ACTIONS)
     assert not [action["summary"] for action in actions if "…" in action["description"]]

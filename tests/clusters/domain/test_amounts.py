@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clusters.domain.actions.definition import AnswerKind, Question
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.text.amounts import UNITS, amount
 
 

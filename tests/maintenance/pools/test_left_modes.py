@@ -6,7 +6,7 @@ from clustermgr.maintenance.domain.patching.run import RESTORED, hold
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching
 from clusters.domain import codec
-from clusters.domain.actions.nodes import restart_effects
+from clusters.domain.actions.node_effects import restart_effects
 from clusters.domain.commands import PauseNode, ResumeNode
 from clusters.domain.keys import Key
 from clusters.domain.pools.settling import settling

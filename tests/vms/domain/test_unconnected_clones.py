@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.actions.command_risks import content_effects, risk_for_tokens, risk_of
+from clusters.domain.actions.command_risks import Assessment, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import BringOnline, StartRole
 from clusters.domain.items import Resource
@@ -35,7 +35,7 @@ def console():
 
 
 def warnings(console, command):
-    return [effect.code for effect in content_effects([command], console.state)]
+    return [effect.code for effect in Assessment([command], console.state).content_effects]
 
 
 @pytest.mark.parametrize("power", [Power.OFF, Power.RUNNING])
@@ -44,7 +44,7 @@ def test_connecting_interrupts_and_needs_no_further_scope(console, command, powe
     console.see([replace(TWIN, power=power)], cloning(Status.SUCCEEDED))
     assert warnings(console, command) == ["clone-first-connected"]
     assert risk_of(command, console.state) is Risk.INTERRUPTS
-    assert risk_for_tokens(command, console.state) is Risk.REVERSIBLE
+    assert Assessment([command], console.state).risk_for_tokens is Risk.REVERSIBLE
 
 
 @pytest.mark.parametrize("command", [*STARTS, SetMachine("twin", (("cpus", "2"),), switches=(("a", ""),))])

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.actions import admission, goals
-from clusters.domain.actions.command_risks import refusals_together
+from clusters.domain.actions import admission
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.registry import row_of
 from clusters.domain.commands import BringOnline, MoveRole, StartRole
 from clusters.domain.items import Disk, Resource
 from clusters.domain.protections import Protection
@@ -48,7 +49,9 @@ def test_the_state_decides_which_commands_are_accepted(role, possible):
 
 def test_an_unread_test_is_not_a_stopped_one():
     roles = side(), side(interval_s=None), side(state="unknown"), side(test=TEST)
-    reached = [goals.is_reached(having(role), commands.StopTestFailover("web")) for role in roles]
+    reached = [
+        row_of(commands.StopTestFailover).is_reached(having(role), commands.StopTestFailover("web")) for role in roles
+    ]
     assert reached == [True, False, False, False]
 
 
@@ -59,7 +62,7 @@ def test_test_machines_must_fit_alone_and_together():
     large = replace(OFF, memory_mb=40_000)
     state = having(side(), large, replace(side(), id="db"), replace(large, id="db", role="db"))
     assert [refused(test, state) for test in tests] == ["", ""]
-    assert [reason.code for reason in refusals_together(tests, state)] == ["test-does-not-fit"]
+    assert [reason.code for reason in Assessment(tests, state).refusals_together()] == ["test-does-not-fit"]
 
 
 @pytest.mark.parametrize(

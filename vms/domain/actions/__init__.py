@@ -7,6 +7,3 @@ ACTIONS = (
     *replication.ACTIONS,
     *cloning.ACTIONS,
 )  # fmt: skip
-
-SUPERSEDED = {"turn-off-vm": frozenset({"shut-down-vm", "save-vm", "stop-role"})}
-"""Turning off a machine ends these operations, so that a guest that does not respond can still be turned off."""

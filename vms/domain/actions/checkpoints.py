@@ -3,18 +3,23 @@
 from collections.abc import Mapping
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first
+from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.times.comparison.fields import Topic
+from clusters.domain.values.releases import Release
+from vms.domain import comparison
 from vms.domain import conditions as vm
-from vms.domain.actions import checkpoint_rules
+from vms.domain.actions import checkpoint_rules, machine_losses
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.windows.disks_on_shares import share_warnings
 
 WHICH = Question("checkpoint", AnswerKind.TEXT)
+HARDWARE = tuple(field for field, topic in comparison.FIELDS.items() if topic is Topic.HARDWARE)
 HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints)
 
 
@@ -29,8 +34,15 @@ ACTIONS = (
         group=Group.MORE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="history",
-        command=CreateCheckpoint,
+        sends=CommandRow(
+            CreateCheckpoint,
+            side_effects=covered("role label memory"),
+            deletes=None,
+            also_changes={"checkpoints": (), "disks": ()},
+        ),
         make=create,
         check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup),
         effects=lambda state, key: (say("checkpoint-takes-space"),),
@@ -47,8 +59,17 @@ ACTIONS = (
         group=Group.MORE,
         place=40,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="arrow-back-up",
-        command=ApplyCheckpoint,
+        sends=CommandRow(
+            ApplyCheckpoint,
+            side_effects=covered(
+                "role", checkpoint=machine_losses.checkpoint_needed, keep_as=machine_losses.present_state_lost
+            ),
+            deletes=None,
+            also_changes=dict.fromkeys(HARDWARE, ()),
+        ),
         refuses=checkpoint_rules.refusal,
         make=lambda key, answers: ApplyCheckpoint(key.id, answers["checkpoint"], answers.get("keep_as", "").strip()),
         check=HAS_CHECKPOINTS,
@@ -63,8 +84,15 @@ ACTIONS = (
         group=Group.MORE,
         place=50,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="file-text",
-        command=RenameCheckpoint,
+        sends=CommandRow(
+            RenameCheckpoint,
+            side_effects=covered("role checkpoint label"),
+            deletes=None,
+            also_changes={"checkpoints": (), "disks": ()},
+        ),
         refuses=checkpoint_rules.refusal,
         make=lambda key, answers: RenameCheckpoint(key.id, answers["checkpoint"], answers["label"].strip()),
         check=HAS_CHECKPOINTS,
@@ -78,8 +106,17 @@ ACTIONS = (
         group=Group.MORE,
         place=60,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.IRREVERSIBLE,
+        since=Release.V1_2,
         icon="trash",
-        command=DeleteCheckpoint,
+        sends=CommandRow(
+            DeleteCheckpoint,
+            side_effects=covered(
+                "role", checkpoint=machine_losses.checkpoint_lost, with_later=machine_losses.checkpoint_lost
+            ),
+            deletes=None,
+            also_changes={"checkpoints": (), "disks": ()},
+        ),
         refuses=checkpoint_rules.refusal,
         make=lambda key, answers: DeleteCheckpoint(key.id, answers["checkpoint"], answers.get("with_later") == "on"),
         check=HAS_CHECKPOINTS,

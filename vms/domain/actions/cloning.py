@@ -7,13 +7,24 @@ may use it, and takes space and memory that belong to everybody.
 from collections.abc import Iterator, Mapping
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, Series, first
-from clusters.domain.actions.field_effects import CommandEffect
+from clusters.domain.actions.definition import (
+    Action,
+    CommandEffect,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    Series,
+    covered,
+    first,
+)
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import COPIES
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.cloning import plan, refusals, series, unconnected
 from vms.domain.commands import CloneMachine, ResumeMachine, SetMachine
@@ -83,8 +94,15 @@ ACTIONS = (
         group=Group.MOVE,
         place=90,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_3,
         icon="copy",
-        command=CloneMachine,
+        sends=CommandRow(
+            CloneMachine,
+            side_effects=covered("role machine volume node start", connect=address_used_twice),
+            deletes=None,
+            asked_as={"machine": "clone_name", "node": "owner"},
+        ),
         make=_command,
         check=first(
             when.has_quorum, when.role_not_moving, lambda context, key: refusals.against_original(context.state, key.id)

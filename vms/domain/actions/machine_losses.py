@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from contextlib import suppress
 
-from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.field_effects import CommandEffect
+from clusters.domain.actions.definition import CommandEffect, Risk
 from clusters.domain.actions.role_interruptions import may_run
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals

@@ -4,13 +4,27 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first
+from clusters.domain.actions.definition import (
+    ADDED,
+    REMOVED,
+    Action,
+    ActionContext,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    covered,
+    first,
+)
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import ADD, REMOVE
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.protections import role_with_disks
 from clusters.domain.state import State
-from vms.domain import admission
+from clusters.domain.values.releases import Release
+from vms.domain import admission, protections
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import (
     CLUSTER,
@@ -59,8 +73,18 @@ ACTIONS = (
         group=Group.POWER,
         place=5,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="device-desktop",
-        command=CreateMachine,
+        sends=CommandRow(
+            CreateMachine,
+            side_effects=covered(
+                "machine memory_mb cpus source image size_mb volume switch node offline_action priority start "
+                "memory_min_mb memory_max_mb firmware dvd user ssh_key password_hash system windows",
+            ),
+            deletes=None,
+            also_changes={ADDED: ()},
+        ),
         make=create,
         check=when.has_quorum,
         effects=lambda state, key: (say("machine-is-created"),),
@@ -78,8 +102,15 @@ ACTIONS = (
         group=Group.DANGER,
         place=50,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="trash",
-        command=DiscardMachine,
+        sends=CommandRow(
+            DiscardMachine,
+            side_effects=covered("machine volume"),
+            deletes=protections.discarded,
+            also_changes={REMOVED: ()},
+        ),
         make=lambda key, answers: DiscardMachine(answers["machine"].strip()),
         check=when.has_quorum,
         effects=lambda state, key: (say("leftovers-are-deleted"),),
@@ -93,8 +124,10 @@ ACTIONS = (
         group=Group.POWER,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="plus",
-        command=AddMachine,
+        sends=CommandRow(AddMachine, side_effects=covered("config"), deletes=None),
         make=lambda key, answers: AddMachine(answers["config"].strip()),
         check=first(when.has_quorum, vm.any_outside_cluster),
         effects=addition_effects,
@@ -108,8 +141,10 @@ ACTIONS = (
         group=Group.DANGER,
         place=45,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_3,
         icon="trash",
-        command=RemoveAnswerFile,
+        sends=CommandRow(RemoveAnswerFile, side_effects=covered("role"), deletes=None, also_changes={"dvd": ()}),
         make=lambda key, answers: RemoveAnswerFile(key.id),
         check=first(when.has_quorum, when.role_not_moving, vm.no_backup, _not_saved),
         effects=lambda state, key: (say("answer-file-is-deleted"),),
@@ -122,8 +157,15 @@ ACTIONS = (
         group=Group.DANGER,
         place=50,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.IRREVERSIBLE,
+        since=Release.V1_2,
         icon="unlink",
-        command=RemoveMachine,
+        sends=CommandRow(
+            RemoveMachine,
+            side_effects=covered("role"),
+            deletes=lambda state, command: role_with_disks(state, command.role),
+            also_changes={REMOVED: ()},
+        ),
         make=lambda key, answers: RemoveMachine(key.id),
         check=when.has_quorum,
         effects=removal_effects,
@@ -136,8 +178,12 @@ ACTIONS = (
         group=Group.DANGER,
         place=60,
         risk=Risk.DESTROYS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="trash",
-        command=DeleteMachine,
+        sends=CommandRow(
+            DeleteMachine, side_effects=covered("role"), deletes=protections.deleted, also_changes={REMOVED: ()}
+        ),
         make=lambda key, answers: DeleteMachine(key.id),
         check=first(when.has_quorum, when.role_not_moving, vm.stopped, vm.no_backup),
         effects=deletion_effects,

@@ -4,15 +4,21 @@ from collections.abc import Sequence
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first
+from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.goals import is_on_target, of_object
+from clusters.domain.actions.questions import AnswerKind, Question
+from clusters.domain.actions.roles import MOVE_ROLE
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.commands import Command, MoveRole
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.migration_networks import migration_refusal
 from clusters.domain.placement.migration_slots import refuses_excess
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 from vms.domain import conditions as vm
+from vms.domain.actions import machine_losses
 from vms.domain.actions.effects import VM, is_machine, live_migration_effects, offline_effects
 from vms.domain.commands import CancelMigration, LiveMigrate, QuickMigrate
 from vms.domain.items import Power, VirtualMachine
@@ -40,6 +46,17 @@ def one_at_a_time(state: State, keys: Sequence[Key]) -> Message:
     return say("select-one-machine") if len(running) > 1 and refuses_excess(state.cluster) else NOTHING
 
 
+LIVE_MIGRATE = CommandRow(
+    LiveMigrate,
+    side_effects=covered("target", role=machine_losses.dependents_moved),
+    deletes=None,
+    goal=of_object(Role, is_on_target),
+    moves_role=True,
+)
+QUICK_MIGRATE = CommandRow(
+    QuickMigrate, side_effects=covered("role target"), deletes=None, goal=of_object(Role, is_on_target), moves_role=True
+)
+
 ACTIONS = (
     # Without checks of quorum or owner: a migration can always be cancelled (D03, D04).
     Action(
@@ -48,8 +65,10 @@ ACTIONS = (
         group=Group.MORE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="x",
-        command=CancelMigration,
+        sends=CommandRow(CancelMigration, side_effects=covered("role"), deletes=None),
         make=lambda key, answers: CancelMigration(key.id),
         check=vm.migrating,
         effects=lambda state, key: (say("stays-where-it-runs"),),
@@ -62,8 +81,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="star",
-        command=LiveMigrate,
+        sends=LIVE_MIGRATE,
         make=lambda key, answers: LiveMigrate(key.id),
         check=LIVE_MIGRATABLE,
         effects=live_migration_effects,
@@ -79,8 +100,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=21,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="arrows-right-left",
-        command=LiveMigrate,
+        sends=LIVE_MIGRATE,
         make=lambda key, answers: LiveMigrate(key.id, answers["target"]),
         check=LIVE_MIGRATABLE,
         effects=live_migration_effects,
@@ -99,8 +122,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=30,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="star",
-        command=QuickMigrate,
+        sends=QUICK_MIGRATE,
         make=lambda key, answers: QuickMigrate(key.id),
         check=first(PLANNED, vm.can_quick_migrate, when.another_node_fits),
         effects=offline_effects(Occasion.QUICK_MIGRATION, *SAVED_AND_RESTORED),
@@ -114,8 +139,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=31,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="player-track-next",
-        command=QuickMigrate,
+        sends=QUICK_MIGRATE,
         make=lambda key, answers: QuickMigrate(key.id, answers["target"]),
         check=first(PLANNED, vm.can_quick_migrate, when.another_node_fits),
         effects=offline_effects(Occasion.QUICK_MIGRATION, *SAVED_AND_RESTORED),
@@ -131,8 +158,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=40,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="star",
-        command=MoveRole,
+        sends=MOVE_ROLE,
         make=lambda key, answers: MoveRole(key.id),
         check=first(PLANNED, when.another_node_fits),
         effects=offline_effects(Occasion.MOVE),
@@ -146,8 +175,10 @@ ACTIONS = (
         group=Group.MOVE,
         place=41,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="arrow-right",
-        command=MoveRole,
+        sends=MOVE_ROLE,
         make=lambda key, answers: MoveRole(key.id, answers["target"]),
         check=first(PLANNED, when.another_node_fits),
         effects=offline_effects(Occasion.MOVE),

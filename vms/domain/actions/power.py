@@ -2,17 +2,29 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, Group, Risk, first
+from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.goals import of_object
+from clusters.domain.actions.roles import STOP_ROLE
 from clusters.domain.actions.submenus import POWER
 from clusters.domain.commands import StopRole
 from clusters.domain.messages import say
+from clusters.domain.values.releases import Release
 from vms.domain import commands
 from vms.domain import conditions as vm
+from vms.domain.actions import cloning, goals
 from vms.domain.actions.effects import VM, is_machine, losses, offline_effects
-from vms.domain.items import OfflineAction
+from vms.domain.items import OfflineAction, Power, VirtualMachine
 from vms.domain.offline import Occasion
 
 IDLE = first(when.has_quorum, when.role_not_moving)
+
+SHUT_DOWN_MACHINE = CommandRow(
+    commands.ShutDownMachine,
+    side_effects=covered("role forced"),
+    deletes=None,
+    goal=goals.is_stopped(Power.OFF),
+    chooses_action=("forced",),
+)
 
 ACTIONS = (
     Action(
@@ -21,8 +33,12 @@ ACTIONS = (
         group=Group.POWER,
         place=30,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="device-floppy",
-        command=commands.SaveMachine,
+        sends=CommandRow(
+            commands.SaveMachine, side_effects=covered("role"), deletes=None, goal=goals.is_stopped(Power.SAVED)
+        ),
         make=lambda key, answers: commands.SaveMachine(key.id),
         check=first(when.has_quorum, when.role_not_moving, vm.allows_action(OfflineAction.SAVE)),
         effects=lambda state, key: losses(OfflineAction.SAVE),
@@ -36,8 +52,10 @@ ACTIONS = (
         group=Group.POWER,
         place=20,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.USE,
+        since=Release.V1_2,
         icon="power",
-        command=commands.ShutDownMachine,
+        sends=SHUT_DOWN_MACHINE,
         make=lambda key, answers: commands.ShutDownMachine(key.id),
         check=first(when.has_quorum, when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN)),
         effects=lambda state, key: losses(OfflineAction.SHUT_DOWN),
@@ -51,8 +69,10 @@ ACTIONS = (
         group=Group.DANGER,
         place=10,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="power",
-        command=commands.ShutDownMachine,
+        sends=SHUT_DOWN_MACHINE,
         make=lambda key, answers: commands.ShutDownMachine(key.id, forced=True),
         check=first(when.has_quorum, when.role_not_moving, vm.allows_action(OfflineAction.SHUT_DOWN_FORCED)),
         effects=lambda state, key: losses(OfflineAction.SHUT_DOWN_FORCED),
@@ -60,15 +80,23 @@ ACTIONS = (
         applies=is_machine,
         submenu=POWER,
     ),
-    # Also during a move: this is the last resort for a machine that does not respond.
+    # Also during a move or a shutdown: this is the last resort for a machine that does not respond.
     Action(
         name="turn-off",
         kinds=VM,
         group=Group.DANGER,
         place=30,
         risk=Risk.DESTROYS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="plug-connected-x",
-        command=commands.TurnOffMachine,
+        sends=CommandRow(
+            commands.TurnOffMachine,
+            side_effects=covered("role"),
+            deletes=None,
+            goal=goals.is_stopped(Power.OFF),
+            supersedes=(commands.ShutDownMachine, commands.SaveMachine, StopRole),
+        ),
         make=lambda key, answers: commands.TurnOffMachine(key.id),
         check=first(when.has_quorum, vm.allows_action(OfflineAction.TURN_OFF)),
         effects=lambda state, key: losses(OfflineAction.TURN_OFF),
@@ -82,8 +110,10 @@ ACTIONS = (
         group=Group.POWER,
         place=60,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="player-stop",
-        command=StopRole,
+        sends=STOP_ROLE,
         make=lambda key, answers: StopRole(key.id),
         check=first(when.has_quorum, when.role_not_offline),
         effects=offline_effects(Occasion.TAKEN_OFFLINE),
@@ -97,8 +127,15 @@ ACTIONS = (
         group=Group.POWER,
         place=40,
         risk=Risk.INTERRUPTS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="player-pause",
-        command=commands.PauseMachine,
+        sends=CommandRow(
+            commands.PauseMachine,
+            side_effects=covered("role"),
+            deletes=None,
+            goal=of_object(VirtualMachine, lambda machine, command: machine.power is Power.PAUSED),
+        ),
         make=lambda key, answers: commands.PauseMachine(key.id),
         check=first(IDLE, vm.running),
         effects=lambda state, key: (say("machine-stops-responding"),),
@@ -111,8 +148,15 @@ ACTIONS = (
         group=Group.POWER,
         place=50,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="player-play",
-        command=commands.ResumeMachine,
+        sends=CommandRow(
+            commands.ResumeMachine,
+            side_effects=covered(role=cloning.resumed_on_network),
+            deletes=None,
+            goal=of_object(VirtualMachine, lambda machine, command: machine.power is Power.RUNNING),
+        ),
         make=lambda key, answers: commands.ResumeMachine(key.id),
         check=first(IDLE, vm.paused),
         effects=lambda state, key: (say("machine-continues"),),
@@ -125,8 +169,10 @@ ACTIONS = (
         group=Group.DANGER,
         place=20,
         risk=Risk.DESTROYS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="rotate-clockwise",
-        command=commands.ResetMachine,
+        sends=CommandRow(commands.ResetMachine, side_effects=covered("role"), deletes=None),
         make=lambda key, answers: commands.ResetMachine(key.id),
         check=first(IDLE, vm.allows_action(OfflineAction.TURN_OFF)),
         effects=lambda state, key: (say("restarts-without-shutdown"), *losses(OfflineAction.TURN_OFF)),
@@ -139,8 +185,10 @@ ACTIONS = (
         group=Group.POWER,
         place=70,
         risk=Risk.DESTROYS,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="trash",
-        command=commands.DeleteSavedState,
+        sends=CommandRow(commands.DeleteSavedState, side_effects=covered("role"), deletes=None),
         make=lambda key, answers: commands.DeleteSavedState(key.id),
         check=first(IDLE, vm.saved),
         effects=lambda state, key: (say("deletes-saved-memory"),),

@@ -4,14 +4,17 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, first
+from clusters.domain.actions.definition import Action, ActionContext, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.goals import of_object
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import REPLICATION
-from clusters.domain.commands import OfRole
+from clusters.domain.commands import Command, OfRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from vms.domain import commands
+from clusters.domain.values.releases import Release
+from vms.domain import commands, protections
 from vms.domain.actions.effects import VM
 from vms.domain.replicas import failover_tests, rules
 
@@ -38,6 +41,10 @@ def _fit_together(state: State, keys: Sequence[Key]) -> Message:
     return failover_tests.against_start(context.capacity, *possible) if possible else NOTHING
 
 
+def _has_replication(role: Role, command: Command) -> bool:
+    return rules.is_reached(type(command), role)
+
+
 def _action(command: type[OfRole], place: int, icon: str, *effects: Message) -> Action:
     def check(context: ActionContext, key: Key) -> Message:
         role = context.state.find(Role, key.id)
@@ -50,7 +57,9 @@ def _action(command: type[OfRole], place: int, icon: str, *effects: Message) -> 
         place=place,
         risk=Risk.REVERSIBLE,
         icon=icon,
-        command=command,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_3,
+        sends=CommandRow(command, side_effects=covered("role"), deletes=None, goal=of_object(Role, _has_replication)),
         make=lambda key, answers: command(key.id),
         check=first(when.has_quorum, when.role_not_moving, check),
         effects=lambda state, key: effects,
@@ -72,6 +81,12 @@ ACTIONS = (
     replace(
         _action(commands.StopTestFailover, 150, "player-stop", say("test-machine-is-deleted")),
         risk=Risk.INTERRUPTS,
+        sends=CommandRow(
+            commands.StopTestFailover,
+            side_effects=covered("role result"),
+            deletes=protections.tested,
+            goal=of_object(Role, _has_replication),
+        ),
         make=lambda key, answers: commands.StopTestFailover(key.id, answers.get(RESULT.name, "not-checked")),
         questions=(RESULT,),
     ),

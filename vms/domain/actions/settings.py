@@ -1,17 +1,31 @@
 """The actions that change the settings of virtual machines."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
-from clusters.domain.actions.definition import Action, ActionContext, AnswerKind, Group, Question, Risk, always
+from clusters.domain.actions.definition import (
+    Action,
+    ActionContext,
+    CommandEffect,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    always,
+    covered,
+)
+from clusters.domain.actions.goals import of_object
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import PROPERTIES, REPORTS
 from clusters.domain.commands import Command, values_in
 from clusters.domain.commands.role_settings import against_values
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 from vms.domain import commands, settings
 from vms.domain import conditions as vm
+from vms.domain.actions import cloning, goals, machine_losses
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.replicas import guards
@@ -20,6 +34,8 @@ from vms.domain.setting_rows import MACHINE_SETTINGS, OFFLINE_ACTION
 SETTINGS = ("memory_mb", "cpus")
 MONITORING = ("monitor_heartbeat", "monitor_applications", "protected_network")
 TEXTS = ("notes", "tags")
+OF_DISKS = ("new_disks", "sizes_mb", "detached_disks")
+OF_ADAPTERS = ("new_adapters", "switches", "removed_adapters", "vlans", "macs")
 SIZES = tuple(
     Question(name, AnswerKind.NUMBER, optional=True, least=1, kind=MACHINE_SETTINGS[name].kind) for name in SETTINGS
 )
@@ -51,9 +67,41 @@ def values(answers: Mapping[str, str], names: tuple[str, ...]) -> tuple[tuple[st
     return tuple((name, answers[name]) for name in names if name in answers)
 
 
+def switch_changed(command: commands.SetMachine, state: State) -> Iterator[CommandEffect]:
+    yield from machine_losses.network_lost(command, state)
+    yield from cloning.first_connected(command, state)
+
+
 def set_offline_action(key: Key, answers: Mapping[str, str]) -> Command:
     return commands.SetOfflineAction(key.id, OfflineAction(int(answers["action"])))
 
+
+SET_MACHINE = CommandRow(
+    commands.SetMachine,
+    side_effects=covered(
+        "role new_disks sizes_mb integration_services monitored name cpus memory_min_mb memory_max_mb "
+        "dirty_mb_s monitor_heartbeat monitor_applications monitored_services protected_network guest_shutdown "
+        "firmware boot_order dvd notes tags priority start_action start_delay_s secure_boot processor_compatibility",
+        detached_disks=machine_losses.disks_detached,
+        memory_mb=machine_losses.memory_taken,
+        has_tpm=machine_losses.tpm_removed,
+        offline_action=machine_losses.turned_off_later,
+        stop_action=machine_losses.turned_off_with_host,
+        new_adapters=cloning.first_connected,
+        switches=switch_changed,
+        **dict.fromkeys(("removed_adapters", "vlans", "macs"), machine_losses.network_lost),
+    ),
+    deletes=lambda state, command: (command.subject,) if command.detached_disks else (),
+    goal=of_object(VirtualMachine, goals.has_settings),
+    is_setting=True,
+    merges=True,
+    also_changes={
+        "disks": OF_DISKS,
+        "adapters": OF_ADAPTERS,
+        "monitored_services": ("monitored",),
+        "pending": ("values", *OF_DISKS, *OF_ADAPTERS),
+    },
+)
 
 ACTIONS = (
     # The dialog "Settings" changes all settings, disks and adapters with one command.
@@ -63,11 +111,15 @@ ACTIONS = (
         group=Group.CHANGE,
         place=5,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
+        is_form=True,
         icon="settings",
-        command=commands.SetMachine,
+        sends=SET_MACHINE,
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, TEXTS)),
         questions=tuple(
-            Question(name, AnswerKind.TEXT, clears=True, kind=MACHINE_SETTINGS[name].kind) for name in TEXTS
+            Question(name, AnswerKind.TEXT, clears=True, kind=MACHINE_SETTINGS[name].kind, with_commas=name == "tags")
+            for name in TEXTS
         ),
         refuses=lambda state, command: guards.against_settings(state, command) or settings.refusal(state, command),
         in_console=lambda command: isinstance(command, commands.SetMachine) and command.changes_only_tags,
@@ -80,8 +132,16 @@ ACTIONS = (
         group=Group.CHANGE,
         place=50,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="settings",
-        command=commands.SetOfflineAction,
+        sends=CommandRow(
+            commands.SetOfflineAction,
+            side_effects=covered("role", action=machine_losses.turned_off_later),
+            deletes=None,
+            is_setting=True,
+            also_changes={"offline_action": ()},
+        ),
         make=set_offline_action,
         check=always,
         effects=lambda state, key: (say("offline-action-scope"),),
@@ -95,8 +155,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=60,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="cpu",
-        command=commands.SetMachine,
+        sends=SET_MACHINE,
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("no-refresh-needed"),),
@@ -110,8 +172,10 @@ ACTIONS = (
         group=Group.CHANGE,
         place=70,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="heartbeat",
-        command=commands.SetMachine,
+        sends=SET_MACHINE,
         make=lambda key, answers: commands.SetMachine(key.id, values(answers, MONITORING)),
         questions=(
             Question("monitor_heartbeat", AnswerKind.FLAG, optional=True),
@@ -127,8 +191,10 @@ ACTIONS = (
         group=Group.MORE,
         place=10,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="refresh",
-        command=commands.RefreshConfiguration,
+        sends=CommandRow(commands.RefreshConfiguration, side_effects=covered("role"), deletes=None),
         make=lambda key, answers: commands.RefreshConfiguration(key.id),
         check=may_have_drift,
         effects=refresh_effects,
@@ -141,8 +207,15 @@ ACTIONS = (
         group=Group.MORE,
         place=15,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="adjustments",
-        command=commands.RepairMachine,
+        sends=CommandRow(
+            commands.RepairMachine,
+            side_effects=covered("role"),
+            deletes=None,
+            also_changes={"disks": (), "adapters": (), "pending": ()},
+        ),
         make=lambda key, answers: commands.RepairMachine(key.id),
         check=vm.repairable,
         effects=repair_effects,
@@ -155,8 +228,10 @@ ACTIONS = (
         group=Group.MORE,
         place=20,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="stethoscope",
-        command=commands.ResetMonitored,
+        sends=CommandRow(commands.ResetMonitored, side_effects=covered("role"), deletes=None),
         make=lambda key, answers: commands.ResetMonitored(key.id),
         check=vm.critical,
         effects=lambda state, key: (say("critical-mark-removed"),),
@@ -169,8 +244,10 @@ ACTIONS = (
         group=Group.BREAK,
         place=200,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="external-link",
-        command=commands.ChangeOutside,
+        sends=CommandRow(commands.ChangeOutside, side_effects=covered("role values"), deletes=None),
         make=lambda key, answers: commands.ChangeOutside(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("changed-outside-cluster"),),

@@ -1,7 +1,18 @@
 """The actions that move the disks of virtual machines to another volume."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, AnswerKind, Group, Question, Risk, first, kinds
+from clusters.domain.actions.definition import (
+    Action,
+    CommandRow,
+    Group,
+    RightSet,
+    Risk,
+    covered,
+    first,
+    kinds,
+)
+from clusters.domain.actions.goals import of_object
+from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.storage import is_shared
 from clusters.domain.actions.submenus import MOVES
 from clusters.domain.keys import Key
@@ -9,10 +20,13 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
+from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
 from vms.domain import conditions as vm
+from vms.domain.actions import goals
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import EvacuateVolume, MoveStorage
+from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan, refusal
 from vms.domain.volumes import unread_machines
 from vms.domain.windows.disks_on_shares import share_warnings
@@ -42,8 +56,16 @@ ACTIONS = (
         group=Group.MOVE,
         place=50,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.MACHINES,
+        since=Release.V1_2,
         icon="database",
-        command=MoveStorage,
+        sends=CommandRow(
+            MoveStorage,
+            side_effects=covered("role volume disks"),
+            deletes=None,
+            goal=of_object(VirtualMachine, goals.is_on_volume),
+            also_changes={"disk": (), "disks": ()},
+        ),
         make=lambda key, answers: MoveStorage(key.id, answers["volume"]),
         check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.another_volume),
         effects=move_effects,
@@ -58,8 +80,12 @@ ACTIONS = (
         group=Group.MOVE,
         place=30,
         risk=Risk.REVERSIBLE,
+        right_set=RightSet.WHOLE_CLUSTER,
+        since=Release.V1_2,
         icon="database",
-        command=EvacuateVolume,
+        sends=CommandRow(
+            EvacuateVolume, side_effects=covered("disk target"), deletes=None, asked_as={"target": "volume"}
+        ),
         make=lambda key, answers: EvacuateVolume(key.id, answers.get("volume", "")),
         check=first(when.has_quorum, when.disk_shared, vm.volume_has_machines, vm.another_volume),
         effects=evacuation_effects,

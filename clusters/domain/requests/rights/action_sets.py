@@ -3,11 +3,10 @@
 from collections.abc import Iterable
 from enum import StrEnum
 
-from clusters.domain.actions.definition import Risk
+from clusters.domain.actions.definition import RightSet, Risk
 from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, Limit, LimitKind, Permit
 from clusters.domain.actions.registry import ACTIONS
-from clusters.domain.requests.rights.releases import PRESENT, Release, release_of
-from clusters.domain.values.tables import Members
+from clusters.domain.values.releases import PRESENT, Release
 
 
 class ActionSet(StrEnum):
@@ -19,29 +18,12 @@ class ActionSet(StrEnum):
     CHOSEN = "chosen"
 
 
-USE = frozenset({SCREEN, "start-role", "shut-down"})
-
-OF_MACHINES = Members({
-    SCREEN, "start-role", "set-priority", "set-preferred-owners", "set-failover", "set-anti-affinity", "unmanage",
-    "manage", "clean-up", "set-failures", "set-apart-always",
-})  # fmt: skip
-"""Actions that change only one machine, or whose further objects `requests` checks. `vms` adds its own.
-
-These are lists, so that a new action needs an operator of the whole cluster until it is added here.
-"""
-OF_RESOURCES = frozenset(
-    {"bring-online", "take-offline", "set-possible-owners", "set-policies", "set-resource-failures"}
-)
-OF_OTHER_ROLES = frozenset({"stop-role", "move-role", "move-role-best"})
-OF_NODES = frozenset({
-    "pause", "pause-drain", "resume", "resume-fail-back", "start-node", "stop-node", "shut-down-node", "restart-node",
-    "node-maintenance-on", "node-maintenance-off", "start-storage-maintenance", "end-storage-maintenance",
-})  # fmt: skip
-
-IRREVERSIBLE: Members[str] = Members()
-"""Actions that an operator of machines could not reverse, although they do not declare that. `vms` adds them."""
-
 BEST = "-best"
+OF_MACHINES = (RightSet.USE, RightSet.MACHINES, RightSet.IRREVERSIBLE)
+
+
+def _names(*sets: RightSet) -> frozenset[str]:
+    return frozenset(name for name, action in ACTIONS.items() if action.right_set in sets)
 
 
 def possible_actions(kind: LimitKind) -> frozenset[str]:
@@ -49,8 +31,8 @@ def possible_actions(kind: LimitKind) -> frozenset[str]:
 
     The others, such as new machines, disks and the cluster's settings, need an operator of the whole cluster.
     """
-    on_nodes = OF_NODES | OF_OTHER_ROLES if kind in (LimitKind.NODE, LimitKind.CLUSTER) else frozenset()
-    return frozenset({*OF_MACHINES, *OF_RESOURCES, *on_nodes, ACKNOWLEDGE})
+    on_nodes = (RightSet.NODES, RightSet.OTHER_ROLES) if kind in (LimitKind.NODE, LimitKind.CLUSTER) else ()
+    return _names(*OF_MACHINES, RightSet.RESOURCES, *on_nodes) | {SCREEN, ACKNOWLEDGE}
 
 
 def actions_of(
@@ -59,10 +41,11 @@ def actions_of(
     """Return the names of the permitted actions. A move to a chosen node includes the one to the best node."""
     match action_set:
         case ActionSet.USE:
-            return USE
+            return _known_in(release, _names(RightSet.USE)) | {SCREEN}
         case ActionSet.OPERATE_MACHINES:
-            names = _known_in(release, OF_MACHINES if release is Release.V1_2 else OF_MACHINES - IRREVERSIBLE)
-            return frozenset(name for name in names if name == SCREEN or ACTIONS[name].risk < Risk.DESTROYS)
+            sets = OF_MACHINES if release is Release.V1_2 else (RightSet.USE, RightSet.MACHINES)
+            names = _known_in(release, _names(*sets))
+            return frozenset(name for name in names if ACTIONS[name].risk < Risk.DESTROYS) | {SCREEN}
         case ActionSet.OPERATE:
             return _known_in(release, possible_actions(kind))
         case ActionSet.CHOSEN:
@@ -70,7 +53,7 @@ def actions_of(
 
 
 def _known_in(release: Release, actions: Iterable[str]) -> frozenset[str]:
-    return frozenset(name for name in actions if release_of(name) <= release)
+    return frozenset(name for name in actions if name not in ACTIONS or ACTIONS[name].since <= release)
 
 
 def permit_of(limit: Limit, action_set: ActionSet, chosen: Iterable[str] = (), release: Release = PRESENT) -> Permit:

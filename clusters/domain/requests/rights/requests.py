@@ -3,11 +3,11 @@
 from collections.abc import Collection
 
 from clusters.domain.actions import permits
-from clusters.domain.actions.command_risks import immediate_effects, immediate_risk
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Action, Risk, Tier
-from clusters.domain.actions.origins import OF_FORMS, QUESTIONS_OF, action_of
+from clusters.domain.actions.origins import action_of
 from clusters.domain.actions.permits import Permit, Rights
-from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.actions.registry import actions_sending
 from clusters.domain.commands import Command, OfResource, OfRole, fields_in, role_in, values_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -31,8 +31,8 @@ def refusal(rights: Rights, command: Command, state: State, tags_of_limits: Coll
 
 def _needed_actions(command: Command, state: State) -> list[list[str]]:
     """Return lists of names. One action of each list must be permitted."""
-    rows = [row for row in ACTIONS.values() if row.command is type(command)]
-    form = [OF_FORMS[command.name]] if command.name in OF_FORMS else []
+    rows = actions_sending(command.name)
+    form = [row.name for row in rows if row.is_form]
     # The form *Properties* changes the values of several actions with one command.
     if names := _only_values(command):
         return [[*(row.name for row in rows if _asks_for(row, name)), *form] for name in names]
@@ -51,7 +51,7 @@ def _only_values(command: Command) -> list[str]:
 
 
 def _asks_for(action: Action, value: str) -> bool:
-    return any(question.name in (value, QUESTIONS_OF.get(value)) for question in action.questions)
+    return any(question.name in (value, action.sends.asked_as.get(value)) for question in action.questions)
 
 
 def _refusal_as(action: str, rights: frozenset[Permit], command: Command, state: State) -> Message:
@@ -61,8 +61,9 @@ def _refusal_as(action: str, rights: frozenset[Permit], command: Command, state:
     if reason := permits.refusal(rights, action, state, key):
         return reason
     destroying = frozenset(permit for permit in rights if permit.may_destroy)
-    if permits.refusal(destroying, action, state, key) and immediate_risk(command, state) is Risk.DESTROYS:
-        return say("destroying-not-permitted", why=to_parameter(immediate_effects([command], state)))
+    assessed = Assessment([command], state)
+    if permits.refusal(destroying, action, state, key) and assessed.immediate_risk is Risk.DESTROYS:
+        return say("destroying-not-permitted", why=to_parameter(assessed.immediate_effects))
     is_older = not permits.refusal(frozenset(permit for permit in rights if permit.is_from_1_2), action, state, key)
     needs = (need for need in reach.needs(command, state) if not (is_older and need.spares_1_2))
     return next(

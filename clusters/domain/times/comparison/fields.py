@@ -64,14 +64,6 @@ COMPARED: Table[str, dict[str, Topic]] = Table({
 })  # fmt: skip
 """By kind and field. `vms` adds its own."""
 
-ADDED = "added"
-REMOVED = "removed"
-EFFECTS: Table[str, dict[str, tuple[str, ...]]] = Table({
-    "create-role": {ADDED: ()}, "remove-role": {REMOVED: ()}, "add-resource": {ADDED: ()},
-    "remove-resource": {REMOVED: ()},
-})  # fmt: skip
-"""By command: the fields that it changes without naming them, each with the fields of the command of which one must
-have a value for that. `vms` adds its own."""
 
 PARENTS = Table({"resource": ("role", "role"), "interface": ("node", "node")})
 """By kind: the kind of the object that it is a part of, and the field with its id. `vms` adds its own."""

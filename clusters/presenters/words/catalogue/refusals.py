@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words import states, values
-from clusters.presenters.words.actions import OPERATIONS
+from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.sentences import Sentences
 
 PERMISSIONS = {
@@ -272,7 +272,7 @@ def status(value: str) -> str:
 
 def operation(value: str) -> str:
     """Return the text of a command, as in the list of operations."""
-    return str(OPERATIONS.get(value, value))
+    return operation_label(value)
 
 
 def witness(value: str) -> str:

@@ -7,7 +7,7 @@ import pytest
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain import commands
 from clusters.domain.actions.cluster import stop_cluster_effects
-from clusters.domain.actions.nodes import drain_effects, stop_effects
+from clusters.domain.actions.node_effects import drain_effects, stop_effects
 from clusters.domain.commands import MoveRole, PauseNode
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.keys import Key

@@ -7,7 +7,16 @@ import pytest
 
 from clusters.domain.actions.definition import Group, Risk, Tier
 from clusters.domain.actions.faults import FAULT_DEFINITIONS
-from clusters.domain.actions.registry import ACTIONS, break_panel, by_name, check_action, command, consequences, menu
+from clusters.domain.actions.registry import (
+    ACTIONS,
+    break_panel,
+    by_name,
+    check_action,
+    command,
+    consequences,
+    menu,
+    row_of,
+)
 from clusters.domain.commands import COMMANDS, ClearFault, PatchNode, PauseNode, SetResource, SetRole, SetWitness
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, Disk, Limits, Resource
@@ -34,6 +43,10 @@ def test_every_command_has_an_action() -> None:
 
 def test_every_fault_is_in_the_break_panel() -> None:
     assert {fault.type for fault in FAULT_DEFINITIONS} == set(FaultType)
+
+
+def test_actions_that_send_the_same_command_share_its_row() -> None:
+    assert not [action.name for action in ACTIONS.values() if action.sends is not row_of(action.command)]
 
 
 def test_two_actions_cannot_have_the_same_name() -> None:

@@ -5,11 +5,10 @@ from dataclasses import fields, replace
 import pytest
 
 from clusters.domain import commands
-from clusters.domain.actions import side_effects
-from clusters.domain.actions.command_risks import content_effects, declared_risk, highest_risk, risk_of
+from clusters.domain.actions.command_risks import Assessment, highest_risk, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import Limit, LimitKind
-from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.actions.registry import ACTIONS, row_of
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import Disk, Limits, Network, Resource
 from clusters.domain.keys import Key
@@ -79,7 +78,7 @@ def settings_in_values(command):
 
 @pytest.mark.parametrize("command", ALL, ids=lambda command: command.name)
 def test_each_field_of_a_command_has_a_declared_effect(command):
-    declared, names = side_effects.FIELDS[command].keys(), {field.name for field in fields(command)}
+    declared, names = row_of(command).side_effects.keys(), {field.name for field in fields(command)}
     if "values" in names and command not in (commands.SetCluster, machines.ChangeOutside):  # any name has their risk
         names = names - {"values"} | settings_in_values(command)
     assert declared == names
@@ -126,7 +125,7 @@ def test_a_machine_that_may_be_in_use_counts_as_running(items):
     ids=repr,
 )
 def test_what_leaves_running_roles_alone_stays_reversible(command):
-    effects = [one for one in content_effects([command], state_with()) if not one.code.startswith("weaker-")]
+    effects = [one for one in Assessment([command], state_with()).content_effects if not one.code.startswith("weaker-")]
     assert (risk_of(command, state_with()), effects) == (REVERSIBLE, [])
 
 
@@ -177,11 +176,14 @@ RAISED = [
 )
 def test_content_and_state_raise_the_risk_and_say_why(command, risk, kind, raising, not_raising):
     state = state_with(*raising, kind=kind)
-    assert declared_risk(command, state) < risk_of(command, state) == risk <= highest_risk(command)
-    assert content_effects([command], state)
+    assert Assessment([command], state).declared_risk < risk_of(command, state) == risk <= highest_risk(command)
+    assert Assessment([command], state).content_effects
     if not_raising is not None:
         state = state_with(*not_raising, kind=kind)
-        assert (risk_of(command, state), content_effects([command], state)) == (declared_risk(command, state), ())
+        assert (risk_of(command, state), Assessment([command], state).content_effects) == (
+            Assessment([command], state).declared_risk,
+            (),
+        )
 
 
 def test_a_checkpoint_that_keeps_the_present_state_only_interrupts():
@@ -190,7 +192,7 @@ def test_a_checkpoint_that_keeps_the_present_state_only_interrupts():
 
 def test_the_same_effect_on_several_roles_is_one_sentence():
     state = state_with(DRAINED, kind=PACEMAKER)
-    effects = content_effects([commands.CleanUp("web"), commands.CleanUp("fs")], state)
+    effects = Assessment([commands.CleanUp("web"), commands.CleanUp("fs")], state).content_effects
     assert effects == (say("roles-must-leave", names="FILES, WEB-01"),)
 
 

@@ -7,14 +7,15 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.commands import MoveRole, SetResource, SetRole, ShutDownNode, StartRole, StopNode
 from clusters.domain.items import GroupSet, Resource, Role
-from clusters.domain.requests.rights import reach, releases
+from clusters.domain.requests.rights import action_sets, reach
 from clusters.domain.requests.rights.action_sets import ActionSet, actions_of, permit_of, possible_actions
-from clusters.domain.requests.rights.releases import PRESENT, Release, release_from, release_of
 from clusters.domain.requests.rights.requests import refusal
 from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.values.releases import PRESENT, Release, release_from
 from tests.clusters.domain.verdicts.small_cluster import PACEMAKER, WEB, cluster, node
 from vms.domain.commands import SetMachine
 
@@ -47,14 +48,14 @@ def test_a_right_keeps_the_powers_of_the_version_that_gave_it():
     old, new = (permit_of(MACHINE, ActionSet.OPERATE_MACHINES, (), release) for release in (Release.V1_2, PRESENT))
     assert (old.may_destroy, new.may_destroy) == (True, False)
     assert old.actions - new.actions
-    assert {release_of(action) for action in old.actions} == {Release.V1_2}
+    assert {ACTIONS[action].since for action in old.actions & ACTIONS.keys()} == {Release.V1_2}
     assert permit_of(MACHINE, ActionSet.USE).only_machines
     assert (release_from(102), release_from(999)) == (Release.V1_2, PRESENT)
 
 
 @pytest.mark.parametrize("action_set", [ActionSet.OPERATE_MACHINES, ActionSet.OPERATE])
 def test_an_older_right_lacks_an_action_that_a_later_version_adds_to_its_set(monkeypatch, action_set):
-    monkeypatch.setattr(releases, "ADDED_ACTIONS", {"clean-up": PRESENT})
+    monkeypatch.setattr(action_sets, "ACTIONS", ACTIONS | {"clean-up": replace(ACTIONS["clean-up"], since=PRESENT)})
     old, new = (actions_of(action_set, LimitKind.MACHINE, (), release) for release in (Release.V1_3, PRESENT))
     assert new - old == {"clean-up"}
 

@@ -9,7 +9,8 @@ from django.utils import timezone
 
 from clusters.domain import codec
 from clusters.domain.actions.changes import change
-from clusters.domain.actions.definition import Action, AnswerKind
+from clusters.domain.actions.definition import Action
+from clusters.domain.actions.questions import AnswerKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import RenameCluster, SetCluster, SetRole
 from clusters.domain.items import Role

@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from clustermgr.walls.models import Wall
 from clusters.contract.backend import Observation, Source
-from clusters.domain.actions.definition import AnswerKind
+from clusters.domain.actions.questions import AnswerKind
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import SetResource, SetRole
 from clusters.domain.messages import say

@@ -14,7 +14,7 @@ from django.urls import reverse
 
 from clusters.access.permissions import Denied
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import AnswerKind
+from clusters.domain.actions.questions import AnswerKind
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.requests.scopes import Scope

@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.actions.nodes import drain_effects
+from clusters.domain.actions.node_effects import drain_effects
 from clusters.domain.commands import EvictNode, MoveDisk, PauseNode, ShutDownNode, StopNode
 from clusters.domain.items import Disk, Node
 from clusters.domain.messages import say, to_parameter

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.actions.command_risks import content_effects
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import StartRole
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import from_parameter, say
@@ -212,5 +212,7 @@ async def test_a_disconnected_clone_is_recognized_and_only_its_connection_warns(
         known.see(console.state.values(), Operation("clone", command, Status.SUCCEEDED))
         clone = console.find(VirtualMachine, "shop")
     connect = SetMachine(clone.id, switches=((clone.adapters[0].id, "LAN"),))
-    assert content_effects([StartRole(clone.id)], known.state) == ()
-    assert content_effects([connect], known.state) == (say("clone-first-connected", machine="shop", name="db1"),)
+    assert Assessment([StartRole(clone.id)], known.state).content_effects == ()
+    assert Assessment([connect], known.state).content_effects == (
+        say("clone-first-connected", machine="shop", name="db1"),
+    )

@@ -2,8 +2,6 @@
 
 from enum import IntEnum
 
-from clusters.domain.values.tables import Table
-
 
 class Release(IntEnum):
     """The values are stored. Tokens and limited rights began with version 1.2."""
@@ -22,19 +20,6 @@ FIRST = min(Release)
 PRESENT = max(Release)
 LAST_CHANGE = Release.V1_3
 """The last version that changed what a scope or a ready set of actions allows."""
-
-ADDED_ACTIONS: Table[str, Release] = Table(
-    dict.fromkeys(("break-drive", "break-endless-repair", "break-storage-maintenance-fails"), Release.V1_3)
-)
-"""The actions that older tokens and limited rights lack, with the version that added each. `vms` adds its own.
-
-Storage maintenance mode is not among them: it is a step of patching a node, which they were always allowed to do.
-"""
-
-
-def release_of(action: str) -> Release:
-    """Return the oldest version whose tokens and limited rights can have the action."""
-    return ADDED_ACTIONS.get(action, FIRST)
 
 
 def present_release() -> int:

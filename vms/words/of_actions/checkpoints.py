@@ -1,0 +1,33 @@
+"""The texts of the actions for checkpoints."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.domain.messages import say
+from clusters.presenters.words.action_texts import ActionText
+
+TEXTS = {
+    "create-checkpoint": ActionText(
+        lazy("Create a checkpoint"),
+        lazy("Create a checkpoint of %(what)s"),
+        description=("Create a checkpoint of a virtual machine.", say("checkpoint-takes-space")),
+    ),
+    "apply-checkpoint": ActionText(
+        lazy("Apply a checkpoint"),
+        lazy("Apply a checkpoint of %(what)s"),
+        description=(
+            "Apply a checkpoint of a virtual machine.",
+            say("present-state-is-lost"),
+            say("loses-connections"),
+        ),
+    ),
+    "rename-checkpoint": ActionText(
+        lazy("Rename a checkpoint"),
+        lazy("Rename a checkpoint of %(what)s"),
+        description=("Rename a checkpoint of a virtual machine.",),
+    ),
+    "delete-checkpoint": ActionText(
+        lazy("Delete a checkpoint"),
+        lazy("Delete a checkpoint of %(what)s"),
+        description=("Delete a checkpoint of a virtual machine.", say("checkpoint-is-deleted")),
+    ),
+}
