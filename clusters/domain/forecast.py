@@ -20,6 +20,7 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import MOVING_STATUSES
 
 MAX_OUTCOMES = 300
 """Maximum number of roles in the list, the most affected first. `counts` includes all."""
@@ -252,7 +253,7 @@ def _effect(role: Role, later: Role, method: Method, leaves: bool) -> RoleEffect
     if later.owner != role.owner:
         return RoleEffect.MOVES
     if leaves:
-        return RoleEffect.WAITS if later.status == "queued" or later.status in MOVE_STATUSES else RoleEffect.STAYS
+        return RoleEffect.WAITS if later.status in MOVING_STATUSES else RoleEffect.STAYS
     return RoleEffect.RESTARTS if is_running and method not in (Method.UNKNOWN, Method.LIVE) else None
 
 

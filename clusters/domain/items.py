@@ -214,7 +214,7 @@ class Role(Named):
     name: str
     type: RoleType = RoleType.OTHER
     state: RoleState = RoleState.OFFLINE
-    status: str = "offline"  # running, off, saved, live-migrating, queued, failed, ...
+    status: str = "offline"  # a value of `RoleStatus`
     severity: int = 0  # severity: 0 normal, 1 changing, 2 warning, 3 unknown, 4 critical
     progress: int | None = None  # of the operation that `status` names, in percent
     owner: str = ""

@@ -25,7 +25,6 @@ NOT_DOWN = {
     "live-migrating",
     "quick-migrating",
     "queued",
-    "migration-queued",
 }
 
 

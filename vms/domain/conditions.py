@@ -9,6 +9,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.offline import refusal
@@ -128,6 +129,6 @@ def migrating(context: ActionContext, key: Key) -> Message:
     if machine is None or role is None:
         return GONE
     # While the migration is queued, only the role shows it.
-    if machine.migration in CANCELLABLE or (role.status == "queued" and machine.migration not in MIGRATING):
+    if machine.migration in CANCELLABLE or (role.status == RoleStatus.QUEUED and machine.migration not in MIGRATING):
         return NOTHING
     return say("too-late-to-cancel") if machine.migration is MigrationState.MOVE else say("not-migrating")

@@ -13,11 +13,12 @@ from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import situation_of
 from clustermgr.walls.presenters.work import MOVING, moving_text
 from clusters.domain.incidents.harm import Harm
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.words.counts import count_text
 
-RUNNING = ("running", "online", "queued", "migration-queued", *MOVING)
+RUNNING = (RoleStatus.RUNNING, RoleStatus.ONLINE, RoleStatus.QUEUED, *MOVING)
 OFF = ("off", "offline", "stopped", "saved")
 MAX_WHY = 70
 """A longer sentence could only be shown in small letters, so its detail is left to the map."""

@@ -11,7 +11,7 @@ from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.outages import last_outage
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.harm import Harm
-from clusters.domain.observing.lifecycle import UNKNOWN
+from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.margins import margin_now

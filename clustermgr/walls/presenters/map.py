@@ -14,8 +14,8 @@ from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import of_cluster
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.items import Disk, Role
-from clusters.domain.observing.lifecycle import CRITICAL
 from clusters.domain.states import DiskState, DiskUse
+from clusters.domain.values.role_statuses import CRITICAL
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of

@@ -13,7 +13,7 @@ from clusters.domain.incidents.harm import Harm, rank
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
-from clusters.domain.observing.lifecycle import UNKNOWN
+from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames

@@ -11,12 +11,12 @@ from clusters.domain.faults import Fault, FaultType, fault_id
 from clusters.domain.items import ActiveFault, Disk, Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
 from clusters.domain.placement import backups
 from clusters.domain.placement.choice import fits, rank
 from clusters.domain.state import State, T
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import MISPLACED_STATUSES, MOVING_STATUSES
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.features import not_in_version
 
@@ -141,7 +141,7 @@ def not_the_last_node(context: ActionContext, key: Key) -> Message:
 
 @condition_of(Role)
 def role_not_running(role: Role) -> Message:
-    if role.status in (RUNNING_TWICE, RUNNING_OUTSIDE):
+    if role.status in MISPLACED_STATUSES:
         return role.information  # a second copy would destroy the data of the first one
     if role.state is RoleState.PENDING:
         return say("busy", doing=role.status)
@@ -156,7 +156,7 @@ def role_not_offline(role: Role) -> Message:
 @condition_of(Role)
 def role_not_moving(role: Role) -> Message:
     """The role is not moving, starting or stopping."""
-    if role.status in ("live-migrating", "quick-migrating", "moving", "queued"):
+    if role.status in MOVING_STATUSES:
         return say("already-moving", target=role.target)
     return say("busy", doing=role.status) if role.state is RoleState.PENDING else NOTHING
 

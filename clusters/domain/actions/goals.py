@@ -11,12 +11,12 @@ from clusters.domain.editing import affinity_changes, quorum_settings, start_set
 from clusters.domain.faults import fault_id
 from clusters.domain.items import ActiveFault, Disk, GroupSet, Node, Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
 from clusters.domain.state import State, T
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, RoleState
 from clusters.domain.text.name_lists import split_names
 from clusters.domain.unread import has_unread_dependencies, has_unread_maintenance, has_unread_owners
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import MISPLACED_STATUSES
 from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 
@@ -50,7 +50,7 @@ def is_started(state: State, command: commands.StartRole) -> bool:
     role = state.find(Role, command.role)
     if role is None or any(is_held(state, role.id) for is_held in HELD):
         return False
-    return role.state is RoleState.ONLINE and role.status not in (RUNNING_TWICE, RUNNING_OUTSIDE)
+    return role.state is RoleState.ONLINE and role.status not in MISPLACED_STATUSES
 
 
 def is_on_target(role: Role, command: WithTarget) -> bool:

@@ -28,6 +28,7 @@ from clusters.domain.states import (
     WitnessState,
 )
 from clusters.domain.values.node_states import IN_SERVICE, LOST
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.tables import Table
 
 RECORDED_FIELDS: Table[str, tuple[str, ...]] = Table(
@@ -156,7 +157,7 @@ def _is_manual(before: Role, after: Role) -> bool:
     """Return whether only an administrator can have caused the change: started, stopped or paused the role."""
     requested = before.persistent_online is not after.persistent_online
     unwanted = not after.persistent_online and after.state in (RoleState.OFFLINE, RoleState.PENDING)
-    return requested or unwanted or "paused" in (before.status, after.status)
+    return requested or unwanted or RoleStatus.PAUSED in (before.status, after.status)
 
 
 RECOVERY_TIME = timedelta(minutes=15)

@@ -19,6 +19,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 
 RETURNS_WITHIN = timedelta(hours=1)
 """A problem that returns within this time after its end opens the same incident again."""
@@ -215,7 +216,7 @@ class _Evaluation:
         role = change.before or change.after
         if role is not None and self._incident_of.setdefault(role.id, identity) == identity:
             began_at = self._beginnings.get(identity, self.incidents[identity].began_at)
-            if identity[1] == change.key and role.status == outcomes.MOVE_BLOCKED:
+            if identity[1] == change.key and role.status == RoleStatus.MOVE_BLOCKED:
                 began_at = self._at  # its own incident began with a failed live migration, which did not stop it
             unknown = AffectedRole(role.id, role.name, IncidentOutcome.UNKNOWN, role.owner, self._at)
             # One step can contain both the failure and the restarts, however long after the failure it is observed.

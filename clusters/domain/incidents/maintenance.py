@@ -11,9 +11,8 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
+from clusters.domain.values.role_statuses import WAITING_STATUSES
 
-WAITING = frozenset({"waiting", "anti-affinity-conflict"})
-"""Roles with these statuses should start, but no node can take them."""
 STOPPED_IN_ORDER = "node-left"  # the message of a node whose cluster service was stopped
 HELD = frozenset({"resource-unmanaged", "why-stopped-by-administrator", "why-all-stopped", "why-ticket-missing"})
 """Reasons for which a role stays offline although it is wanted online: administrators decided so."""
@@ -32,7 +31,7 @@ def explains(problem: ObjectProblem, state: State, last: Last, losing: Collectio
     if isinstance(item, Node):
         return problem.rule == RuleCode.NODE_DOWN and _is_in_maintenance(item, change, losing)
     if isinstance(item, Role):
-        is_stopped = item.state is RoleState.OFFLINE and item.status not in WAITING and is_planned(change)
+        is_stopped = item.state is RoleState.OFFLINE and item.status not in WAITING_STATUSES and is_planned(change)
         return is_stopped and problem.rule != RuleCode.REPLICATION  # a replica is off while it receives changes
     if problem.rule != RuleCode.QUORUM:
         return False

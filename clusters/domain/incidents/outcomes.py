@@ -9,14 +9,11 @@ from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import Role
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.lifecycle import CRITICAL, role_severity
 from clusters.domain.states import Priority, RoleState
+from clusters.domain.values.role_statuses import CRITICAL, RoleStatus, role_severity
 
 ENDED = frozenset({RoleState.OFFLINE, RoleState.FAILED})
 NEEDS_OPERATOR = say("incident-needs-operator")
-MIGRATING = "live-migrating"
-MOVE_BLOCKED = "move-blocked"  # its live migration failed
-UNMONITORED = "unmonitored"  # running on a node that the cluster cannot reach
 
 
 def is_interrupted(before: Role | None, after: Role) -> bool:
@@ -26,13 +23,13 @@ def is_interrupted(before: Role | None, after: Role) -> bool:
     """
     if before is None:
         return after.persistent_online and not is_running(after)
-    had_ended = before.state in ENDED and before.status != MOVE_BLOCKED
+    had_ended = before.state in ENDED and before.status != RoleStatus.MOVE_BLOCKED
     if not before.persistent_online or had_ended or _is_stopped_by_user(after):
         return False
     if not is_running(after):
         return True
     # Windows does not report the target of a live migration.
-    has_migrated = before.status == MIGRATING and before.target in (after.owner, "")
+    has_migrated = before.status == RoleStatus.LIVE_MIGRATING and before.target in (after.owner, "")
     return after.owner != before.owner and not has_migrated
 
 
@@ -74,12 +71,12 @@ def level_of(role: AffectedRole) -> IncidentLevel:
 
 
 def outcome_of(role: Role) -> IncidentOutcome:
-    if role.status == UNMONITORED:
+    if role.status == RoleStatus.UNMONITORED:
         return IncidentOutcome.UNKNOWN
     if role_severity(role.status) == CRITICAL:
         return IncidentOutcome.FAILED
     # Some clusters report a machine as pending during a live migration, and as failed after one, but it runs.
-    if role.status in (MIGRATING, MOVE_BLOCKED):
+    if role.status in (RoleStatus.LIVE_MIGRATING, RoleStatus.MOVE_BLOCKED):
         return IncidentOutcome.RESTARTED
     match role.state:
         case RoleState.ONLINE:

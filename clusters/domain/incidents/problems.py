@@ -8,13 +8,11 @@ from collections.abc import Iterator, Mapping
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
-from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, pool_problems
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
 from clusters.domain.messages import Message, say
-from clusters.domain.observing.lifecycle import CRITICAL, RUNNING_OUTSIDE, RUNNING_TWICE, role_severity
 from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.placement.replicas import has_old_copy
 from clusters.domain.state import State
@@ -30,6 +28,7 @@ from clusters.domain.states import (
 )
 from clusters.domain.values.node_states import LOST
 from clusters.domain.values.replication import UNHEALTHY, ReplicationHealth
+from clusters.domain.values.role_statuses import CRITICAL, MISPLACED_STATUSES, RoleStatus, role_severity
 from clusters.domain.verdicts.recovery import UNCLEAN
 
 Thresholds = Mapping[str, int]
@@ -80,15 +79,17 @@ def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
     """Return the problems of one role, if it still exists."""
     if role is None or not state.cluster.has_quorum or role.type in INTERNAL_ROLES or is_test_role(role):
         return
-    if role.status in (RUNNING_TWICE, RUNNING_OUTSIDE):
-        summary = say("incident-running-twice" if role.status == RUNNING_TWICE else "incident-running-outside")
+    if role.status in MISPLACED_STATUSES:
+        summary = say(
+            "incident-running-twice" if role.status == RoleStatus.RUNNING_TWICE else "incident-running-outside"
+        )
         yield _problem(RuleCode.RUNNING_TWICE, role, summary)
-    elif role.status == MOVE_BLOCKED:
+    elif role.status == RoleStatus.MOVE_BLOCKED:
         summary = say("incident-migration-failed", node=role.owner)
         yield _problem(RuleCode.ROLE_FAILED, role, summary, IncidentLevel.WARNING)
     elif is_failed(role):
         yield _problem(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
-    elif role.status == "application-critical":
+    elif role.status == RoleStatus.APPLICATION_CRITICAL:
         yield _problem(RuleCode.ROLE_FAILED, role, say("incident-application-failed"), IncidentLevel.WARNING)
     if role.drift:
         yield _problem(RuleCode.DRIFT, role, say("incident-drift", count=len(role.drift)))
@@ -108,7 +109,7 @@ def is_failed(role: Role) -> bool:
 
 def is_down(role: Role) -> bool:
     """Return whether the role does not serve although it should, also if it waits for memory or for other roles."""
-    if role.status in (MOVE_BLOCKED, RUNNING_TWICE, RUNNING_OUTSIDE, "application-critical"):
+    if role.status in (RoleStatus.MOVE_BLOCKED, RoleStatus.APPLICATION_CRITICAL, *MISPLACED_STATUSES):
         return False
     return is_failed(role) or (role.state is RoleState.OFFLINE and starts_by_itself(role) and not is_held(role))
 

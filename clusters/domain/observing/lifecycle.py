@@ -1,4 +1,4 @@
-"""The states of nodes, resources, roles and drains, the allowed changes between them, and the severity of each status.
+"""The states of nodes, resources, roles and drains, and the allowed changes between them.
 
 Tests check the simulator against these tables, and docs/reference/states.md is generated from them. Real clusters are
 not checked: the console shows the states that they report.
@@ -7,6 +7,7 @@ not checked: the console shows the states that they report.
 from collections.abc import Iterable
 
 from clusters.domain.states import DrainState, NodeState, ResourceState, RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 
 NODE: dict[NodeState, frozenset[NodeState]] = {
     NodeState.UP: frozenset({NodeState.PAUSED, NodeState.ISOLATED, NodeState.QUARANTINED, NodeState.DOWN}),
@@ -75,38 +76,11 @@ def role_state(resources: Iterable[ResourceState]) -> RoleState:
     return RoleState.PARTIAL if ResourceState.ONLINE in states else RoleState.OFFLINE
 
 
-# --- statuses and their severity ---
-
-NORMAL, CHANGING, WARNING, UNKNOWN, CRITICAL = range(5)
-"""Severity of a status. An object is at least as severe as its worst part."""
-
 ROLE_STATUSES: dict[RoleState, str] = {
-    RoleState.ONLINE: "running",
-    RoleState.OFFLINE: "stopped",
-    RoleState.FAILED: "failed",
-    RoleState.PARTIAL: "partial",
-    RoleState.PENDING: "pending",
-    RoleState.UNKNOWN: "unknown",
+    RoleState.ONLINE: RoleStatus.RUNNING,
+    RoleState.OFFLINE: RoleStatus.STOPPED,
+    RoleState.FAILED: RoleStatus.FAILED,
+    RoleState.PARTIAL: RoleStatus.PARTIAL,
+    RoleState.PENDING: RoleStatus.PENDING,
+    RoleState.UNKNOWN: RoleStatus.UNKNOWN,
 }
-
-RUNNING_TWICE = "running-twice"
-RUNNING_OUTSIDE = "running-outside"
-"""A virtual machine runs on several hosts, or on a host where the cluster does not run it."""
-
-ROLE_SEVERITY: dict[str, int] = {
-    **dict.fromkeys(("running", "online", "stopped", "offline", "off", "saved"), NORMAL),
-    **dict.fromkeys(("starting", "stopping", "shutting-down", "saving", "restoring", "paused"), CHANGING),
-    **dict.fromkeys(("pending", "online-pending", "offline-pending", "queued"), CHANGING),
-    **dict.fromkeys(("live-migrating", "quick-migrating", "moving"), CHANGING),
-    **dict.fromkeys(("partial", "move-blocked", "application-critical", "unmonitored", "unmanaged"), WARNING),
-    **dict.fromkeys(("locked", "waiting", "anti-affinity-conflict"), WARNING),
-    # Worse than a warning, because an unknown state may hide a critical one.
-    "unknown": UNKNOWN,
-    **dict.fromkeys(("failed", "paused-critical", RUNNING_TWICE, RUNNING_OUTSIDE), CRITICAL),
-}
-"""All values of `Role.status`."""
-
-
-def role_severity(status: str) -> int:
-    """Return the severity of a status, from 0 (normal) to 4 (critical). Other texts count as unknown."""
-    return ROLE_SEVERITY.get(status, UNKNOWN)

@@ -5,6 +5,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from clusters.domain.log import Transition
+from clusters.domain.values.role_statuses import CONNECTED_STATUSES, RoleStatus
 
 
 class Method(StrEnum):
@@ -18,12 +19,12 @@ class Method(StrEnum):
     UNKNOWN = ""
 
 
-MOVE_STATUSES = {"live-migrating": Method.LIVE, "quick-migrating": Method.QUICK, "moving": Method.MOVE}
+MOVE_STATUSES: dict[str, Method] = {
+    RoleStatus.LIVE_MIGRATING: Method.LIVE,
+    RoleStatus.QUICK_MIGRATING: Method.QUICK,
+    RoleStatus.MOVING: Method.MOVE,
+}
 """The method, by the role's status during the move."""
-CONNECTED_STATUSES = frozenset(
-    {"running", "online", "queued", "unmonitored", "application-critical", "move-blocked", "locked"}
-)
-"""Statuses during which clients stay connected."""
 
 
 def methods_of(transitions: Iterable[Transition]) -> dict[str, Method]:

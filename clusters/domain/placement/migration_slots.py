@@ -7,11 +7,9 @@ wait, or are refused by Windows Server 2008 R2, which has no queue. Clusters wit
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.versions.profiles import migration_limit, number
 from clusters.domain.versions.windows_versions import windows_version
-
-LIVE_MIGRATING = "live-migrating"
-"""Status of a role during a live migration, which counts on both nodes. A queued one does not count."""
 
 
 def max_per_node(info: ClusterInfo) -> int | None:
@@ -41,7 +39,7 @@ class Slots:
         self.refuses = refuses_excess(state.cluster)
         self._busy: dict[str, list[str]] = {}
         for role in state.all(Role):
-            if role.status == LIVE_MIGRATING:
+            if role.status == RoleStatus.LIVE_MIGRATING:
                 for node in {role.owner, role.target} - {""}:
                     self._busy.setdefault(node, []).append(role.id)
 

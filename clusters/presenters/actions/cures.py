@@ -12,9 +12,9 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.editing.dependencies import main_resources
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.observing.lifecycle import WARNING
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import WARNING
 from clusters.domain.values.tables import Table
 from clusters.presenters.actions.links import action_title, address, properties_address
 from clusters.presenters.words import values

@@ -13,6 +13,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key, dom_id
 from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.domain.values.replication import UNHEALTHY
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.presenters.board.board_facts import BoardFacts
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_severity
 from clusters.presenters.words import states, values
@@ -102,7 +103,7 @@ def _text(board: BoardFacts, role: Role, mark: StateMark, reason: str, is_arrivi
         progress = "" if role.progress is None else values.percentage(role.progress)
         move = _("Arriving") if is_arriving else target_text(role, board.names)
         return ", ".join(part for part in (move, progress) if part)
-    if role.status == "queued":
+    if role.status == RoleStatus.QUEUED:
         return _("Queued")  # the reason is long, and the same for all
     return reason or mark.word
 

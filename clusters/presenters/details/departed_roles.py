@@ -14,7 +14,8 @@ from django.utils.translation import ngettext
 from clusters import models
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
-from clusters.domain.observing.move_methods import CONNECTED_STATUSES, Method, methods_of, seconds_of
+from clusters.domain.observing.move_methods import Method, methods_of, seconds_of
+from clusters.domain.values.role_statuses import CONNECTED_STATUSES
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.verdict import METHODS, method_count
 

@@ -18,6 +18,7 @@ from clusters.domain.placement import backups
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.states import DrainState, NodeState
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Operation
 from clusters.presenters.actions.cures import TO_LEAVE, Cure, other_owners, possible_cures
 from clusters.presenters.actions.links import address
@@ -119,7 +120,7 @@ def draining(subject: TabSubject) -> Draining | None:
     staying = [role for role in shown_roles(subject.state) if role.owner == node.id]
     left = departures(operation, happened(subject.cluster)) if operation else {}
     steps = _steps(subject, staying, left)
-    blocked = sum(role.status == "move-blocked" for role in staying)
+    blocked = sum(role.status == RoleStatus.MOVE_BLOCKED for role in staying)
     shape, tone, word = ("good", "good", _("SAFE TO REBOOT")) if safe else _drain_state(node, blocked)
     stopped = staying if node.drain == DrainState.FAILED else []
     word = _stopped_title(stopped) or word
@@ -280,7 +281,7 @@ def _steps(subject: TabSubject, staying: list[Role], left: Mapping[str, Departur
 
 def _is_arriving(role: Role, departure: Departure | None) -> bool:
     """Return whether the role has a new owner node but is not running there yet."""
-    return (role.severity == CHANGING or role.status == "waiting") and not (departure and departure.arrived)
+    return (role.severity == CHANGING or role.status == RoleStatus.WAITING) and not (departure and departure.arrived)
 
 
 def _step(subject: TabSubject, role: Role, departure: Departure | None) -> DrainStep:

@@ -4,7 +4,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.observing.move_methods import MOVE_STATUSES
+from clusters.domain.values.role_statuses import MOVING_STATUSES
 from clusters.models import Transition
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.why import PastMove, present_move
@@ -31,13 +31,12 @@ MOVES: dict[str, Promise] = {
     "outside": lazy("Moving: requested outside this console."),
 }
 """Sentences for a current move, by cause. Other causes have the same general sentence."""
-MOVING = frozenset({*MOVE_STATUSES, "queued"})
 
 
 def current_move(subject: TabSubject) -> PastMove | None:
     """Return the current move; None if the object is not moving."""
     status = getattr(subject.item, "status", "")
-    if status not in MOVING:
+    if status not in MOVING_STATUSES:
         return None
     changes = Transition.objects.filter(
         happened(subject.cluster), cluster=subject.cluster, kind=subject.kind, key=subject.id, what="status"

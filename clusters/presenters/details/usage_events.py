@@ -15,6 +15,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.operations import Status
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from clusters.ledger.identities import since_beginning
 from clusters.models import Cluster, Operation, Transition
@@ -28,7 +29,9 @@ MAX_MOVES = 1_000
 TOGETHER = 30
 """Moves that are closer than this part of the time axis are one event, because their lines would be one."""
 SHOWN_STATES = {
-    "role": frozenset({"off", "saved", "offline", "failed", "paused-critical"}),
+    "role": frozenset(
+        {RoleStatus.OFF, RoleStatus.SAVED, RoleStatus.OFFLINE, RoleStatus.FAILED, RoleStatus.PAUSED_CRITICAL}
+    ),
     "node": frozenset(states.NODE),
 }
 """By kind. Other states of roles belong to their moves."""

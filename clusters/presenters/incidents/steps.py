@@ -13,12 +13,12 @@ from django.utils.translation import ngettext
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
-from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster, Transition
 from clusters.presenters.actions.cures import TO_LEAVE, TO_START, possible_cures
 from clusters.presenters.actions.gentlest_moves import gentlest_move
@@ -186,7 +186,7 @@ def _leaving_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
         stayed = [role for role in shown_roles(state) if role.owner == incident.subject.id]
     else:
         role = state.find(Role, incident.subject.id)
-        stayed = [role] if role and role.status == MOVE_BLOCKED else []
+        stayed = [role] if role and role.status == RoleStatus.MOVE_BLOCKED else []
     for role in sorted(stayed, key=lambda role: role.name)[:MAX_STEPS]:
         cures = [*possible_cures(state, cluster.slug, role.id, TO_LEAVE)]
         # Of several roles, only the best cure of each.

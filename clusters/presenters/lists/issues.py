@@ -10,15 +10,14 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
 from clusters.domain.incidents.harm import Harm, Rank, rank
-from clusters.domain.incidents.outcomes import UNMONITORED
 from clusters.domain.incidents.pools import pool_problems
 from clusters.domain.incidents.problems import REPORTED, is_down
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Disk, Network, Role, key_of
 from clusters.domain.keys import Key
-from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN, RoleStatus
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
@@ -128,7 +127,7 @@ def _harm_of_role(role: Role) -> Harm:
         return Harm.ROLES_DOWN
     if role.severity == CRITICAL:
         return Harm.CRITICAL
-    return Harm.UNKNOWN if role.severity == UNKNOWN or role.status == UNMONITORED else Harm.WARNING
+    return Harm.UNKNOWN if role.severity == UNKNOWN or role.status == RoleStatus.UNMONITORED else Harm.WARNING
 
 
 def _of_cause(slug: str, found: Mapping[Key, Issue], cause: Cause, roles: RoleCounts, names: Names) -> Issue:

@@ -12,10 +12,10 @@ from clusters.domain.incidents.pools import pool_problems
 from clusters.domain.incidents.problems import is_down
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
-from clusters.domain.observing.lifecycle import CRITICAL, UNKNOWN
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState
+from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows

@@ -8,10 +8,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
-from clusters.domain.observing.lifecycle import CRITICAL, role_severity
 from clusters.domain.operations import OPEN
 from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import DrainState, NodeState
+from clusters.domain.values.role_statuses import CRITICAL, role_severity
 from clusters.domain.values.tables import Rows
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of

@@ -8,8 +8,8 @@ from django.db.models import Max
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Item, Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.observing.lifecycle import WARNING, role_severity
 from clusters.domain.states import DrainState
+from clusters.domain.values.role_statuses import WARNING, role_severity
 from clusters.models import Cluster, Incident, Transition
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.summary import summarize

@@ -15,6 +15,7 @@ from django.utils.translation import pgettext_lazy
 from clusters import models
 from clusters.domain.items import Node, Role
 from clusters.domain.states import DrainState, NodeState
+from clusters.domain.values.role_statuses import RoleStatus
 
 TONES = ("calm", "work", "warn", "unk", "crit")
 """Tones by severity, from 0 (normal) to 4 (critical)."""
@@ -32,39 +33,38 @@ class StateMark:
 Entry = tuple[str, str, Promise]
 
 ROLE: dict[str, Entry] = {
-    "running": ("running", "calm", lazy("Running")),
-    "online": ("running", "calm", lazy("Running")),
-    "off": ("off", "calm", pgettext_lazy("power", "Off")),
-    "offline": ("off", "calm", lazy("Stopped")),
-    "stopped": ("off", "calm", lazy("Stopped")),
-    "saved": ("saved", "calm", lazy("Saved")),
-    "paused": ("maint", "work", lazy("Paused")),
-    "starting": ("busy", "work", lazy("Starting")),
-    "stopping": ("busy", "work", lazy("Stopping")),
-    "shutting-down": ("busy", "work", lazy("Shutting down")),
-    "saving": ("busy", "work", lazy("Saving")),
-    "restoring": ("busy", "work", lazy("Restoring")),
-    "pending": ("busy", "work", lazy("Pending")),
-    "online-pending": ("busy", "work", lazy("Online pending")),
-    "offline-pending": ("busy", "work", lazy("Offline pending")),
-    "waiting": ("queued", "work", lazy("Waiting")),
-    "live-migrating": ("moving", "work", lazy("Live migrating")),
-    "quick-migrating": ("moving", "work", lazy("Quick migrating")),
-    "moving": ("moving", "work", lazy("Moving")),
-    "queued": ("queued", "work", lazy("Migration queued")),
-    "migration-queued": ("queued", "work", lazy("Migration queued")),
-    "partial": ("warn", "warn", lazy("Partially running")),
-    "move-blocked": ("warn", "warn", lazy("Move blocked")),
-    "application-critical": ("warn", "warn", lazy("Application in VM critical")),
-    "unmonitored": ("isolated", "warn", lazy("Unmonitored")),
-    "unmanaged": ("isolated", "warn", lazy("Unmanaged")),
-    "locked": ("warn", "warn", lazy("Locked")),
-    "anti-affinity-conflict": ("warn", "warn", lazy("Offline (anti-affinity conflict)")),
-    "paused-critical": ("crit", "crit", lazy("Paused-critical")),
-    "running-twice": ("crit", "crit", lazy("Running on several hosts")),
-    "running-outside": ("crit", "crit", lazy("Running outside the cluster")),
-    "failed": ("crit", "crit", lazy("Failed")),
-    "unknown": ("unknown", "unk", lazy("Unknown")),
+    RoleStatus.RUNNING: ("running", "calm", lazy("Running")),
+    RoleStatus.ONLINE: ("running", "calm", lazy("Running")),
+    RoleStatus.OFF: ("off", "calm", pgettext_lazy("power", "Off")),
+    RoleStatus.OFFLINE: ("off", "calm", lazy("Stopped")),
+    RoleStatus.STOPPED: ("off", "calm", lazy("Stopped")),
+    RoleStatus.SAVED: ("saved", "calm", lazy("Saved")),
+    RoleStatus.PAUSED: ("maint", "work", lazy("Paused")),
+    RoleStatus.STARTING: ("busy", "work", lazy("Starting")),
+    RoleStatus.STOPPING: ("busy", "work", lazy("Stopping")),
+    RoleStatus.SHUTTING_DOWN: ("busy", "work", lazy("Shutting down")),
+    RoleStatus.SAVING: ("busy", "work", lazy("Saving")),
+    RoleStatus.RESTORING: ("busy", "work", lazy("Restoring")),
+    RoleStatus.PENDING: ("busy", "work", lazy("Pending")),
+    RoleStatus.ONLINE_PENDING: ("busy", "work", lazy("Online pending")),
+    RoleStatus.OFFLINE_PENDING: ("busy", "work", lazy("Offline pending")),
+    RoleStatus.WAITING: ("queued", "work", lazy("Waiting")),
+    RoleStatus.LIVE_MIGRATING: ("moving", "work", lazy("Live migrating")),
+    RoleStatus.QUICK_MIGRATING: ("moving", "work", lazy("Quick migrating")),
+    RoleStatus.MOVING: ("moving", "work", lazy("Moving")),
+    RoleStatus.QUEUED: ("queued", "work", lazy("Migration queued")),
+    RoleStatus.PARTIAL: ("warn", "warn", lazy("Partially running")),
+    RoleStatus.MOVE_BLOCKED: ("warn", "warn", lazy("Move blocked")),
+    RoleStatus.APPLICATION_CRITICAL: ("warn", "warn", lazy("Application in VM critical")),
+    RoleStatus.UNMONITORED: ("isolated", "warn", lazy("Unmonitored")),
+    RoleStatus.UNMANAGED: ("isolated", "warn", lazy("Unmanaged")),
+    RoleStatus.LOCKED: ("warn", "warn", lazy("Locked")),
+    RoleStatus.ANTI_AFFINITY_CONFLICT: ("warn", "warn", lazy("Offline (anti-affinity conflict)")),
+    RoleStatus.PAUSED_CRITICAL: ("crit", "crit", lazy("Paused-critical")),
+    RoleStatus.RUNNING_TWICE: ("crit", "crit", lazy("Running on several hosts")),
+    RoleStatus.RUNNING_OUTSIDE: ("crit", "crit", lazy("Running outside the cluster")),
+    RoleStatus.FAILED: ("crit", "crit", lazy("Failed")),
+    RoleStatus.UNKNOWN: ("unknown", "unk", lazy("Unknown")),
 }
 
 NODE: dict[str, Entry] = {
@@ -162,7 +162,7 @@ def is_calm(table: dict[Any, Entry], value: Any) -> bool:
 
 def role_mark(role: Role | models.Role) -> StateMark:
     """Return the state of a role, or of its virtual machine."""
-    waits = role.progress is None or role.status == "queued"
+    waits = role.progress is None or role.status == RoleStatus.QUEUED
     figure = "" if waits else _("%(percent)s %%") % {"percent": role.progress}
     return mark(ROLE, role.status, figure, TONES[min(role.severity, 4)])
 

@@ -7,8 +7,18 @@ from typing import Any
 import pytest
 
 from clusters.domain.observing import lifecycle
-from clusters.domain.observing.lifecycle import CHANGING, CRITICAL, NORMAL, UNKNOWN, WARNING, role_state
+from clusters.domain.observing.lifecycle import role_state
 from clusters.domain.states import DrainState, NodeState, ResourceState, RoleState
+from clusters.domain.values.role_statuses import (
+    CHANGING,
+    CRITICAL,
+    MEANINGS,
+    NORMAL,
+    UNKNOWN,
+    WARNING,
+    RoleStatus,
+    role_severity,
+)
 
 TABLES: list[tuple[type[StrEnum], dict[Any, frozenset[Any]]]] = [
     (NodeState, lifecycle.NODE),
@@ -66,13 +76,13 @@ def test_a_role_with_a_failed_resource_has_failed() -> None:
 
 def test_every_state_of_a_role_has_a_status() -> None:
     assert set(lifecycle.ROLE_STATUSES) == set(RoleState)
-    assert set(lifecycle.ROLE_STATUSES.values()) <= set(lifecycle.ROLE_SEVERITY)
+    assert set(lifecycle.ROLE_STATUSES.values()) <= set(MEANINGS) == set(RoleStatus)
 
 
 def test_statuses_are_ordered_by_severity() -> None:
     statuses = ["running", "live-migrating", "unmonitored", "unknown", "failed"]
-    assert [lifecycle.role_severity(status) for status in statuses] == [NORMAL, CHANGING, WARNING, UNKNOWN, CRITICAL]
+    assert [role_severity(status) for status in statuses] == [NORMAL, CHANGING, WARNING, UNKNOWN, CRITICAL]
 
 
 def test_an_unrecognized_status_is_unknown() -> None:
-    assert lifecycle.role_severity("levitating") == UNKNOWN
+    assert role_severity("levitating") == UNKNOWN

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.observing.lifecycle import ROLE_SEVERITY
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 from vms.domain.offline import DEFAULT, EFFECTS, RUNS_ON, Occasion, choices, effects, refusal
 
@@ -15,7 +15,7 @@ def machine(power: Power = Power.RUNNING, **more: Any) -> VirtualMachine:
 
 
 def test_every_power_state_is_a_status_of_roles() -> None:
-    assert {power.value for power in Power} <= set(ROLE_SEVERITY)
+    assert {power.value for power in Power} <= set(RoleStatus)
 
 
 def test_save_is_the_default() -> None:  # F18

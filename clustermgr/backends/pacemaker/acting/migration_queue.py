@@ -27,6 +27,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 
 ANY = ""  # instead of a role: wait for every migration
 MOVES_OTHERS = (
@@ -162,7 +163,7 @@ class MigrationQueue:
         ids = {name: identity for identity, name in view.cib.node_names.items()}
         queued = ((state.find(Role, move.role), move) for move in _queued_live_moves(self.queued))
         return state.with_changes(
-            (Key("role", role.id), replace(role, status="queued", target=ids.get(move.node, "")))
+            (Key("role", role.id), replace(role, status=RoleStatus.QUEUED, target=ids.get(move.node, "")))
             for role, move in queued
             if role and role.state is RoleState.ONLINE
         )

@@ -20,6 +20,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 
 CANCELLED = Task(Phase.CANCELLED)
 
@@ -62,7 +63,9 @@ def _seems_failed(item: object) -> bool:
 def _with_running_state(old: Role | Resource) -> Role | Resource:
     """Return the role as it was before the move."""
     if isinstance(old, Role):
-        return replace(old, state=RoleState.ONLINE, status="running", severity=0, target="", information=NOTHING)
+        return replace(
+            old, state=RoleState.ONLINE, status=RoleStatus.RUNNING, severity=0, target="", information=NOTHING
+        )
     return replace(old, state=ResourceState.ONLINE, information=NOTHING)
 
 

@@ -20,6 +20,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 
 DEADLINE_SECONDS = 20.0
 OPERATIONS = frozenset({"migrate_to", "migrate_from", "start", "stop", "promote", "demote"})
@@ -88,7 +89,13 @@ def predicted_transitions(plan: Plan, view: View, at: datetime) -> Iterator[Tran
     clones = {unit.id for unit in view.monitor.units if unit.kind in SPREAD}
     tasks = ((role_ids.get(name) or role_ids.get(name.partition(":")[0], name), task) for name, task in plan.operations)
     for role in dict.fromkeys(role for role, task in tasks if role not in clones or task in ("promote", "demote")):
-        word = "live-migrating" if role in migrating else "starting" if role in lost else "moving"
+        word = (
+            RoleStatus.LIVE_MIGRATING
+            if role in migrating
+            else RoleStatus.STARTING
+            if role in lost
+            else RoleStatus.MOVING
+        )
         yield Transition(at, Key("role", role), "status", "running", word)
 
 

@@ -72,10 +72,10 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.limits import limits_of, with_limits
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.observing.lifecycle import CRITICAL
 from clusters.domain.operations import Task
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
+from clusters.domain.values.role_statuses import CRITICAL
 from clusters.domain.values.unused_files import UNUSED_FILES
 from vms.domain.commands import (
     COMMANDS,

@@ -17,19 +17,23 @@ from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.lifecycle import WARNING, role_severity
 from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import WARNING, RoleStatus, role_severity
 from vms.domain.drift import changes
 from vms.domain.items import MigrationState, OfflineAction, Power, VirtualMachine
 
-MIGRATING = "live-migrating"
 HYPERVISOR_STATES = frozenset({Power.PAUSED, Power.PAUSED_CRITICAL, Power.SAVED})
 """States that only the hypervisor knows: the cluster reports a paused guest as running and a saved one as stopped."""
 UP = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL})
 
-DEFAULT_POWER = {"starting": Power.STARTING, "stopping": Power.STOPPING, "off": Power.OFF, "failed": Power.OFF}
+DEFAULT_POWER: dict[str, Power] = {
+    RoleStatus.STARTING: Power.STARTING,
+    RoleStatus.STOPPING: Power.STOPPING,
+    RoleStatus.OFF: Power.OFF,
+    RoleStatus.FAILED: Power.OFF,
+}
 """The state of a machine that its owner does not know, by the status of its role. For a running role it is unknown."""
 
 CONTRADICTIONS = {Power.OFF: say("guest-off"), Power.UNKNOWN: say("guest-not-known")}
@@ -115,7 +119,7 @@ def machine(subject: Subject, hosts: Mapping[str, Host], before: VirtualMachine 
         former = before.ip_addresses if before else ()
         vm = replace(vm, ip_addresses=host.addresses.get(name, former) if host else former)
     job = host.jobs.get(name) if host else None
-    return _with_migration(vm, job, before) if role.status == MIGRATING else vm
+    return _with_migration(vm, job, before) if role.status == RoleStatus.LIVE_MIGRATING else vm
 
 
 def _offline_action(subject: Subject) -> OfflineAction:
@@ -127,7 +131,7 @@ def _offline_action(subject: Subject) -> OfflineAction:
 def _stats(subject: Subject, host: Host | None, hosts: Mapping[str, Host]) -> Stats | None:
     """Return the report of the owner, or of another host at the end of a live migration, when the owner changes."""
     name = subject.domain_name
-    if host is not None and name not in host.machines and subject.role.status == MIGRATING:
+    if host is not None and name not in host.machines and subject.role.status == RoleStatus.LIVE_MIGRATING:
         return next((target.machines[name] for target in hosts.values() if name in target.machines), None)
     return host.machines.get(name) if host else None
 
@@ -146,7 +150,7 @@ def _started(
     """
     former = before.started_at if before else None
     if stats is None:
-        return former if host is None or subject.role.status == MIGRATING else None
+        return former if host is None or subject.role.status == RoleStatus.LIVE_MIGRATING else None
     if stats.booted and subject.started:
         return subject.started
     is_same_run = before is not None and before.owner == subject.role.owner and stats.power in UP
@@ -176,7 +180,7 @@ def _power(subject: Subject, host: Host | None, stats: Stats | None, before: Vir
         return before.power if before and before.owner == role.owner else Power.UNKNOWN
     if stats is not None:
         # During the blackout of a live migration, libvirt reports the machine as paused.
-        return Power.RUNNING if stats.moving and role.status == MIGRATING else stats.power
+        return Power.RUNNING if stats.moving and role.status == RoleStatus.LIVE_MIGRATING else stats.power
     return DEFAULT_POWER.get(role.status, Power.UNKNOWN)
 
 
@@ -232,7 +236,7 @@ def with_machines(
     used: dict[str, int] = {}
     for role in state.all(Role):
         if vm := machines.get(role.id):
-            progress = vm.migration_progress if role.status == MIGRATING else None
+            progress = vm.migration_progress if role.status == RoleStatus.LIVE_MIGRATING else None
             items[Key("role", role.id)] = replace(
                 correct(role), memory_mb=vm.memory_mb, progress=progress, drift=changes(vm), tags=vm.tags,
                 ip_addresses=vm.ip_addresses,
@@ -307,7 +311,7 @@ def migrating_away(subjects: Iterable[Subject], state: State) -> dict[str, list[
     names = {node.id: node.name for node in state.all(Node)}
     migrating: dict[str, list[str]] = {}
     for subject in subjects:
-        if subject.role.status == MIGRATING and subject.role.owner in names:
+        if subject.role.status == RoleStatus.LIVE_MIGRATING and subject.role.owner in names:
             migrating.setdefault(names[subject.role.owner], []).append(subject.domain_name)
     return migrating
 

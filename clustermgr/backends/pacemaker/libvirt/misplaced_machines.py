@@ -17,13 +17,13 @@ from clustermgr.backends.pacemaker.state.remarks import busy_roles
 from clusters.domain.keys import Key
 from clusters.domain.log import Level, LogEntry
 from clusters.domain.messages import Message, say
-from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE, RUNNING_TWICE
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.items import Power
 
 USING_DISKS = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL, Power.SAVING, Power.STOPPING})
 """In these states, the host uses the disks of the machine."""
-EVENTS = {RUNNING_TWICE: 90003, RUNNING_OUTSIDE: 90004}
+EVENTS: dict[str, int] = {RoleStatus.RUNNING_TWICE: 90003, RoleStatus.RUNNING_OUTSIDE: 90004}
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,14 +78,14 @@ def _misplaced(
     hosts = tuple(running_on)
     unexpected = [node for node in running_on if node not in expected]
     if len(hosts) > 1 and (unexpected or not migrating):
-        return MisplacedMachine(RUNNING_TWICE, hosts, say("runs-on-several-hosts", nodes=", ".join(hosts)))
+        return MisplacedMachine(RoleStatus.RUNNING_TWICE, hosts, say("runs-on-several-hosts", nodes=", ".join(hosts)))
     if not unexpected or in_transition or subject.role.state in (RoleState.UNKNOWN, RoleState.PENDING):
         return None
     information = say("runs-outside-cluster", role=subject.role.id, node=hosts[0])
     if expected:
         owner = ", ".join(sorted(expected))
         information = say("runs-on-another-host", role=subject.role.id, node=hosts[0], owner=owner)
-    return MisplacedMachine(RUNNING_OUTSIDE, hosts, information)
+    return MisplacedMachine(RoleStatus.RUNNING_OUTSIDE, hosts, information)
 
 
 def _source_and_target(members: Iterable[Instance], view: View) -> set[str]:

@@ -8,12 +8,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.machines import UP, Host, Subject
-from clusters.domain.incidents.outcomes import MOVE_BLOCKED
 from clusters.domain.items import key_of
 from clusters.domain.messages import say
-from clusters.domain.observing.lifecycle import CRITICAL, NORMAL
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import CRITICAL, NORMAL, RoleStatus
 from vms.domain.items import Power
 
 NOT_PROBED = "resource-not-probed"
@@ -29,14 +28,14 @@ def with_findings(subjects: list[Subject], hosts: Mapping[str, Host], state: Sta
 def _corrected(subject: Subject, hosts: Mapping[str, Host]) -> Subject:
     role = subject.role
     name = subject.domain_name
-    if subject.domain is None or not (role.status == MOVE_BLOCKED or role.information.code == NOT_PROBED):
+    if subject.domain is None or not (role.status == RoleStatus.MOVE_BLOCKED or role.information.code == NOT_PROBED):
         return subject  # until the definition was read, the machine may have another name
     powers = {node: host.machines[name].power for node, host in hosts.items() if name in host.machines}
     present = [node for node, power in powers.items() if power is not Power.OFF]
-    if role.status == MOVE_BLOCKED and role.owner in hosts and not present:
-        ended = replace(role, status="failed", severity=CRITICAL, information=say("blocked-guest-ended"))
+    if role.status == RoleStatus.MOVE_BLOCKED and role.owner in hosts and not present:
+        ended = replace(role, status=RoleStatus.FAILED, severity=CRITICAL, information=say("blocked-guest-ended"))
         return replace(subject, role=ended)
-    if role.status != MOVE_BLOCKED and len(present) == 1 and powers[present[0]] in UP:
-        found = replace(role, state=RoleState.ONLINE, status="running", severity=NORMAL, owner=present[0])
+    if role.status != RoleStatus.MOVE_BLOCKED and len(present) == 1 and powers[present[0]] in UP:
+        found = replace(role, state=RoleState.ONLINE, status=RoleStatus.RUNNING, severity=NORMAL, owner=present[0])
         return replace(subject, role=found)
     return subject

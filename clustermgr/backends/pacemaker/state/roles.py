@@ -26,6 +26,7 @@ from clustermgr.backends.pacemaker.state.placement_reasons import explain_placem
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.states import Priority, ResourceState, RoleState, RoleType
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.scores import INFINITY
 
 REMOTE = "ocf:pacemaker:remote"  # the connection to a remote node, a virtual machine or a container
@@ -127,7 +128,7 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
         type=type_,
         state=state,
         status=status,
-        severity=2 if status == "move-blocked" else max(SEVERITY[state], 2 if information else 0),
+        severity=2 if status == RoleStatus.MOVE_BLOCKED else max(SEVERITY[state], 2 if information else 0),
         owner="" if spread else next((part.owner for part in parts if part.owner), ""),
         priority=priority(unit.id, cib),
         preferred_owners=owners.preferred(unit.id, cib),
@@ -187,15 +188,15 @@ def _weight(state: ResourceState) -> int:
 def _status(state: RoleState, parts: list[InstanceStatus], type_: RoleType, migrating: bool) -> str:
     """Return the status for lists."""
     if migrating:
-        return "live-migrating"
+        return RoleStatus.LIVE_MIGRATING
     if state is RoleState.PENDING:
         stopping = any(part.state is ResourceState.OFFLINE_PENDING for part in parts)
-        return "stopping" if stopping else "starting"
+        return RoleStatus.STOPPING if stopping else RoleStatus.STARTING
     failed = [part.information.code for part in parts if part.state is ResourceState.FAILED]
     if state is RoleState.FAILED and {*failed} == {"migration-blocked"}:
-        return "move-blocked"  # the role still runs
-    off = "off" if type_ is RoleType.VIRTUAL_MACHINE else "offline"
-    return {RoleState.ONLINE: "running", RoleState.OFFLINE: off}.get(state, state.value)
+        return RoleStatus.MOVE_BLOCKED  # the role still runs
+    off = RoleStatus.OFF if type_ is RoleType.VIRTUAL_MACHINE else RoleStatus.OFFLINE
+    return {RoleState.ONLINE: RoleStatus.RUNNING, RoleState.OFFLINE: off}.get(state, state.value)
 
 
 def _resource_item(part: InstanceStatus, unit: Unit, previous: str, view: View) -> Resource:

@@ -15,6 +15,7 @@ from clustermgr.backends.pacemaker.state.storage import storage
 from clusters.domain.items import Item, Node, Role
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 
 
 def build_state(chosen: ChosenView, answers: Mapping[str, View], fallback_name: str, before: State) -> State:
@@ -44,7 +45,7 @@ def _with_moves(items: Iterable[Item], chosen: ChosenView) -> Iterable[Item]:
         if isinstance(item, Role):
             target = targets.get(item.id, "")
             is_waiting = target not in ("", item.owner) and item.state is RoleState.ONLINE
-            status = "queued" if is_waiting and item.id in live_moves else item.status
+            status = RoleStatus.QUEUED if is_waiting and item.id in live_moves else item.status
             target = target if target != item.owner else ""
             yield replace(item, target=target, status=status, home=drained.get(item.id, ""))
         elif isinstance(item, Node) and item.drain is not DrainState.NONE:

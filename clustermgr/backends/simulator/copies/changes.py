@@ -1,6 +1,5 @@
 """Continues in a copy what was in progress when the cluster was observed: starts, stops, moves, drains, failovers."""
 
-from clustermgr.backends.simulator.copies.roles import MIGRATING
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import AS_CONFIGURED, Drain, RoleChange, Service
 from clustermgr.backends.simulator.nodes import drains, lost_roles
@@ -13,10 +12,10 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.recovery import MoveMethod, by_priority
 from clusters.domain.states import DrainState, ResourceState, RoleState
+from clusters.domain.values.role_statuses import LIVE_STATUSES, WAITING_STATUSES, RoleStatus
 
 REST_MS = 5_000  # until a pending resource is online or offline
-WAITING = frozenset({"waiting", "anti-affinity-conflict"})
-INTERRUPTING = frozenset({"quick-migrating", "moving"})
+INTERRUPTING = frozenset({RoleStatus.QUICK_MIGRATING, RoleStatus.MOVING})
 IN_PROGRESS = ChangeReason(Cause.CLUSTER)
 
 
@@ -28,7 +27,7 @@ def resume(engine: Engine) -> None:
         return
     roles = [role for role in engine.facts.all(Role) if role.id not in engine.role_changes]
     _resume_moves(engine, [role for role in roles if _is_changing(engine, role)])
-    _resume_waiting(engine, [role for role in roles if role.status in WAITING and role.state in INACTIVE])
+    _resume_waiting(engine, [role for role in roles if role.status in WAITING_STATUSES and role.state in INACTIVE])
     for resource in engine.facts.all(Resource):
         if resource.state is ResourceState.FAILED and engine.wanted.get(resource.id):
             _resume_attempts(engine, resource)
@@ -42,8 +41,12 @@ def resume(engine: Engine) -> None:
 
 def is_leaving(role: Role) -> bool:
     """Return whether the role is on its way to another node. One that stops but should be online is."""
-    is_stopping = role.status in ("saving", "stopping") and role.state is RoleState.PENDING and role.persistent_online
-    return bool(role.target) or role.status in MIGRATING or is_stopping
+    is_stopping = (
+        role.status in (RoleStatus.SAVING, RoleStatus.STOPPING)
+        and role.state is RoleState.PENDING
+        and role.persistent_online
+    )
+    return bool(role.target) or role.status in LIVE_STATUSES or is_stopping
 
 
 def _resume_attempts(engine: Engine, resource: Resource) -> None:
@@ -66,7 +69,7 @@ def _is_changing(engine: Engine, role: Role) -> bool:
 def _resume_moves(engine: Engine, roles: list[Role]) -> None:
     capacity = free_capacity(engine)
     # Migrations that have begun keep their places in the queue.
-    for role in sorted(by_priority(roles), key=lambda role: role.status == "queued"):
+    for role in sorted(by_priority(roles), key=lambda role: role.status == RoleStatus.QUEUED):
         target = _target(role, capacity)
         is_live = role.state is RoleState.ONLINE and role.status not in INTERRUPTING and engine.migration_of(role)
         if target and is_live:
@@ -90,7 +93,7 @@ def _resume_change(engine: Engine, role: Role, target: str) -> None:
             engine.after(REST_MS, f"resource:{resource.id}", "resource-online", resource.id)
         elif resource.state is ResourceState.OFFLINE_PENDING:
             engine.after(REST_MS, f"resource:{resource.id}", "resource-offline", resource.id, AS_CONFIGURED)
-    is_quick = role.status in ("saving", "quick-migrating")
+    is_quick = role.status in (RoleStatus.SAVING, RoleStatus.QUICK_MIGRATING)
     manner, word = moves.MOVING[MoveMethod.QUICK if is_quick else MoveMethod.MOVE]
     change = RoleChange(role.id, target or role.owner, IN_PROGRESS, manner)
     change.word = word if target or role.status in INTERRUPTING else ""

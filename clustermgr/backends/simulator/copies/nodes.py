@@ -11,6 +11,7 @@ from clusters.domain.items import Interface, Node, Witness
 from clusters.domain.states import NetworkState, NodeState, WitnessState
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import RoleStatus
 
 SERVICES = {NodeState.JOINING: Service.JOINING, NodeState.ISOLATED: Service.ISOLATED}
 
@@ -50,7 +51,7 @@ def _service(engine: Engine, node: Node, is_linked: bool) -> Service:
     if node.state in IN_SERVICE:
         return Service.MEMBER
     if node.state is NodeState.QUARANTINED:
-        is_cut_off = any(role.status == "unmonitored" for role in engine.facts.roles_on(node.id))
+        is_cut_off = any(role.status == RoleStatus.UNMONITORED for role in engine.facts.roles_on(node.id))
         return Service.ISOLATED if is_cut_off else Service.TRYING
     return SERVICES.get(node.state, Service.STOPPED if is_linked else Service.OFF)
 

@@ -6,11 +6,11 @@ from clustermgr.backends.simulator.quorum.services import members
 from clusters.domain.items import Resource, Role, key_of
 from clusters.domain.states import ResourceState, RoleState
 from clusters.domain.values.item_copies import updated
+from clusters.domain.values.role_statuses import LIVE_STATUSES
 
 LONG_AGO_MS = -86_400_000  # no delay of the start order waits for roles that are online already
 WITH_PROCESS = frozenset({ResourceState.ONLINE, ResourceState.ONLINE_PENDING, ResourceState.OFFLINE_PENDING})
 WITH_PROCESSES = frozenset({Service.MEMBER, Service.ISOLATED, Service.TRYING})
-MIGRATING = frozenset({"live-migrating", "queued"})
 
 
 def adopt(engine: Engine) -> None:
@@ -60,7 +60,9 @@ def _common_state(role: Role, resources: tuple[Resource, ...]) -> ResourceState 
     # In Windows, the configuration of a virtual machine stays online while its role is offline.
     if role.state is RoleState.OFFLINE:
         return ResourceState.OFFLINE
-    is_online = role.status in MIGRATING or all(resource.state is not ResourceState.ONLINE for resource in resources)
+    is_online = role.status in LIVE_STATUSES or all(
+        resource.state is not ResourceState.ONLINE for resource in resources
+    )
     return ResourceState.ONLINE if role.state is RoleState.ONLINE and is_online else None
 
 

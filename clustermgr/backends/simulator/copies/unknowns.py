@@ -15,6 +15,7 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.versions.profiles import number
 
 
@@ -57,7 +58,7 @@ def assumptions(comparison: Comparison) -> Iterator[Message]:
 def _needs_node(comparison: Comparison, role: Role, later: Role) -> bool:
     """Return whether the simulator has looked for a node with free memory for the role, with or without success."""
     if later.state in INACTIVE:
-        return later.status == "waiting"
+        return later.status == RoleStatus.WAITING
     is_drained = role.owner in map(drained_node, comparison.commands)
     return is_drained or later.owner != role.owner or role.state in INACTIVE
 

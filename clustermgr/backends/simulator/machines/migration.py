@@ -12,6 +12,7 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import backups
 from clusters.domain.placement.recovery import MoveMethod, drain_method
 from clusters.domain.states import DiskUse, RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain import migration
 from vms.domain.items import Heartbeat, MigrationState, Power
 from vms.domain.needs import NEEDED_ON_TARGET
@@ -29,7 +30,7 @@ class MachineMigration:
         """Return the machine's own state."""
         vm = machine_of(engine, role.id)
         if vm.heartbeat is Heartbeat.APPLICATION_CRITICAL:
-            return "application-critical"
+            return RoleStatus.APPLICATION_CRITICAL
         is_pending = vm.power is Power.OFF and role.state is RoleState.PENDING
         return "starting" if is_pending and engine.wanted.get(resource_of(engine, role.id).id) else vm.power.value
 

@@ -5,9 +5,10 @@ from dataclasses import replace
 from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain.items import Role
 from clusters.domain.states import INTERNAL_ROLES, RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 
 SERVING = frozenset({RoleState.ONLINE, RoleState.PARTIAL})
-NOT_SERVING = frozenset({"paused-critical", "paused"})
+NOT_SERVING = frozenset({RoleStatus.PAUSED_CRITICAL, RoleStatus.PAUSED})
 
 
 def is_serving(role: Role) -> bool:

@@ -9,8 +9,9 @@ from clusters.domain.log import ChangeReason
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.recovery import MoveMethod
+from clusters.domain.values.role_statuses import RoleStatus
 
-MOVING = {MoveMethod.QUICK: (SAVE, "quick-migrating"), MoveMethod.MOVE: (AS_CONFIGURED, "moving")}
+MOVING = {MoveMethod.QUICK: (SAVE, RoleStatus.QUICK_MIGRATING), MoveMethod.MOVE: (AS_CONFIGURED, RoleStatus.MOVING)}
 
 
 def move_away(

@@ -7,10 +7,11 @@ from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain.editing.dependencies import role_state_of
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
+from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.observing.move_steps import general_step
 from clusters.domain.states import DrainState, NodeState, ResourceState, RoleState
 from clusters.domain.values.item_copies import changed
+from clusters.domain.values.role_statuses import RoleStatus, role_severity
 
 UNFINISHED = frozenset({DrainState.DRAINING, DrainState.FAILED})
 
@@ -43,17 +44,17 @@ def _without_quorum(resources: tuple[Resource, ...]) -> RoleState:
 def _status(engine: Engine, role: Role, state: RoleState) -> str:
     transfer = engine.transfers.get(role.id)
     if transfer:
-        return "live-migrating" if transfer.running else "queued"
+        return RoleStatus.LIVE_MIGRATING if transfer.running else RoleStatus.QUEUED
     change = engine.role_changes.get(role.id)
     # After a failure, do not show the role as moving.
     if change and change.word and state is not RoleState.FAILED:
         return change.word
     if role.id in engine.awaiting_providers:
-        return "waiting"
+        return RoleStatus.WAITING
     if role.id in engine.waiting and state is not RoleState.FAILED:
-        return "anti-affinity-conflict" if "affinity" in role.information.code else "waiting"
+        return RoleStatus.ANTI_AFFINITY_CONFLICT if "affinity" in role.information.code else RoleStatus.WAITING
     if state is RoleState.UNKNOWN or (state is RoleState.ONLINE and not _is_monitored(engine, role)):
-        return "unmonitored"
+        return RoleStatus.UNMONITORED
     # The machine's own state says more than the resource's: "saving" instead of "offline pending".
     migration = engine.migration_of(role)
     if migration and state is not RoleState.FAILED:
@@ -62,7 +63,7 @@ def _status(engine: Engine, role: Role, state: RoleState) -> str:
             return own
     if state is RoleState.PENDING:
         states = {resource.state for resource in engine.facts.resources_of(role.id)}
-        return "stopping" if ResourceState.OFFLINE_PENDING in states else "starting"
+        return RoleStatus.STOPPING if ResourceState.OFFLINE_PENDING in states else RoleStatus.STARTING
     return ROLE_STATUSES[state]
 
 
@@ -85,7 +86,7 @@ def _information(engine: Engine, role: Role, resources: tuple[Resource, ...], st
     failed = [resource for resource in resources if resource.state is ResourceState.FAILED]
     if failed:
         return failed[0].information or say("resource-failed", resource=failed[0].name)
-    if status == "partial":
+    if status == RoleStatus.PARTIAL:
         return say("resources-offline")
     migration = engine.migration_of(role)
     change = engine.role_changes.get(role.id)

@@ -30,6 +30,7 @@ from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
 from clusters.domain.states import Priority, ResourceState, RoleState
 from clusters.domain.values.node_states import LOST
+from clusters.domain.values.role_statuses import RoleStatus
 
 RECORDED_FIELDS = {
     item.kind: narration.RECORDED_FIELDS.get(item.kind, ("state",))
@@ -83,7 +84,7 @@ class Step:
 
     def _is_manual(self, before: Role, after: Role) -> bool:
         """Return whether the role was started, stopped, paused or resumed, and no rule of the cluster explains that."""
-        if {before.status, after.status} == {"running", "paused"}:
+        if {before.status, after.status} == {RoleStatus.RUNNING, RoleStatus.PAUSED}:
             return True
         if not self._is_running or before.persistent_online == after.persistent_online or before.owner != after.owner:
             return False

@@ -7,15 +7,14 @@ from clustermgr.backends.windows.history.evidence import Effect, RoleEvidence
 from clustermgr.backends.windows.history.explanations import NOTICED_WITHIN, SAME_MOMENT
 from clusters.domain.items import Role
 from clusters.domain.log import Cause, ChangeReason, Transition
-from clusters.domain.observing.lifecycle import CHANGING, role_severity
-from clusters.domain.observing.move_methods import CONNECTED_STATUSES, MOVE_STATUSES
 from clusters.domain.states import RoleState
-
-LIVE_MIGRATING = "live-migrating"
-QUEUED = "queued"
-PLANNED_MOVES = frozenset({*MOVE_STATUSES, QUEUED})
-WAITING = "waiting"
-NOT_LASTING = frozenset({"unmonitored", "unknown", "application-critical"})
+from clusters.domain.values.role_statuses import (
+    CONNECTED_STATUSES,
+    LASTING_STATUSES,
+    LIVE_STATUSES,
+    MOVING_STATUSES,
+    RoleStatus,
+)
 
 
 @dataclass(slots=True)
@@ -51,11 +50,11 @@ class Episode:
         self.owner = role.owner
         self.changed_at = at
         self.is_own_move |= bool(role.target)
-        self.is_planned |= role.status in PLANNED_MOVES
-        self.is_live = role.status in (LIVE_MIGRATING, QUEUED)
+        self.is_planned |= role.status in MOVING_STATUSES
+        self.is_live = role.status in LIVE_STATUSES
         self.was_unknown |= role.state is RoleState.UNKNOWN
         self.has_failed = role.state is RoleState.FAILED
-        self.is_over = _is_lasting(role) or (self.has_moved and role.status == QUEUED)
+        self.is_over = _is_lasting(role) or (self.has_moved and role.status == RoleStatus.QUEUED)
 
     def fail(self, reason: ChangeReason) -> None:
         """Note that a resource has failed. A restart belongs to the change in progress, but a failover does not."""
@@ -76,7 +75,7 @@ class Episode:
             return False
         if is_moved and self.is_live and not keeps_running(role):
             return False
-        if role.status in PLANNED_MOVES and not self.is_planned:
+        if role.status in MOVING_STATUSES and not self.is_planned:
             return not self.is_over and not self.is_manual and self.reason is None
         # The cluster restarts a failed role immediately, or only much later.
         return not self.is_over or (self.has_failed and at - self.changed_at <= SAME_MOMENT)
@@ -103,10 +102,9 @@ class Episode:
 
 def keeps_running(role: Role) -> bool:
     """Return whether the role has a status that can follow a live migration which has not failed."""
-    return role.status == LIVE_MIGRATING or role.status in CONNECTED_STATUSES
+    return role.status == RoleStatus.LIVE_MIGRATING or role.status in CONNECTED_STATUSES
 
 
 def _is_lasting(role: Role) -> bool:
     """Return whether the role keeps its status until something else happens."""
-    is_changing = role_severity(role.status) == CHANGING and role.status != "paused"
-    return not is_changing and role.status not in NOT_LASTING and role.state is not RoleState.PENDING
+    return role.status in LASTING_STATUSES and role.state is not RoleState.PENDING

@@ -26,6 +26,7 @@ from clusters.domain.log import Transition
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState, ResourceState, RoleType
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import RoleStatus
 
 Choice = tuple[str, str]
 """The id of a node, and the name of one of its logs."""
@@ -46,7 +47,7 @@ def logs_of_episode(episode: Episode, role: Role) -> Iterator[Choice]:
         yield episode.source, MACHINE_MANAGEMENT
     if is_machine and (episode.has_failed or (episode.is_planned and episode.is_over and not episode.has_moved)):
         yield role.owner, HIGH_AVAILABILITY
-    if role.status == "paused-critical":
+    if role.status == RoleStatus.PAUSED_CRITICAL:
         yield role.owner, MACHINE_MANAGEMENT  # says which volume is full or lost
     if episode.has_failed:
         yield role.owner, SYSTEM

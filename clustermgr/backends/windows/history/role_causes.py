@@ -7,7 +7,7 @@ role rather has none than a likely one.
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 
-from clustermgr.backends.windows.history.episodes import PLANNED_MOVES, WAITING, Episode, keeps_running
+from clustermgr.backends.windows.history.episodes import Episode, keeps_running
 from clustermgr.backends.windows.history.evidence import RoleEvidence
 from clustermgr.backends.windows.history.explanations import (
     KEPT,
@@ -24,6 +24,7 @@ from clusters.domain.log import Cause, ChangeReason, Transition
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
+from clusters.domain.values.role_statuses import MOVING_STATUSES, RoleStatus
 
 MAX_EPISODES = 5  # kept for each role
 WRITTEN_WITHIN = timedelta(seconds=1)  # so long after a change, its event is in the log
@@ -42,8 +43,8 @@ class RoleCauses:
         """Return the episode that this change of a role continues or begins."""
         episodes = self._episodes.setdefault(after.id, [])
         if not episodes or is_manual or not episodes[-1].continues_with(after, at):
-            is_planned = before.status in PLANNED_MOVES and keeps_running(after)
-            was_waiting = before.status == WAITING
+            is_planned = before.status in MOVING_STATUSES and keeps_running(after)
+            was_waiting = before.status == RoleStatus.WAITING
             new = Episode(after.id, before.owner, before.owner, at, at, is_planned, is_manual, was_waiting=was_waiting)
             episodes[:] = [*episodes, new][-MAX_EPISODES:]
         return episodes[-1]

@@ -33,6 +33,7 @@ from clusters.domain.text.ip_addresses import usable_addresses
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.replication import ReplicationHealth, ReplicationState
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
 
 OFFLINE_ACTIONS = {action.value: action for action in OfflineAction}
@@ -186,7 +187,7 @@ def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, movin
     failure = machine.migration_failure
     information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
     status = moving or _status(machine, group, resource)
-    progress = 0 if moving == "queued" else machine.migration_progress
+    progress = 0 if moving == RoleStatus.QUEUED else machine.migration_progress
     replication = mode_of(machine), health_of(machine)
     return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses, backup)
 
@@ -194,7 +195,7 @@ def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, movin
 def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> str:
     """Return the machine's own state, or "" if that of the role says more."""
     if machine.heartbeat is Heartbeat.APPLICATION_CRITICAL:
-        return "application-critical"
+        return RoleStatus.APPLICATION_CRITICAL
     if machine.power is Power.OFF and group.row.code("State") == PENDING and group.row.is_on("PersistentState"):
         return "starting"  # its configuration comes online first
     is_late = (resource is ResourceState.ONLINE_PENDING and machine.power in STOPPED) or (

@@ -15,6 +15,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import NodeState, ResourceState
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.items import MigrationState, VirtualMachine
 
 WAITING = 32771
@@ -86,7 +87,7 @@ class Moves:
             self._sources.setdefault(group.id, machine.owner)
             self._waiting.pop(group.id, None)
             self.busy[group.id] = machine.owner
-            return _migrating(machine, group, member, move), "live-migrating"
+            return _migrating(machine, group, member, move), RoleStatus.LIVE_MIGRATING
         source = self._sources.pop(group.id, None)
         waited = self._waiting.pop(group.id, None)
         if is_served and doing == WAITING:
@@ -97,7 +98,9 @@ class Moves:
         if is_served and doing in WITH_PROGRESS:
             self.busy[group.id] = machine.owner
         self._rows.pop(group.id, None)
-        return _not_migrating(machine, group, move, old_owner), "queued" if is_served and doing == WAITING else ""
+        return _not_migrating(
+            machine, group, move, old_owner
+        ), RoleStatus.QUEUED if is_served and doing == WAITING else ""
 
     def forget(self, role: str) -> None:
         for by_role in (self.busy, self._sources, self._waiting, self._rows):

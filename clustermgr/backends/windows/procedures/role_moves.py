@@ -30,6 +30,7 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
+from clusters.domain.values.role_statuses import LIVE_STATUSES
 
 PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving, when.role_not_backed_up)
 ARRIVED = {
@@ -120,7 +121,7 @@ def has_left(before: Role) -> Check[bool]:
 
     def result(view: View) -> bool:
         role = view.item(Role, before.id)
-        is_moving = role.status in ("live-migrating", "queued") or role.state is not before.state
+        is_moving = role.status in LIVE_STATUSES or role.state is not before.state
         return role.owner != before.owner or is_moving
 
     return Check(result, [before.id])

@@ -13,6 +13,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import RoleStatus
 
 FOR_PROVIDERS = say("waits-for-providers")
 
@@ -58,9 +59,9 @@ def shows_attempt(state: State, before: Role, *targets: str) -> bool:
 
 def wait_reason(role: Role) -> Message:
     """Return why the cluster starts or moves the role later, or NOTHING. A role without room may wait for ever."""
-    if role.status == "queued":
+    if role.status == RoleStatus.QUEUED:
         return say("windows-move-queued")
-    if role.status == "waiting" and role.information in (NOTHING, FOR_PROVIDERS):
+    if role.status == RoleStatus.WAITING and role.information in (NOTHING, FOR_PROVIDERS):
         return role.information or say("windows-start-queued")
     return NOTHING
 

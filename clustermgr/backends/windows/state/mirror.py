@@ -23,6 +23,7 @@ from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
+from clusters.domain.values.role_statuses import RoleStatus
 
 SETTLE_SECONDS = 5.0
 """Reads that take long wait for further changes."""
@@ -154,7 +155,11 @@ class ClusterMirror:
     def _roles_on(self, nodes: set[str]) -> set[str]:
         """Return the roles of these nodes, those whose node was unknown, and those that may be leaving such a node."""
         roles = self.facts.draft.all(Role)
-        return {role.id for role in roles if role.owner in nodes or not role.owner or role.status == "live-migrating"}
+        return {
+            role.id
+            for role in roles
+            if role.owner in nodes or not role.owner or role.status == RoleStatus.LIVE_MIGRATING
+        }
 
     def _concerned_by_paths(self, before: Folders) -> Collection[str]:
         """Return the roles with files or shares, if the paths of the disks have changed."""

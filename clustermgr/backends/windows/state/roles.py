@@ -9,11 +9,12 @@ from clustermgr.backends.windows.state.records import UNLIMITED, safe_text
 from clustermgr.backends.windows.state.shares import shares_of
 from clusters.domain.items import Resource, Role
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
+from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.placement.replicas import is_waiting_replica
 from clusters.domain.states import ResourceState, RoleState, RoleType
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.replication import Replication, ReplicationHealth, ReplicationMode
+from clusters.domain.values.role_statuses import RoleStatus, role_severity
 
 TYPES = {
     CORE: RoleType.CORE, AVAILABLE_STORAGE: RoleType.AVAILABLE_STORAGE, 100: RoleType.FILE_SERVER,
@@ -102,17 +103,17 @@ def _status(state: RoleState, flags: int, of_guest: str) -> str:
     """Return the first status that is true, or "" if the state of the role says all."""
     is_monitored = not flags & UNMONITORED
     statuses = {
-        "live-migrating": of_guest == "live-migrating",
-        "queued": of_guest == "queued" or (flags & QUEUED and is_monitored),
-        "failed": state is RoleState.FAILED,
-        "paused-critical": of_guest == "paused-critical",
-        "anti-affinity-conflict": flags & CONFLICT,
-        "waiting": flags & (WAITS_TO_START | WAITS_FOR_PROVIDERS)
+        RoleStatus.LIVE_MIGRATING: of_guest == RoleStatus.LIVE_MIGRATING,
+        RoleStatus.QUEUED: of_guest == RoleStatus.QUEUED or (flags & QUEUED and is_monitored),
+        RoleStatus.FAILED: state is RoleState.FAILED,
+        RoleStatus.PAUSED_CRITICAL: of_guest == RoleStatus.PAUSED_CRITICAL,
+        RoleStatus.ANTI_AFFINITY_CONFLICT: flags & CONFLICT,
+        RoleStatus.WAITING: flags & (WAITS_TO_START | WAITS_FOR_PROVIDERS)
         or (flags & CANNOT_START and state is RoleState.OFFLINE),
-        "application-critical": of_guest == "application-critical",
-        "unknown": state is RoleState.UNKNOWN and is_monitored,
-        "unmonitored": not is_monitored,
-        "locked": flags & LOCKED,
+        RoleStatus.APPLICATION_CRITICAL: of_guest == RoleStatus.APPLICATION_CRITICAL,
+        RoleStatus.UNKNOWN: state is RoleState.UNKNOWN and is_monitored,
+        RoleStatus.UNMONITORED: not is_monitored,
+        RoleStatus.LOCKED: flags & LOCKED,
     }
     return next((status for status, is_true in statuses.items() if is_true), of_guest)
 
@@ -120,7 +121,7 @@ def _status(state: RoleState, flags: int, of_guest: str) -> str:
 def _own_status(state: RoleState, resources: Sequence[Resource]) -> str:
     if state is RoleState.PENDING:
         states = {resource.state for resource in resources}
-        return "stopping" if ResourceState.OFFLINE_PENDING in states else "starting"
+        return RoleStatus.STOPPING if ResourceState.OFFLINE_PENDING in states else RoleStatus.STARTING
     return ROLE_STATUSES[state]
 
 
@@ -129,7 +130,7 @@ def _information(status: str, flags: int, resources: Sequence[Resource]) -> Mess
     if failed and not flags & CANNOT_START:
         return say("resource-failed", resource=failed.name)
     reasons = (reason for flag, reason in REASONS.items() if flags & flag)
-    return next(reasons, say("resources-offline") if status == "partial" else NOTHING)
+    return next(reasons, say("resources-offline") if status == RoleStatus.PARTIAL else NOTHING)
 
 
 def _preferred_owners(facts: Facts, group: Group, old: Role) -> tuple[str, ...]:

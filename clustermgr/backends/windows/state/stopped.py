@@ -4,7 +4,7 @@ from clustermgr.backends.windows.state.draft import Draft
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
+from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import (
@@ -19,9 +19,10 @@ from clusters.domain.states import (
     WitnessState,
 )
 from clusters.domain.values.item_copies import updated
+from clusters.domain.values.role_statuses import RoleStatus, role_severity
 from clusters.domain.values.traits import Trait
 
-WITHOUT_MEMORY = frozenset({"off", "saved"})
+WITHOUT_MEMORY = frozenset({RoleStatus.OFF, RoleStatus.SAVED})
 
 
 def stopped(draft: Draft) -> State:

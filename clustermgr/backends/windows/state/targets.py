@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
-from clusters.domain.observing.lifecycle import role_severity
 from clusters.domain.observing.move_steps import general_step
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.item_copies import updated
+from clusters.domain.values.role_statuses import RoleStatus, role_severity
 from vms.domain.items import VirtualMachine
 from vms.domain.offline import move_step
 
@@ -46,7 +46,11 @@ def with_targets(state: State, moves: Iterable[GroupMove]) -> State:
 
 def _moving(state: State, role: Role, move: GroupMove) -> Role:
     is_on_its_way = role.state is RoleState.PENDING and role.owner in (move.source, move.target)
-    if move.status and is_on_its_way and role.status not in ("queued", "waiting", "unmonitored"):
+    if (
+        move.status
+        and is_on_its_way
+        and role.status not in (RoleStatus.QUEUED, RoleStatus.WAITING, RoleStatus.UNMONITORED)
+    ):
         information = role.information or _step(state.find(VirtualMachine, role.id), role.owner == move.target)
         role = updated(role, status=move.status, severity=role_severity(move.status), information=information)
     return updated(role, target=move.target if role.owner == move.source else "")

@@ -11,9 +11,9 @@ from clusters.domain.commands import PauseNode, StartRole, StopNode
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.observing.lifecycle import RUNNING_OUTSIDE
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
+from clusters.domain.values.role_statuses import RoleStatus
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
@@ -41,7 +41,7 @@ def test_a_machine_that_uses_no_volume_prevents_nothing(change: dict[str, object
 def test_a_role_that_runs_where_the_cluster_does_not_run_it_is_protected_too() -> None:
     role = Role("lone", "lone", RoleType.VIRTUAL_MACHINE, RoleState.ONLINE, owner="2")
     state = State.of([Node("1", "node1"), Node("2", "node2"), role, replace(RUNNING, role="lone", owner="2")])
-    misplaced = {"lone": MisplacedMachine(RUNNING_OUTSIDE, ("1",), say("running-outside"))}
+    misplaced = {"lone": MisplacedMachine(RoleStatus.RUNNING_OUTSIDE, ("1",), say("running-outside"))}
     assert against_command(PauseNode, Key("node", "1"), state, misplaced) == REASON
     assert not against_command(PauseNode, Key("node", "2"), state, misplaced)
     assert against_command(StartRole, Key("role", "lone"), state, misplaced) == say("running-outside")

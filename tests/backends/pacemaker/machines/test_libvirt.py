@@ -20,8 +20,8 @@ from clusters.domain.commands import CLUSTER, SetMigrationNetworks, SetNetwork, 
 from clusters.domain.items import Network, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
-from clusters.domain.observing.lifecycle import role_severity
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import role_severity
 from tests.backends.pacemaker.recordings import KEY, NODES, RecordedNode, script, text
 from vms.domain.commands import (
     LiveMigrate,

@@ -12,8 +12,8 @@ from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario import runner
 from clustermgr.backends.simulator.scenario.language import parse
 from clusters.domain.items import Resource
-from clusters.domain.observing.lifecycle import role_severity
 from clusters.domain.states import AccessState, DrainState, NodeState, RoleState
+from clusters.domain.values.role_statuses import role_severity
 from clusters.domain.verdicts.outage import failure
 from clusters.models import Operation, Source
 from clusters.presenters.current_state import clear_caches

@@ -29,10 +29,11 @@ from clustermgr.backends.simulator.scenario.observed.replication_notation import
 from clustermgr.backends.simulator.storage.volumes import DISK_TYPE
 from clusters.domain.affinity import AffinityRule
 from clusters.domain.items import Disk, GroupSet, Item, Resource, Role
-from clusters.domain.observing.lifecycle import ROLE_STATUSES, role_severity
+from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.states import DiskUse, Priority, ResourceState, RoleState, RoleType
 from clusters.domain.values.file_shares import FileShare
 from clusters.domain.values.item_copies import changed
+from clusters.domain.values.role_statuses import role_severity
 
 PRIORITIES = {"high": Priority.HIGH, "medium": Priority.MEDIUM, "low": Priority.LOW, "none": Priority.NO_AUTO_START}
 OWN_DISK = reference("disk", may_be_new=True)

@@ -6,11 +6,12 @@ from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Declined, Failed, Unread
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.hyperv.procedures.migrating.calls import UNDER_WAY, WRONG_STATE, send_cancellation
+from clustermgr.backends.windows.hyperv.procedures.migrating.calls import WRONG_STATE, send_cancellation
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import LIVE_STATUSES
 from vms.domain.commands import CancelMigration
 
 
@@ -20,7 +21,7 @@ async def cancel_migration(run: Run, command: CancelMigration) -> None:
 
     async def find_source() -> str:
         found = (await run.read(roles=(role,))).item(Role, role)
-        if found.status not in UNDER_WAY:
+        if found.status not in LIVE_STATUSES:
             raise Failed(say("no-migration"))
         return found.owner
 
@@ -28,7 +29,7 @@ async def cancel_migration(run: Run, command: CancelMigration) -> None:
         found = view.item(Role, role)
         if found.owner != source:
             raise Failed(say("too-late-to-cancel"))
-        return found.status not in UNDER_WAY and found.state is not RoleState.PENDING
+        return found.status not in LIVE_STATUSES and found.state is not RoleState.PENDING
 
     source = await run.step("source", find_source)
     run.own_moves.cancelled.add(role)  # before the call, whose effect can be read earlier than its answer

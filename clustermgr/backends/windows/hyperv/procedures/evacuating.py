@@ -16,6 +16,7 @@ from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import LIVE_STATUSES
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
@@ -64,7 +65,7 @@ async def _evacuate(run: Run, command: EvacuateVolume, role: str, report: Progre
 
     def is_at_rest(view: View) -> bool:
         present = view.state.find(Role, role)
-        is_busy = present and (present.state is RoleState.PENDING or present.status in ("live-migrating", "queued"))
+        is_busy = present and (present.state is RoleState.PENDING or present.status in LIVE_STATUSES)
         return not is_busy or run.is_cancel_requested
 
     await run.wait(f"{role}: at rest", Check(is_at_rest, [role]))

@@ -18,11 +18,11 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.commands import Failback, ResumeNode
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.domain.placement import backups
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import MOVING_STATUSES
 
 FAILBACKS = {Failback.NONE: "NoFailback", Failback.IMMEDIATE: "Immediate", Failback.POLICY: "Policy"}
 
@@ -70,7 +70,7 @@ def require_member(view: View, node: str) -> Node:
 
 def is_moving(role: Role) -> bool:
     """Return whether the role moves, or may do so: Windows shows a plain move as a stop and a start."""
-    return role.status in MOVE_STATUSES or role.status == "queued" or role.state is RoleState.PENDING
+    return role.status in MOVING_STATUSES or role.state is RoleState.PENDING
 
 
 class _Return:

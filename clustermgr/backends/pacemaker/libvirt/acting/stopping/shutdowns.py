@@ -25,6 +25,7 @@ from clusters.domain.items import Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.commands import QuickMigrate, SaveMachine, TurnOffMachine
 from vms.domain.items import OfflineAction, Power
 from vms.domain.offline import EFFECTS, move_step
@@ -104,12 +105,12 @@ class Shutdowns:
         return state.with_changes(
             (key_of(role), replace(role, information=_step(role, self._in_progress[role.id])))
             for role in roles
-            if role and role.status in ("stopping", "starting") and not role.information
+            if role and role.status in (RoleStatus.STOPPING, RoleStatus.STARTING) and not role.information
         )
 
 
 def _step(role: Role, action: OfflineAction) -> Message:
-    if role.status == "stopping":
+    if role.status == RoleStatus.STOPPING:
         return move_step(EFFECTS[action].through, action, has_arrived=False)
     return move_step(Power.RESTORING if action is OfflineAction.SAVE else Power.STARTING, action, has_arrived=True)
 

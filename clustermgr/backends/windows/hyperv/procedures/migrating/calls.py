@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.role_moves import MovePlan, has_left
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say, to_parameter
+from clusters.domain.values.role_statuses import LIVE_STATUSES
 
 CMDLET = "Move-ClusterVirtualMachineRole"
 OF_THE_CLUSTER = range(5001, 6000)
@@ -18,7 +19,6 @@ NODE_PAUSED = 70
 WRONG_STATE = 5023
 WITHOUT_CREDENTIALS = frozenset({5, 1312, 1326})  # access denied, no logon session, logon failure
 GONE = frozenset({"WsfcObjectNotFound", "ClusterObjectNotFound"})
-UNDER_WAY = frozenset({"live-migrating", "queued"})
 
 
 async def send_migration(run: Run, plan: MovePlan, kind: str) -> None:
@@ -43,7 +43,7 @@ async def send_live_migration(run: Run, plan: MovePlan) -> None:
 
 async def send_cancellation(run: Run, role: str) -> None:
     """Raises Declined, with WRONG_STATE if no migration can be cancelled."""
-    has_ended = Check(lambda view: view.item(Role, role).status not in UNDER_WAY, [role])
+    has_ended = Check(lambda view: view.item(Role, role).status not in LIVE_STATUSES, [role])
     await _send(run, "cancel", Call(pipeline(WsfcKind.GROUP, role, CMDLET, Cancel=True, Wait=0)), role, has_ended)
 
 

@@ -4,9 +4,8 @@ from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Declined, NoEffect
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.hyperv.moves import UNDER_WAY as STAGES
+from clustermgr.backends.windows.hyperv.moves import LIVE_STATUSES as STAGES
 from clustermgr.backends.windows.hyperv.procedures.migrating.calls import (
-    UNDER_WAY,
     WRONG_STATE,
     send_cancellation,
     send_live_migration,
@@ -30,6 +29,7 @@ from clusters.domain.placement.migration_networks import migration_refusal
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import LIVE_STATUSES, RoleStatus
 from vms.domain.commands import LiveMigrate
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import MigrationState, Power, VirtualMachine
@@ -89,16 +89,18 @@ class Migration:
     def reads(self, state: State) -> list[Read]:
         """Return the read for the stage, but not for the hundreds of migrations that may wait."""
         status = existing(state, Role, self._before.id).status
-        is_unreported = status != "queued" and (self._statuses == {"queued"} or (self._is_late and not self._statuses))
-        return [self._of_stage] if status == "live-migrating" or is_unreported else []
+        is_unreported = status != RoleStatus.QUEUED and (
+            self._statuses == {RoleStatus.QUEUED} or (self._is_late and not self._statuses)
+        )
+        return [self._of_stage] if status == RoleStatus.LIVE_MIGRATING or is_unreported else []
 
     def end(self, view: View) -> str:
         """Report the progress, and return how the migration has ended, or ""."""
         role = view.item(Role, self._before.id)
-        is_under_way = role.status in UNDER_WAY
+        is_under_way = role.status in LIVE_STATUSES
         is_served = not lost_node(view.state, role.owner)
         is_online = role.state in ARRIVED.get(self._before.state, {RoleState.ONLINE})
-        if role.owner == self._target and role.status != "live-migrating" and is_online and is_served:
+        if role.owner == self._target and role.status != RoleStatus.LIVE_MIGRATING and is_online and is_served:
             return ARRIVED_THERE
         # The next migration, such as that of a drain, may have begun on another node.
         is_ours = is_under_way and role.owner in (self._before.owner, self._target)
@@ -113,12 +115,12 @@ class Migration:
             return ""
         if not (self._standstill.has_begun or self._shows_attempt(view)):
             return self._without_sign(view)
-        return LEFT_THE_QUEUE if self._statuses == {"queued"} and not self._had_stage else STAYED
+        return LEFT_THE_QUEUE if self._statuses == {RoleStatus.QUEUED} and not self._had_stage else STAYED
 
     async def cancel(self) -> None:
         """Windows also answers "wrong state" before the migration has begun."""
         role = self._before.id
-        await self._run.wait("begun", Check(lambda view: view.item(Role, role).status in UNDER_WAY, [role]))
+        await self._run.wait("begun", Check(lambda view: view.item(Role, role).status in LIVE_STATUSES, [role]))
         try:
             await send_cancellation(self._run, role)
         except Declined as refusal:
@@ -127,7 +129,7 @@ class Migration:
     def _has_only_a_stage(self, view: View) -> bool:
         """Return whether the migration is in progress, although the status of its resource has never said so."""
         stages = (row.code("MigrationState") for row in view.records("moves"))
-        return "live-migrating" not in self._statuses and any(stage in STAGES for stage in stages)
+        return RoleStatus.LIVE_MIGRATING not in self._statuses and any(stage in STAGES for stage in stages)
 
     def _shows_attempt(self, view: View) -> bool:
         """The result that Windows keeps for a machine is no proof: it can be that of an earlier migration."""
@@ -144,7 +146,7 @@ class Migration:
         return NO_SIGN
 
     def _report(self, view: View, role: Role) -> None:
-        if role.status == "queued":
+        if role.status == RoleStatus.QUEUED:
             reason = self._run.own_moves.slots(view.state).limit_reached(role.owner, self._target)
             self._run.report(reason or say("windows-move-queued"), is_waiting=True)
             return

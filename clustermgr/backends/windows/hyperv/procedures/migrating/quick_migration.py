@@ -26,6 +26,7 @@ from clusters.domain.actions.definition import ActionContext
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.commands import QuickMigrate
 from vms.domain.conditions import OWNER_ONLY, can_quick_migrate
 from vms.domain.items import OfflineAction, VirtualMachine
@@ -41,7 +42,7 @@ async def quick_migrate(run: Run, command: QuickMigrate) -> None:
 
     plan = await plan_move(run, command.role, choose)
     machine = run.original(VirtualMachine, command.role)
-    async with moving(run, plan.before, plan.target, "quick-migrating"):
+    async with moving(run, plan.before, plan.target, RoleStatus.QUICK_MIGRATING):
         logs = await MigrationLogs.opened(run, plan, machine)
         try:
             await send_migration(run, plan, "Quick")
