@@ -3,19 +3,27 @@
 from django.db.models.signals import post_delete, pre_delete
 
 from clustermgr.accounts import admin, words
+from clustermgr.accounts.models import OpenIdProvider
 from clustermgr.accounts.services.confirmation import confirmation_error
 from clustermgr.accounts.services.factors import requirement
 from clustermgr.accounts.services.factors import stored as stored_factors
 from clustermgr.accounts.services.openid import provider_secrets
+from clusters.access.signin import PROVIDER_NAMES
 from clusters.extending import Extension, on
 from clusters.live.visitors import SESSION_REFUSALS
 from clusters.models import CompanyAccount
 from clusters.presenters.words.sentences import catalogue_plus
 from clusters.views.acting.confirmation import IDENTITY_CHECKS
 
+
+def _provider_name(source: str) -> str:
+    return next((provider.name for provider in OpenIdProvider.objects.all() if provider.source == source), "")
+
+
 EXTENSION = Extension(
     rules=(
         IDENTITY_CHECKS.plus(confirmation_error),
+        PROVIDER_NAMES.plus(_provider_name),
         SESSION_REFUSALS.plus(requirement.is_overdue),
     ),
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),

@@ -1,10 +1,14 @@
 """What the app for alerts adds to the core."""
 
+from collections.abc import Callable
+from datetime import datetime
+
 from django.db.models.signals import post_save
 
 from clustermgr.alerts import admin, words
 from clustermgr.alerts.presenters import handover, search
 from clustermgr.alerts.services import rules
+from clusters.access.signin import ALARMS
 from clusters.domain.audit.events import AuditEvent
 from clusters.extending import Extension, on
 from clusters.incidents.thresholds import THRESHOLD_READERS
@@ -23,8 +27,14 @@ def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object
         audit_alarms.report(instance)
 
 
+def _report_sign_in(event: str, words: Callable[[], tuple[str, str]], path: str, now: datetime) -> None:
+    from clustermgr.alerts.services import announcements  # late, for the same reason
+
+    announcements.tell_everybody(event, words, path, now)
+
+
 EXTENSION = Extension(
-    rules=(THRESHOLD_READERS.plus(rules.changed_thresholds),),
+    rules=(THRESHOLD_READERS.plus(rules.changed_thresholds), ALARMS.plus(_report_sign_in)),
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
     pages=(
         FURTHER_SECTIONS.plus(handover.silences_section),

@@ -8,7 +8,6 @@ from django.utils import timezone
 
 from clustermgr.connections.models import ActionTestRun, SelfTestRun
 from clustermgr.connections.services import action_tests, self_tests
-from clustermgr.maintenance.worker.runs import RunWorker
 from clusters.contract.backend import BackendError
 from clusters.contract.self_tests import LISTEN_SECONDS, SelfTestReport
 from clusters.domain import codec
@@ -19,6 +18,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.workers.claims import while_claimed
 from clusters.workers.loop import repeat
 from clusters.workers.run_claims import MAX_ATTEMPTS, RunClaims
+from clusters.workers.runs import RunWorker
 
 PAUSE_SECONDS = 2.0
 CLAIMS = RunClaims(SelfTestRun)

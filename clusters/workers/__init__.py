@@ -1,1 +1,1 @@
-"""What all workers share: the loop, and the claims that keep two processes from doing the same work."""
+"""What all workers share: the loop, stored runs, and the claims that keep two processes from the same work."""

@@ -10,7 +10,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clustermgr.accounts.services import ways
-from clustermgr.alerts.services.announcements import tell_everybody
 from clusters.access import signin
 from clusters.access.throttle import network_of
 from clusters.audit.recording import record
@@ -25,7 +24,8 @@ def report_if_emergency(request: HttpRequest, user: User) -> None:
         record(AuditEvent.EMERGENCY_SIGN_IN, user, user.username, factor=request.session[signin.FACTOR])
         words = partial(_words, user.username, network_of(signin.address_of(request)))
         try:
-            tell_everybody("emergency.sign-in", words, reverse("all-sessions"), timezone.now())
+            for report in signin.ALARMS:
+                report("emergency.sign-in", words, reverse("all-sessions"), timezone.now())
         except Exception:  # a broken receiver must not lock out the one account that can repair it
             log.exception("the alert about an emergency sign-in could not be stored")
 

@@ -14,7 +14,6 @@ from django.utils import timezone
 from clustermgr.connections.domain import step_commands, step_results
 from clustermgr.connections.domain.action_test import MIGRATIONS, ActionTest, StepResult
 from clustermgr.connections.models import ActionTestRun
-from clustermgr.maintenance.services.runs import StoredRuns
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.audit.operations import record_as_requester
@@ -31,6 +30,7 @@ from clusters.ledger import snapshots
 from clusters.models import Cluster, Operation
 from clusters.operations import approvals, services
 from clusters.operations.services import Refused
+from clusters.operations.stored_runs import StoredRuns
 
 Change = Callable[[ActionTest], ActionTest]
 

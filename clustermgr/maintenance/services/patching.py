@@ -25,7 +25,6 @@ from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clustermgr.maintenance.domain.patching.window import late_drains
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import requesters, storage_modes
-from clustermgr.maintenance.services.runs import StoredRuns
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.audit.recording import record
@@ -47,6 +46,7 @@ from clusters.ledger import clocks, notify, snapshots
 from clusters.models import Cluster, Operation
 from clusters.operations import approvals, connections, services
 from clusters.operations.services import Refused
+from clusters.operations.stored_runs import StoredRuns
 
 CLOCK_TOLERANCE = timedelta(minutes=1)  # between the clocks of several computers
 UPDATING_SHOWN_FOR = timedelta(minutes=1)

@@ -1,8 +1,7 @@
 """Says whether the console can still act in the name of the user of a patching run."""
 
-from clustermgr.accounts.models import OpenIdProvider
 from clustermgr.maintenance.models import PatchingRun
-from clusters.access import permissions
+from clusters.access import permissions, signin
 from clusters.access.permissions import User
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.models import CompanyAccount
@@ -39,5 +38,4 @@ def warning(user: User) -> Message:
 def _provider_of(user: User) -> str:
     """Return the name of the OpenID provider at which the user signs in, or ""."""
     source = CompanyAccount.objects.filter(user=user.pk).values_list("source", flat=True).first()
-    providers = OpenIdProvider.objects.all() if source else ()
-    return next((provider.name for provider in providers if provider.source == source), "")
+    return next(filter(None, (name_of(source) for name_of in signin.PROVIDER_NAMES)), "") if source else ""

@@ -18,7 +18,6 @@ from clustermgr.maintenance.domain.patching.schedule import (
 )
 from clustermgr.maintenance.models import PatchingSchedule
 from clustermgr.maintenance.services import audit, patching
-from clustermgr.maintenance.services.runs import StoredRuns
 from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.domain import codec
@@ -33,6 +32,7 @@ from clusters.ledger import clocks, ledger, snapshots
 from clusters.models import Cluster
 from clusters.operations import approvals, services
 from clusters.operations.services import Refused
+from clusters.operations.stored_runs import StoredRuns
 
 
 def _unreadable(row: PatchingSchedule) -> Schedule:

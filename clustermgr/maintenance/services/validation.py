@@ -10,7 +10,6 @@ from clustermgr.maintenance.domain.validation import run as validation
 from clustermgr.maintenance.domain.validation.failover import Failover, Progress
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import ValidationRun
-from clustermgr.maintenance.services.runs import StoredRuns
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.audit.recording import record
@@ -26,6 +25,7 @@ from clusters.ledger import interruptions, snapshots
 from clusters.models import Cluster
 from clusters.operations import approvals, services
 from clusters.operations.services import Refused
+from clusters.operations.stored_runs import StoredRuns
 
 RECORDED_AS = "validate-cluster"
 """The name with which the list of operations shows a run."""
