@@ -26,6 +26,7 @@ FCM_LEVELS = {
 }  # fmt: skip
 """The levels of events in Failover Cluster Manager. All others are information."""
 
+COMPARED_CODES = re.compile(r'\.code (?:==|!=|in|not in) [({]?((?:"[a-z]+-[a-z0-9-]+",? ?)+)')
 PARAMETER = re.compile(r"%\((\w+)\)s")
 
 
@@ -41,6 +42,16 @@ def message_uses() -> dict[str, list[MessageUse]]:
 @pytest.mark.slow
 def test_every_message_code_has_a_text() -> None:
     assert not {code: uses[0].place for code, uses in message_uses().items() if code not in CATALOGUE}
+
+
+@pytest.mark.slow
+def test_every_code_that_decides_something_is_one_that_the_product_makes() -> None:
+    root = Path(__file__).parents[2]
+    files = (path for package in ("clusters", "vms", "clustermgr") for path in root.glob(f"{package}/**/*.py"))
+    comparisons = (found for path in files for found in COMPARED_CODES.findall(path.read_text()))
+    compared = {code for found in comparisons for code in re.findall(r'"([^"]+)"', found)}
+    assert compared
+    assert not compared - message_uses().keys()
 
 
 def test_every_resource_type_of_the_simulator_has_a_name() -> None:

@@ -1,7 +1,7 @@
 """What a list consists of: columns, quick filters and texts. `kinds` has the lists themselves."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 from datetime import datetime
 from operator import attrgetter
 from typing import Any
@@ -31,6 +31,20 @@ class Cell:
 
 
 @dataclass(frozen=True, slots=True)
+class Width:
+    """The room of a column, as a track of a CSS grid. `static/clusters/css/lists/columns.css` is made from these."""
+
+    track: str
+    _: KW_ONLY
+    dutch: str = ""  # if the Dutch texts need another one
+    hidden_up_to: int = 0  # the width of the window, in pixels
+    is_last: bool = False  # the page shows it at the end, although files have newer columns after it
+
+
+ANY_WIDTH = Width("minmax(100px, 1fr)")
+
+
+@dataclass(frozen=True, slots=True)
 class Column:
     """A column with the function that makes its cells.
 
@@ -45,6 +59,7 @@ class Column:
     css: str = ""
     fields: tuple[str, ...] = ()
     is_measured: bool = False  # the page requests the figures, so files do not contain them
+    width: Width = ANY_WIDTH  # tables in details do not use it
 
     def cell(self, item: Any, names: Names) -> Cell:
         """Return the cell of this object."""

@@ -17,10 +17,11 @@ from clusters.domain.keys import Key
 from clusters.domain.text.amounts import is_between
 from clusters.models import Cluster, LogEntry, Operation
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
+from clusters.presenters.lists.column_rows import NODE_NAME
 from clusters.presenters.lists.conditions import NO_CONDITIONS
 from clusters.presenters.lists.definition import Chip
 from clusters.presenters.lists.event_objects import naming
-from clusters.presenters.lists.kinds import KINDS, NODE_NAME
+from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.sorted_objects import SORTED_LISTS, SortedObjects, sort_objects
 from clusters.presenters.lists.specification import ListSpec

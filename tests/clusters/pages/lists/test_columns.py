@@ -11,8 +11,8 @@ from django.test import Client
 from clusters.models import HiddenColumns
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.rows import present_row
+from tests.clusters.pages.lists import column_styles
 from tests.support import sample_cluster
-from tests.support.source_code import ROOT
 
 
 def hidden_columns(browser: Client, path: str = "roles") -> str:
@@ -62,10 +62,9 @@ def test_the_name_column_cannot_be_hidden(bob: Client, kind: str) -> None:
     assert HiddenColumns.objects.get().names == [column.name for column in columns if column.css != "name"]
 
 
-def test_the_style_sheet_can_hide_every_column() -> None:
-    rules = (ROOT / "static/clusters/css/frame/widths.css").read_text()
-    most = max(len(kind.columns) for kind in KINDS.values())
-    assert all(f"[data-hidden~='{number}'] .row > .cell:nth-child({number})" in rules for number in range(1, most + 1))
+def test_the_style_sheet_has_the_widths_of_the_columns() -> None:
+    """If this fails, run: python -m tests.clusters.pages.lists.column_styles"""
+    assert column_styles.FILE.read_text().split() == column_styles.styles().split()
 
 
 def test_every_cell_has_the_class_of_its_column() -> None:

@@ -1,0 +1,63 @@
+"""Writes the style sheet with the widths of all columns: python -m tests.clusters.pages.lists.column_styles
+
+The content security policy allows no styles in pages, so the widths need a file.
+"""
+
+import os
+
+import django
+
+from tests.support.source_code import ROOT
+
+FILE = ROOT / "static/clusters/css/lists/columns.css"
+
+
+def block(head, *lines):
+    return [f"{head} {{", *(f"  {line}" for line in lines), "}"]
+
+
+def widths(kind, columns):
+    numbered = list(enumerate((column.width for column in columns), 1))
+    tracks = [f"var(--c{number},)" for number, width in sorted(numbered, key=lambda pair: pair[1].is_last)]
+    tracks.insert(2, "var(--until,)")  # of an earlier moment
+    sizes = (f"--c{number}: {width.track};" for number, width in numbered)
+    yield from block(f".kind-{kind}", *sizes, f"--cols: {' '.join(tracks)};")
+    if dutch := [f"--c{number}: {width.dutch};" for number, width in numbered if width.dutch]:
+        yield from block(f":lang(nl) .kind-{kind}", *dutch)
+    for number in (number for number, width in numbered if width.is_last):
+        yield from block(f".kind-{kind} .row > :nth-child({number})", "order: 1;")
+
+
+def hidden_by_user(count):
+    for number in range(1, count + 1):
+        yield from block(f"[data-hidden~='{number}'] .row > .cell:nth-child({number})", "display: none;")
+        yield from block(f"[data-hidden~='{number}'] .list", f"--c{number}: ;", "--list-min: min-content;")
+    yield from block("[data-hidden~='1'] .row > .cell:nth-child(2)", "padding-left: var(--pad-x);")
+
+
+def hidden_by_window(kind, columns):
+    for number, column in enumerate(columns, 1):
+        if column.width.hidden_up_to:
+            cells = block(f".kind-{kind} .row > :nth-child({number})", "display: none;")
+            track = block(f".list.kind-{kind}", f"--c{number}: ;")
+            yield from block(f"@media (max-width: {column.width.hidden_up_to}px)", *cells, *track)
+
+
+def styles():
+    from clusters.presenters.lists.kinds import KINDS
+
+    columns = {kind: one.columns for kind, one in KINDS.items()}
+    by_user = block("@media (min-width: 721px)", *hidden_by_user(max(map(len, columns.values()))))
+    by_window = (line for pair in columns.items() for line in hidden_by_window(*pair))
+    lines = (
+        "/* The widths of columns. Do not edit: `tests/clusters/pages/lists/column_styles.py` writes this file. */",
+        *block("@layer component", *(line for pair in columns.items() for line in widths(*pair))),
+        *block("@layer adapt", "/* A phone has a choice of its own. */", *by_user, *by_window),
+    )
+    return "\n".join(lines) + "\n"
+
+
+if __name__ == "__main__":
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
+    django.setup()
+    FILE.write_text(styles())
