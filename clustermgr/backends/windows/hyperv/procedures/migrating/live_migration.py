@@ -4,7 +4,7 @@ from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Declined, NoEffect
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.hyperv.moves import LIVE_STATUSES as STAGES
+from clustermgr.backends.windows.hyperv.moves import UNDER_WAY as STAGES
 from clustermgr.backends.windows.hyperv.procedures.migrating.calls import (
     WRONG_STATE,
     send_cancellation,
