@@ -18,7 +18,7 @@ from clusters.domain.audit.entry import time_text
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.values.tables import Addition
 from clusters.extending import on
-from clusters.models import Cluster
+from clusters.models import Cluster, LimitedPermission
 
 BEFORE = "_audit_before"
 IS_LOADED = "_audit_is_loaded"
@@ -95,7 +95,7 @@ def record_change(row: Model, change: str, details: Mapping[str, object], event:
     details = {"object": watch.kind, "change": change, **details}
     slug = cluster.slug if cluster else ""
     with translation.override("en"):  # the same subject, whatever language the person uses
-        subject = str(row)
+        subject = row.audit_subject if isinstance(row, LimitedPermission) else str(row)
     entries.store(entries.compose(event or watch.event, entries.name_of(user), "", subject, slug, details))
 
 

@@ -3,12 +3,18 @@
 import json
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from django.db.models.signals import post_save
 
 from clusters.audit import entries
+from clusters.domain import codec
+from clusters.domain.actions.origins import action_of
+from clusters.domain.actions.registry import row_of
 from clusters.domain.audit.events import AuditEvent
+from clusters.domain.commands import Command
+from clusters.domain.state import State
 from clusters.extending import on
 from clusters.ledger.endings import operation_ended
 from clusters.models import Operation
@@ -22,7 +28,8 @@ def _operation_saved(instance: Operation, created: bool, raw: bool, **also: Any)
     event = WITHOUT_COMMAND.get(instance.action, AuditEvent.OPERATION_REQUESTED)
     if created and not raw and event:
         details = {"action": instance.action, "operation": instance.key, "reason": instance.reason}
-        said = {"values": _values(instance.command), "settings": (instance.setting_lines or {}).get("en")}
+        settings = (instance.setting_lines or {}).get("en")
+        said = {"values": _values(instance.command), "settings": settings, "chosen": _chosen(instance.command)}
         record_as_requester(event, instance, instance.subject_name, {**details, **said})
 
 
@@ -38,6 +45,15 @@ def record_as_requester(
     """Store an entry in the name of the account that requested the operation or run. Empty details are left out."""
     stated = {name: value for name, value in details.items() if value}
     entries.store(entries.compose(event, row.requested_by_name, row.token_name, subject, row.cluster.slug, stated))
+
+
+def _chosen(stored: codec.Json) -> str:
+    """Return the name of the action, if actions as different as a start and a forced start share the command."""
+    with suppress(codec.Unreadable):
+        command = codec.decode(stored) if stored else None
+        if isinstance(command, Command) and row_of(command).chooses_action and (action := action_of(command, State())):
+            return action.name
+    return ""
 
 
 def _values(command: object) -> list[str]:

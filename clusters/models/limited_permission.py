@@ -13,6 +13,8 @@ from clusters.domain.actions.permits import Limit, LimitKind, Permit
 from clusters.domain.requests.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
 from clusters.domain.values.releases import present_release, release_from
 from clusters.models.cluster import Cluster
+from clusters.models.node import Node
+from clusters.models.role import Role
 
 LIMIT_KINDS = {
     LimitKind.TAG.value: _("Machines with a tag"),
@@ -70,7 +72,21 @@ class LimitedPermission(models.Model):
         ]
 
     def __str__(self) -> str:
-        limit = f"{self.limit_kind} {self.limit_value}".strip()
+        return self._described(self.limit_value)
+
+    @property
+    def audit_subject(self) -> str:
+        """The same with the present name of its machine or node, which needs a query."""
+        model = {LimitKind.MACHINE.value: Role, LimitKind.NODE.value: Node}.get(self.limit_kind)
+        found = (
+            model.objects.filter(cluster=self.cluster_id, key=self.limit_value).first()
+            if model and self.cluster_id
+            else None
+        )
+        return self._described(found.name if found else self.limit_value)
+
+    def _described(self, name: str) -> str:
+        limit = f"{self.limit_kind} {name}".strip()
         return f"{self.user or self.group}: {self.action_set}, {limit} of {self.cluster or _('all clusters')}"
 
     @property

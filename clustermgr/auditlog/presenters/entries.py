@@ -1,7 +1,7 @@
 """The entries of the audit log as rows of its page and as lines of a CSV file."""
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from django.utils.translation import gettext_lazy as lazy
@@ -18,6 +18,7 @@ LABELS = {
     "removed": lazy("Removed"),
     "replaced": lazy("Replaced"),
     "action": lazy("Action"),
+    "chosen": lazy("Chosen action"),
     "result": lazy("Result"),
     "cause": lazy("Cause"),
     "reason": lazy("Reason"),
@@ -27,6 +28,7 @@ LABELS = {
     "nodes": lazy("Nodes"),
 }
 """The details that a row shows in this order. The others open on request."""
+OBJECTS = ("role", "node", "resource", "disk", "network", "rule", "start_set")
 SUMMARY = ("object", "change", "list", "method", "decision", "count")
 
 
@@ -47,12 +49,18 @@ def present_entry(entry: AuditRecord) -> Row:
     """Return the row. Details stay as they were stored, so that the search finds what the page shows."""
     details = entry.details if isinstance(entry.details, dict) else {"details": str(entry.details)}
     summary = " · ".join(_text(details[name]) for name in SUMMARY if name in details)
-    # The settings say in words what the values say for programs.
-    shown = [name for name in LABELS if name in details and not (name == "values" and "settings" in details)]
+    shown = [name for name in LABELS if name in details and not (name == "values" and _has_words(details))]
     facts = tuple((str(LABELS[name]), _text(details[name])) for name in shown)
     others = sorted(details.keys() - {*SUMMARY, *shown})
     more = (("at", time_text(entry.at)), *((name.replace("_", " "), _text(details[name])) for name in others))
     return Row(entry, event_label(entry.event), way_label(entry.way), entry.event in ALARMING, summary, facts, more)
+
+
+def _has_words(details: Mapping[str, Detail]) -> bool:
+    """Return whether other parts of the entry say what its values say for programs. The subject names the object."""
+    values = details["values"]
+    is_object = isinstance(values, list) and len(values) == 1 and values[0].partition(":")[0] in OBJECTS
+    return "settings" in details or "chosen" in details or is_object
 
 
 def audit_lines(entries: Iterable[AuditRecord]) -> Iterator[list[str]]:

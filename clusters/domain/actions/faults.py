@@ -168,7 +168,7 @@ CLEAR_FAULT = CommandRow(
     deletes=None,
     goal=lambda state, command: goals.is_simulated(state) and not state.all(ActiveFault),
     goal_needs_quorum=False,
-    chooses_action=("type", "target"),
+    chooses_action=("type",),
 )
 
 ACTIONS = (

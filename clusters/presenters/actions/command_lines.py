@@ -58,7 +58,8 @@ def _field_lines(command: Command, state: State, names: Names) -> Iterator[Line]
 
 
 def _is_in_title(command: Command, field: str) -> bool:
-    return field in (command.subject.kind, "role", "start_set") or field in registry.row_of(command).chooses_action
+    is_object = field == command.subject.kind and not isinstance(command, commands.InjectFault)
+    return is_object or field in ("role", "start_set") or field in registry.row_of(command).chooses_action
 
 
 def _field_line(

@@ -11,6 +11,7 @@ from django.utils import translation
 from clustermgr.alerts.models import AlertMessage
 from clustermgr.approvals.services.details import settings_of
 from clustermgr.approvals.words.titles import title_of
+from clustermgr.auditlog.presenters.entries import present_entry
 from clusters.domain import codec, commands
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.questions import AnswerKind
@@ -19,7 +20,8 @@ from clusters.domain.affinity import AffinityRule
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import GroupSet, Role
 from clusters.domain.states import RoleType
-from clusters.models import Approval
+from clusters.models import Approval, AuditEntry, LimitedPermission, Operation
+from clusters.operations import services, stored_words
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.questions import QUESTIONS
@@ -141,6 +143,38 @@ def test_no_command_is_shown_with_names_or_numbers_of_the_code(state, language):
         lines = {line for command in samples for line in words_of(command, state)}
         counts = [str(QUESTIONS[name].label) for name in COUNTS]
     assert not [line for line in lines if (RAW.search(line) and not line.startswith(tuple(counts))) or "SECRET" in line]
+
+
+@pytest.mark.slow
+def test_no_audit_entry_is_shown_with_ids_numbers_or_json(state, cluster):
+    for number, command in enumerate([*from_actions(state), *OF_PAGES]):
+        Operation.objects.create(
+            key=f"op-{number}",
+            token=f"token-{number}",
+            cluster=cluster,
+            subject_name=services.name_of(state, command.subject),
+            action=command.name,
+            command=codec.encode(command),
+            setting_lines=stored_words.of_command(command, state),
+            requested_at=LATEST,
+            seq=number,
+            status="succeeded",
+        )
+    rows = [present_entry(entry) for entry in AuditEntry.objects.filter(event="operation-requested")]
+    assert {row.entry.details["action"] for row in rows} == {command.name for command in ALL}
+    lines = {line for row in rows for _label, text in row.facts for line in text.split("; ")}
+    # The subject of a simulated fault is its id. Its settings have the names.
+    lines |= {row.entry.subject for row in rows if not row.entry.details["action"].endswith("-fault")}
+    counts = tuple(str(QUESTIONS[name].label) for name in COUNTS)
+    assert not [line for line in lines if (RAW.search(line) and not line.startswith(counts)) or '["' in line]
+
+
+def test_a_right_for_a_node_is_recorded_with_the_name_of_the_node(cluster):
+    user = User.objects.create_user("dirk")
+    LimitedPermission.objects.create(
+        user=user, cluster=cluster, limit_kind="node", limit_value=NODE, action_set="operate"
+    )
+    assert "node AMS-HV06 of" in AuditEntry.objects.latest("pk").subject
 
 
 def test_the_samples_fill_every_field(state):

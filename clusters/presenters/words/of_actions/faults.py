@@ -12,7 +12,8 @@ from clusters.presenters.words.questions import QUESTIONS
 def _fault_settings(fault: Fault, names: Names) -> str:
     params = (f"{QUESTIONS[name].label}: {text}" for name, text in fault.params if name not in ("side", "node"))
     nodes = (as_names(tuple(text.split(",")), names) for name, text in fault.params if name in ("side", "node"))
-    return ", ".join((str(TEXTS[f"break-{fault.type}"].label), *nodes, *params))
+    target = [as_names(fault.target, names)] if fault.target else []
+    return ", ".join((str(TEXTS[f"break-{fault.type}"].label), *target, *nodes, *params))
 
 
 TEXTS: dict[str, ActionText] = {
@@ -138,7 +139,9 @@ TEXTS: dict[str, ActionText] = {
         hint=lazy("several attempts, then failover"),
     ),
     "heal": ActionText(
-        lazy("Repair"), description=("Repair one simulated fault.",), operation=OperationText(lazy("Repair"))
+        lazy("Repair"),
+        description=("Repair one simulated fault.",),
+        operation=OperationText(lazy("Repair"), {"target": FieldWords(lazy("Object"), as_names)}),
     ),
     "heal-all": ActionText(
         lazy("Repair everything"), lazy("Repair everything in %(what)s"), description=("Repair all simulated faults.",)
