@@ -19,6 +19,7 @@ from vms import admin, live, models, words
 from vms.domain import items
 from vms.domain.actions import ACTIONS, cloning, machine_losses
 from vms.domain.actions.goals import is_held
+from vms.domain.actions.synonyms import SYNONYMS
 from vms.domain.cloning import unconnected
 from vms.domain.comparison import COMPARISON
 from vms.domain.events import EVENTS
@@ -27,7 +28,6 @@ from vms.domain.protections import machines_on
 from vms.domain.replicas.failover_tests import forgotten_tests
 from vms.domain.rights import RIGHTS
 from vms.domain.rules import RULES, STORED_CLASSES
-from vms.domain.synonyms import SYNONYMS
 from vms.forms.dialog.own_fields import own_fields
 from vms.forms.dialog.times import time_of_answer
 from vms.forms.dialog.unread import has_unread_adapters

@@ -8,8 +8,8 @@ from clusters.domain.items import Disk
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.versions.features import not_in_version
-from vms.domain import sizing
-from vms.domain.commands import MoveStorage
+from vms.domain import libvirt_rules, sizing
+from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import VirtualMachine
 from vms.domain.replicas import guards
@@ -44,7 +44,16 @@ def refusal(state: State, command: Command) -> Message:
     if target is None or target not in sizing.shared_volumes(state):
         return say("volume-not-online", disk=command.volume)
     disks = disks_to_move(machine, command.volume, command.disks)
-    return sizing.volume_refusal(target, sum(disk.size_mb for disk in disks))
+    no_room = sizing.volume_refusal(target, sum(disk.size_mb for disk in disks))
+    return libvirt_rules.storage_move_refusal(state, machine) or no_room
+
+
+def evacuation_refusal(state: State, command: Command) -> Message:
+    """Return why the chosen volume can take no disks, or NOTHING."""
+    if not isinstance(command, EvacuateVolume) or not command.target:
+        return NOTHING
+    others = {disk.id for disk in sizing.shared_volumes(state)} - {command.disk}
+    return NOTHING if command.target in others else say("volume-not-online", disk=command.target)
 
 
 def evacuation_plan(state: State, volume: str, target: str = "") -> tuple[StorageMove, ...]:
@@ -64,6 +73,7 @@ def evacuation_plan(state: State, volume: str, target: str = "") -> tuple[Storag
             move = MoveStorage(machine.role, chosen.id, tuple(disk.id for disk in disks))
             reason = not_in_version(state, move) or sizing.volume_refusal(chosen, size_mb)
             reason = reason or guards.refusal(state, MoveStorage, move.subject)
+            reason = reason or libvirt_rules.storage_move_refusal(state, machine)
         if chosen and chosen.used_mb is not None and not reason:
             volumes[chosen.id] = replace(chosen, used_mb=chosen.used_mb + used_mb)
         goes_to = chosen.id if chosen and not reason else ""

@@ -48,6 +48,17 @@ REFUSALS = {
         "Network adapters of a generation 1 virtual machine can be added and removed only while it is off."
     ),
     "no-machines-outside": lazy("All virtual machines on the nodes are in the cluster already."),
+    "checkpoint-of-saved-memory": lazy(
+        "The virtual machine has a saved state. Start the virtual machine, or delete the saved state, and then create "
+        "the checkpoint."
+    ),
+    "checkpoint-of-running-uefi": lazy(
+        "The hypervisor cannot create a checkpoint of a running virtual machine with UEFI. Shut it down first."
+    ),
+    "storage-with-checkpoints": lazy(
+        "The disks of a running virtual machine cannot be moved with its checkpoints. Delete the checkpoints, or shut "
+        "down the virtual machine."
+    ),
     "no-such-machine": lazy("The nodes have no virtual machine %(config)s outside the cluster."),
     "no-such-checkpoint": lazy("This checkpoint no longer exists."),
     "busy-creating": lazy("The virtual machine is still being created."),

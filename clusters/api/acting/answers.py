@@ -66,6 +66,8 @@ class Answers:
             return ""
         if kind := KINDS_BY_ANSWER.get(question.answer) or KINDS_BY_QUESTION.get(question.name):
             return self._find(kind, text, question.name)
+        if question.value_for:
+            text = question.value_for(self._state, text)
         offered = self._offered(question, key)
         return _choose(offered, text, question.name) if offered or question.answer is AnswerKind.RESOURCES else text
 

@@ -10,6 +10,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.placement.migration_slots import Slots, refuses_excess
+from clusters.domain.state import State
 
 
 def refusal(action: Action, context: ActionContext, key: Key, command: Command) -> Message:
@@ -18,7 +19,15 @@ def refusal(action: Action, context: ActionContext, key: Key, command: Command) 
         return quorum_settings.change_refusal(context.state, command)
     has_target = any(question.name == "target" for question in action.questions)
     target = target_in(command) if has_target else ""
-    return target_refusal(action, context, key, target) if target else NOTHING
+    return target_refusal(action, context, key, target) if target else _against_slots(action, context.state, key)
+
+
+def _against_slots(action: Action, state: State, key: Key, target: str = "") -> Message:
+    """Return the migrations because of which this version would refuse another one, or NOTHING."""
+    role = state.find(Role, key.id) if action.uses_migration_slot else None
+    if role is None or role.state in INACTIVE or not refuses_excess(state.cluster):
+        return NOTHING
+    return Slots(state).limit_reached(role.owner, target)
 
 
 def target_refusal(action: Action, context: ActionContext, key: Key, target: str) -> Message:
@@ -32,6 +41,4 @@ def target_refusal(action: Action, context: ActionContext, key: Key, target: str
         return say("target-is-drained-node") if key == Key(Node.kind, target) else node_refusal(node)
     if target == role.owner:
         return say("already-owner")
-    needs_free_slot = action.uses_migration_slot and role.state not in INACTIVE and refuses_excess(state.cluster)
-    taken = Slots(state).limit_reached(role.owner, target) if needs_free_slot else NOTHING
-    return placement.refusal(role, target, context.capacity) or taken
+    return placement.refusal(role, target, context.capacity) or _against_slots(action, state, key, target)

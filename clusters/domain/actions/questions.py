@@ -1,11 +1,13 @@
 """The values that a user enters for an action."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum
 
 from clusters.domain.commands.role_settings import MAX_INT
 from clusters.domain.commands.setting_values import Number, Text, ValueKind
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.state import State
 from clusters.domain.text.amounts import amount, is_between
 
 MAX_DIGITS = 20
@@ -58,6 +60,7 @@ class Question:
     ordered: bool = False  # of nodes: the first is tried first
     kind: ValueKind | None = None  # of the setting that it asks for
     with_commas: bool = False  # of a text: it has several values, with commas between them
+    value_for: Callable[[State, str], str] | None = None  # returns the answer that programs mean by another name
 
     @property
     def is_list(self) -> bool:

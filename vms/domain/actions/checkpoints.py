@@ -3,15 +3,15 @@
 from collections.abc import Mapping
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.definition import Action, ActionContext, CommandRow, Group, RightSet, Risk, covered, first
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say
 from clusters.domain.times.comparison.fields import Topic
 from clusters.domain.values.releases import Release
-from vms.domain import comparison
+from vms.domain import comparison, libvirt_rules
 from vms.domain import conditions as vm
 from vms.domain.actions import checkpoint_rules, machine_losses
 from vms.domain.actions.effects import VM, is_machine
@@ -21,6 +21,10 @@ from vms.domain.windows.disks_on_shares import share_warnings
 WHICH = Question("checkpoint", AnswerKind.TEXT)
 HARDWARE = tuple(field for field, topic in comparison.FIELDS.items() if topic is Topic.HARDWARE)
 HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints)
+
+
+def _hypervisor_allows(context: ActionContext, key: Key) -> Message:
+    return libvirt_rules.checkpoint_refusal(context.state, key.id)
 
 
 def create(key: Key, answers: Mapping[str, str]) -> Command:
@@ -44,7 +48,7 @@ ACTIONS = (
             also_changes={"checkpoints": (), "disks": ()},
         ),
         make=create,
-        check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup),
+        check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup, _hypervisor_allows),
         effects=lambda state, key: (say("checkpoint-takes-space"),),
         questions=(
             Question("label", AnswerKind.TEXT, optional=True),

@@ -24,6 +24,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.protections import role_with_disks
 from clusters.domain.state import State
 from clusters.domain.values.releases import Release
+from clusters.domain.values.traits import Trait
 from vms.domain import admission, protections
 from vms.domain import conditions as vm
 from vms.domain.actions.effects import (
@@ -43,7 +44,7 @@ from vms.domain.commands import (
     RemoveAnswerFile,
     RemoveMachine,
 )
-from vms.domain.items import Power, VirtualMachine
+from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 from vms.domain.windows.answer_files import is_answer_medium
 
 NAME = Question("machine", AnswerKind.TEXT)
@@ -54,6 +55,26 @@ def create(key: Key, answers: Mapping[str, str]) -> Command:
     usual = CreateMachine(answers["machine"].strip(), size_mb=int(answers["size_mb"]))
     memory_mb, cpus = (int(answers.get(name, getattr(usual, name))) for name in ("memory_mb", "cpus"))
     return replace(usual, memory_mb=memory_mb, cpus=cpus)
+
+
+def _config_of(state: State, text: str) -> str:
+    """Return the value for the id or name of a machine outside the cluster. Other text stays as it is."""
+    named = [
+        one for one in state.all(UnclusteredMachine) if text.casefold() in (one.id.casefold(), one.name.casefold())
+    ]
+    return named[0].config if len(named) == 1 and named[0].config else text
+
+
+def _against_addition(state: State, command: Command) -> Message:
+    """Where files define the machines, the console does not know all paths, and "node:name" is possible, too."""
+    if not isinstance(command, AddMachine):
+        return NOTHING
+    if Trait.MACHINE_FILES in state.cluster.traits:
+        is_known = command.config.startswith(("/", *(f"{node.name}:" for node in state.nodes())))
+    else:
+        configs = {one.config.casefold() for one in state.all(UnclusteredMachine) if one.config}
+        is_known = command.config.strip("{}").casefold() in configs
+    return NOTHING if is_known else say("no-such-machine", config=command.config)
 
 
 def _has_answer_file(state: State, key: Key) -> bool:
@@ -131,7 +152,8 @@ ACTIONS = (
         make=lambda key, answers: AddMachine(answers["config"].strip()),
         check=first(when.has_quorum, vm.any_outside_cluster),
         effects=addition_effects,
-        questions=(Question("config", AnswerKind.TEXT),),
+        questions=(Question("config", AnswerKind.TEXT, value_for=_config_of),),
+        refuses=_against_addition,
         applies=is_known,
         submenu=ADD,
     ),

@@ -27,7 +27,7 @@ from vms.domain.actions import goals
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
-from vms.domain.storage_plans import evacuation_plan, refusal
+from vms.domain.storage_plans import evacuation_plan, evacuation_refusal, refusal
 from vms.domain.volumes import unread_machines
 from vms.domain.windows.disks_on_shares import share_warnings
 
@@ -90,6 +90,7 @@ ACTIONS = (
         check=first(when.has_quorum, when.disk_shared, vm.volume_has_machines, vm.another_volume),
         effects=evacuation_effects,
         questions=(Question("volume", AnswerKind.TEXT, optional=True),),
+        refuses=evacuation_refusal,
         applies=is_shared,
     ),
 )

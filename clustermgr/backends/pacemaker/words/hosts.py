@@ -82,19 +82,8 @@ REFUSALS = {
     "machines-may-be-on-volume": lazy(
         "The disks of these virtual machines are unknown, and may be on this volume too: %(machines)s."
     ),
-    "checkpoint-of-saved-memory": lazy(
-        "The virtual machine has a saved state. Start the virtual machine, or delete the saved state, and then create "
-        "the checkpoint."
-    ),
     "checkpoint-needs-qcow2": lazy("Checkpoints need disks in the qcow2 format. %(file)s has another one."),
-    "checkpoint-of-running-uefi": lazy(
-        "The hypervisor cannot create a checkpoint of a running virtual machine with UEFI. Shut it down first."
-    ),
     "started-meanwhile": lazy("%(role)s was started while its disk was copied. The disk is copied again."),
-    "storage-with-checkpoints": lazy(
-        "The disks of a running virtual machine cannot be moved with its checkpoints. Delete the checkpoints, or shut "
-        "down the virtual machine."
-    ),
     "definitions-stay": lazy(
         "The disks have moved. The settings of these virtual machines are still on %(disk)s, which must stay online "
         "while they are running: %(roles)s."

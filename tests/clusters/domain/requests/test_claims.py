@@ -6,7 +6,7 @@ from clusters.domain import commands
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.requests.claims import SETTINGS, claims, is_shared, switched_off_node
+from clusters.domain.requests.claims import claims, is_setting, is_shared, switched_off_node
 from clusters.domain.requests.form_tokens import form_token
 from tests.clusters.domain.verdicts.small_cluster import cluster
 from vms.domain.commands import CloneMachine
@@ -48,7 +48,7 @@ def test_only_clones_share_their_original():
 
 def test_one_request_may_have_several_commands_that_change_settings():
     kinds = (commands.SetRole, commands.SetResource, commands.SetDependencies, commands.SetNode, commands.SetSite)
-    assert all(kind.name in SETTINGS for kind in (*kinds, commands.SetCluster, commands.RenameCluster))
+    assert all(is_setting(kind.name) for kind in (*kinds, commands.SetCluster, commands.RenameCluster))
 
 
 @pytest.mark.parametrize(

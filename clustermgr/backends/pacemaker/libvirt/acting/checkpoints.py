@@ -36,9 +36,9 @@ from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING, Message, say
+from vms.domain import libvirt_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
-from vms.domain.hardware import Checkpoint, Firmware
-from vms.domain.items import Power
+from vms.domain.hardware import Checkpoint
 
 MEMORY_SECONDS = 3600.0  # for writing or reading the memory of a large machine
 
@@ -122,13 +122,11 @@ async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job:
     hardware = await read_disks(top, cluster)
     if any(checkpoint.id == identity for checkpoint in hardware.checkpoints):
         return
-    if machine.vm.power is Power.SAVED:
-        raise Refused(say("checkpoint-of-saved-memory"))
+    if reason := libvirt_rules.against_checkpoint(machine.vm.power, hardware.firmware, is_on_host=bool(machine.host)):
+        raise Refused(reason)
     if raw := next((disk for disk in hardware.disks if disk.format != "qcow2"), None):
         raise Refused(say("checkpoint-needs-qcow2", file=raw.label))
     require_paths(hardware.disks)
-    if machine.host and hardware.firmware is Firmware.UEFI:
-        raise Refused(say("checkpoint-of-running-uefi"))
     at = datetime.now(UTC)
     name = label or f"{machine.vm.name} - {at:%Y-%m-%d %H:%M:%S}"
     job.report(say("creating-checkpoint", checkpoint=name))

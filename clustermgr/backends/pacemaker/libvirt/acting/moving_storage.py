@@ -37,6 +37,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.hardware import DiskFile
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import NOTHING, Message, say
+from vms.domain import libvirt_rules
 from vms.domain.commands import EvacuateVolume, MoveStorage
 from vms.domain.items import VirtualMachine
 from vms.domain.storage_plans import evacuation_plan
@@ -124,8 +125,10 @@ async def _move_machine(
     machine = cluster.machine(role)
     hardware = await read_disks(await read_definition(machine, cluster), cluster)
     folder = cluster.folder(volume, machine.name)
-    if hardware.checkpoints and machine.host:
-        raise Refused(say("storage-with-checkpoints"))
+    if reason := libvirt_rules.against_storage_move(
+        is_on_host=bool(machine.host), has_checkpoints=bool(hardware.checkpoints)
+    ):
+        raise Refused(reason)
     disks = [disk for disk in hardware.disks if not only or disk.target in only]
     leaving = [disk for disk in disks if not PurePosixPath(disk.path).is_relative_to(cluster.volumes[volume])]
     moves = [_Move(machine, disk, f"{folder}/{PurePosixPath(disk.path).name}") for disk in leaving]

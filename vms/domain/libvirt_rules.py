@@ -1,0 +1,34 @@
+"""What libvirt cannot do with checkpoints. The check of a request and its job ask the same functions."""
+
+from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
+from vms.domain.hardware import Firmware
+from vms.domain.items import Power, VirtualMachine
+
+ON_A_HOST = frozenset({Power.RUNNING, Power.PAUSED})
+
+
+def against_storage_move(*, is_on_host: bool, has_checkpoints: bool) -> Message:
+    return say("storage-with-checkpoints") if is_on_host and has_checkpoints else NOTHING
+
+
+def against_checkpoint(power: Power, firmware: Firmware | None, *, is_on_host: bool) -> Message:
+    if power is Power.SAVED:
+        return say("checkpoint-of-saved-memory")
+    return say("checkpoint-of-running-uefi") if is_on_host and firmware is Firmware.UEFI else NOTHING
+
+
+def storage_move_refusal(state: State, machine: VirtualMachine) -> Message:
+    """Return why the job would refuse to move the machine's disks, or NOTHING."""
+    if Trait.MACHINE_FILES not in state.cluster.traits:
+        return NOTHING
+    return against_storage_move(is_on_host=machine.power in ON_A_HOST, has_checkpoints=bool(machine.checkpoints))
+
+
+def checkpoint_refusal(state: State, role: str) -> Message:
+    """Return why the job would refuse to create a checkpoint, or NOTHING."""
+    machine = state.find(VirtualMachine, role)
+    if machine is None or Trait.MACHINE_FILES not in state.cluster.traits:
+        return NOTHING
+    return against_checkpoint(machine.power, machine.firmware, is_on_host=machine.power in ON_A_HOST)
