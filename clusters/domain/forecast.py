@@ -22,6 +22,8 @@ from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.role_statuses import MOVING_STATUSES
 
+NOTHING_TO_PLAN = "nothing-to-plan"
+"""The code with which a planner says that the command happens inside one role. That is no error."""
 MAX_OUTCOMES = 300
 """Maximum number of roles in the list, the most affected first. `counts` includes all."""
 

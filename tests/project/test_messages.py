@@ -85,6 +85,11 @@ def test_a_text_uses_only_parameters_that_every_place_gives() -> None:
     ]
 
 
+def test_an_amount_of_memory_or_space_has_its_unit() -> None:
+    amounts = ((code, name) for code in CATALOGUE for name in re.findall(r"%\((\w+_mb)\)s(?! MB)", _text(code)))
+    assert not [amount for amount in amounts if amount not in PARAMETER_TEXTS]
+
+
 def test_parameters_with_translated_values_exist() -> None:
     assert not [(code, name) for code, name in PARAMETER_TEXTS if name not in PARAMETER.findall(_text(code))]
 

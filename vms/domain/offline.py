@@ -63,21 +63,6 @@ STOPPING_STEPS = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class OfflineChoice:
-    """An offline action for a machine: why it is not possible now (or NOTHING), and what may be lost."""
-
-    action: OfflineAction
-    refusal: Message
-    loses: tuple[Message, ...]
-
-
-def choices(machine: VirtualMachine) -> tuple[OfflineChoice, ...]:
-    """Return the four actions in the order of the Settings tab."""
-    order = (OfflineAction.SAVE, OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED, OfflineAction.TURN_OFF)
-    return tuple(OfflineChoice(action, refusal(machine, action), EFFECTS[action].loses) for action in order)
-
-
 def refusal(machine: VirtualMachine, action: OfflineAction) -> Message:
     """Return why the machine cannot do that now, or NOTHING."""
     # A saved machine is not running, so it cannot be turned off.

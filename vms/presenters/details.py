@@ -1,6 +1,4 @@
-"""Tabs of virtual machines: the machine, its offline action, and services in the guest."""
-
-from dataclasses import dataclass
+"""Tabs of virtual machines: the machine, and services in the guest."""
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -24,10 +22,8 @@ from clusters.presenters.words import replication, states, values
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.durations import duration
-from clusters.presenters.words.questions import CHOICES
 from clusters.presenters.words.sentences import drift_text, sentence
-from vms.domain.items import GuestService, Heartbeat, OfflineAction, Power, VirtualMachine
-from vms.domain.offline import DEFAULT, choices
+from vms.domain.items import GuestService, Heartbeat, Power, VirtualMachine
 from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
 from vms.presenters.summary import MachineSummary
@@ -148,54 +144,6 @@ def _offer(subject: TabSubject, name: str) -> tuple[str, str]:
     return address(action, subject.slug, [Key("role", subject.id)]), action_label(name)
 
 
-# The offline action
-
-
-@dataclass(frozen=True, slots=True)
-class OfflineChoice:
-    """One offline action, with its effect, possible losses and whether it is possible now."""
-
-    label: str
-    effect: str
-    losses: tuple[str, ...]
-    tone: str
-    refusal: str  # why it is not possible now
-    selected: bool
-    default: bool
-
-
-@dataclass(frozen=True, slots=True)
-class Offline:
-    """The content of `vms/_offline.html`."""
-
-    choices: tuple[OfflineChoice, ...]
-    change_href: str
-    selected: str
-
-
-_TONES = {OfflineAction.SAVE: "calm", OfflineAction.TURN_OFF: "crit"}
-
-
-def offline(subject: TabSubject) -> Offline:
-    """Return the offline actions with their scope and possible losses (F10-F18)."""
-    vm = machine(subject)
-    assert vm is not None
-    shown = tuple(
-        OfflineChoice(
-            values.word(OFFLINE_ACTIONS, int(choice.action)),
-            str(CHOICES["action", str(int(choice.action))].hint),
-            tuple(sentence(loss) for loss in choice.loses),
-            _TONES.get(choice.action, "warn"),
-            sentence(choice.refusal),
-            choice.action == vm.offline_action,
-            choice.action == DEFAULT,
-        )
-        for choice in choices(vm)
-    )
-    settings = properties_address(subject.slug, [Key("role", subject.id)])
-    return Offline(shown, f"{settings}&setting=action", values.word(OFFLINE_ACTIONS, int(vm.offline_action)))
-
-
 # Services clustered inside guests
 
 
@@ -265,9 +213,6 @@ def machines_on(subject: TabSubject) -> FactTable:
 SUMMARY = TabSpec("summary", lazy("Summary"), "vms/_summary.html", machine_summary, is_machine)
 TABS = (
     tabs_plus("role", SUMMARY, before="summary"),
-    tabs_plus(
-        "role", TabSpec("offline", lazy("Offline action"), "vms/_offline.html", offline, is_machine), before="history"
-    ),
     tabs_plus("role", TabSpec("guests", lazy("Services inside"), TABLE, guests, has_guests), before="history"),
     tabs_plus("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events"),
 )

@@ -12,8 +12,7 @@ from clusters.presenters.words import states
 from clusters.presenters.words.action_texts import ChoiceText, QuestionText
 from clusters.presenters.words.fields import state_from, text_from
 from vms.domain.actions import settings
-from vms.domain.items import OfflineAction, VirtualMachine
-from vms.domain.offline import EFFECTS
+from vms.domain.items import VirtualMachine
 
 
 def _machine_field(field: str) -> Read:
@@ -58,13 +57,12 @@ QUESTIONS = {
 }
 _OFFLINE_HINTS = {
     1: lazy("The memory is saved to disk and restored later."),
-    2: lazy("The guest shuts down normally. If it does not finish in time, it is turned off."),
-    3: lazy("The guest shuts down without waiting for applications."),
-    0: lazy("The power is cut without warning the guest."),
+    2: lazy("The guest shuts down normally. If it is locked or does not finish in time, it is turned off."),
+    3: lazy("The guest shuts down without waiting for applications. Unsaved work is lost."),
+    0: lazy("The power is cut without warning the guest. Data may be lost."),
 }
 CHOICES = {
-    ("action", str(action)): ChoiceText(label, _OFFLINE_HINTS[action], EFFECTS[OfflineAction(action)].loses)
-    for action, label in OFFLINE_ACTIONS.items()
+    ("action", str(action)): ChoiceText(label, _OFFLINE_HINTS[action]) for action, label in OFFLINE_ACTIONS.items()
 }
 
 

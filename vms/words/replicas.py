@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.action_texts import ChoiceText, QuestionText
+from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.questions import CHOICES, QUESTIONS
 from clusters.presenters.words.sentences import Sentences, catalogue_plus
 
@@ -55,7 +56,7 @@ OF_REPLICAS = {
     ),
     "incident-test-forgotten": lazy("These tests began more than a day ago, or at an unknown time: %(roles)s."),
 }
-SENTENCES = Sentences(OF_REPLICAS)
+SENTENCES = Sentences(OF_REPLICAS, {("test-does-not-fit", name): memory for name in ("needed_mb", "free_mb")})
 
 RESULTS = {"not-checked": lazy("Not checked"), "worked": lazy("It worked"), "failed": lazy("It did not work")}
 

@@ -256,6 +256,7 @@ def settings(names: str) -> str:
 _BY_CODE = CONFLICTS | SCREENS | REFUSALS | CONSEQUENCES | EVIDENCE | SOURCES | ENDINGS | CHANGES | FAILURES
 SENTENCES = Sentences(_BY_CODE, {
     ("changed-memory", "before"): memory, ("changed-memory", "after"): memory,
+    ("volume-too-small", "free_mb"): memory, ("volume-too-small", "needed_mb"): memory,
     ("changed-setting", "setting"): settings,
     ("invalid-state", "power"): status,
     ("offline-action-runs", "action"): offline_action,

@@ -35,6 +35,8 @@ def switch(request: UserRequest, visit: Visit) -> HttpResponse:
             recordings.start(visit.cluster, visit.user, timezone.now())
         except Refused as refused:
             return refusal(request, refused.message, visit.names)
+        if request.POST.get("then") == "break":
+            return HttpResponseClientRedirect(reverse("break", args=[visit.cluster.slug]))
     elif row := recordings.stop(visit.cluster, visit.user, timezone.now()):
         return HttpResponseClientRedirect(reverse("recording", args=[visit.cluster.slug, row.pk]))
     return HttpResponse(status=204)

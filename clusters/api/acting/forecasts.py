@@ -13,7 +13,7 @@ from clusters.api.reading.moments import LatestMoment
 from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.api.waiting import answer_when
 from clusters.domain.commands import Command
-from clusters.domain.forecast import MAX_OUTCOMES, Forecast, ForecastOutcome, RoleEffect
+from clusters.domain.forecast import MAX_OUTCOMES, NOTHING_TO_PLAN, Forecast, ForecastOutcome, RoleEffect
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.observing.move_methods import Method
 from clusters.models import Inquiry
@@ -102,6 +102,7 @@ def _forecast_json(
     moment: LatestMoment, commands: Sequence[Command], forecast: Forecast | None, error: Message
 ) -> ForecastFields:
     names = names_of(moment.state)
+    error = NOTHING if error.code == NOTHING_TO_PLAN else error
     subject = forecast_subject(commands)
     is_estimate = bool(error and subject.node and not subject.lost and error.code not in WITHOUT_ESTIMATE)
     if is_estimate:

@@ -7,13 +7,14 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
+from clusters.domain.values.role_statuses import WARNING
 
 STOP = say("stop-fails-fences")
 MIGRATION = say("migration-fails-reboots")
 
 
 def of_stopping(state: State, key: Key) -> tuple[Message, ...]:
-    """Return the effects of a failed stop, once for each node."""
+    """Return the effects of a failed stop, once for each node. Only a role that has a problem is likely to fail."""
     nodes = dict.fromkeys(owner for owner, failing in _stopped(state, key) if STOP in failing)
     return tuple(_fencing(state, owner) for owner in nodes)
 
@@ -40,12 +41,16 @@ def _fencing(state: State, owner: str) -> Message:
 
 
 def _stopped(state: State, key: Key) -> list[tuple[str, tuple[Message, ...]]]:
-    """Return owner and failure policy of everything that the action stops."""
+    """Return owner and failure policy of everything with a problem that the action stops."""
     resource = state.find(Resource, key.id) if key.kind == Resource.kind else None
     if resource is not None:
         role = state.find(Role, resource.role)
-        return [(role.owner if role else "", resource.failing)]
-    return [(role.owner, role.failing) for role in _roles(state, key)]
+        return [] if role and not _has_problem(role) else [(role.owner if role else "", resource.failing)]
+    return [(role.owner, role.failing) for role in _roles(state, key) if _has_problem(role)]
+
+
+def _has_problem(role: Role) -> bool:
+    return role.severity >= WARNING or bool(role.failed_nodes)
 
 
 def _roles(state: State, key: Key) -> list[Role]:

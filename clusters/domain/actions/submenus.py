@@ -12,7 +12,6 @@ SHARED_VOLUME = Submenu("shared-volume", Group.POWER, 70, "stack-2")
 MOVES = Submenu("moves", Group.MOVE, 20, "arrows-right-left")
 CHECKPOINTS = Submenu("checkpoints", Group.MOVE, 80, "history")
 REPLICATION = Submenu("replication", Group.MOVE, 90, "transfer")
-COPIES = Submenu("copies", Group.MOVE, 85, "copy")
 MAINTENANCE = Submenu("maintenance", Group.MORE, 10, "stethoscope")
 PROPERTIES = Submenu("properties", Group.MORE, 50, "settings")
 REPORTS = Submenu("reports", Group.MORE, 70, "calendar-event")
@@ -25,6 +24,6 @@ SUBMENUS = {
     submenu.name: submenu
     for submenu in (
         ADD, POWER, SHARED_VOLUME, MOVES, CHECKPOINTS, REPLICATION, MAINTENANCE, PROPERTIES, REPORTS, PACEMAKER,
-        REMOVE, COPIES,
+        REMOVE,
     )
 }  # fmt: skip

@@ -122,8 +122,12 @@ def own_disks(state: State) -> LacksOf | None:
     cut = without_paths(state) if owners else None
     if not cut:
         return None
-    lacks = (Lack(cut, say("disk-paths-unknown"), is_certain=False),)
-    return lambda role: lacks if role.id in owners else ()
+
+    def lacks(role: Role) -> Sequence[Lack]:
+        doubts = ((node, say("disk-paths-unknown", node=node, name=role.name)) for node in sorted(cut))
+        return [Lack(frozenset({node}), doubt, is_certain=False) for node, doubt in doubts] if role.id in owners else ()
+
+    return lacks
 
 
 def networks(state: State) -> LacksOf | None:

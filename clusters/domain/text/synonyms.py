@@ -71,6 +71,7 @@ SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
                 "bijwerken",
                 "patching",
                 "patchen",
+                "onderhoud",
                 "patching schedule",
                 "maintenance window",
             ),

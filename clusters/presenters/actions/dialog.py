@@ -70,12 +70,19 @@ class Dialog:
     typed_name: str = ""  # likewise
     needs_password: bool = False
     failure_effects: tuple[str, ...] = ()  # the effects that occur only if the action fails
+    raised_effects: tuple[str, ...] = ()  # those that come from the answers or the state
     plan_notes: tuple[str, ...] = ()  # the effects of a drain that its forecast does not show
     cancel_label: str = ""  # label of the button that closes the dialog, if "Cancel" could be misunderstood
     has_target: bool = False  # whether the node was selected before, so that Enter confirms
     nodes_href: str = ""  # returns the dialog again as soon as other nodes accept roles
     effects_read: str = ""  # posted back, so that effects that the dialog has not shown are noticed
     kinds: tuple[KindOption, ...] = ()  # of a move
+
+    @property
+    def usual_effects(self) -> str:
+        """What the action always does. That is one risk, so it has one warning sign."""
+        others = {*self.raised_effects, *self.failure_effects}
+        return " ".join(effect for effect in self.effects if effect not in others)
 
 
 def dialog(
@@ -112,6 +119,7 @@ def dialog(
         kinds=kind_options(action, state, keys, rights),
         effects_read=raised.digest,
         failure_effects=tuple(sentence(effect, names) for effect in registry.failure_effects(action, state, affected)),
+        raised_effects=tuple(sentence(effect, names) for effect in raised.effects),
         plan_notes=tuple(sentence(effect, names) for effect in effects if effect.code in ABOUT_BACKUPS),
         objects=tuple(DialogObject(titles[key], _reason(entry, key, names)) for key in keys) if len(keys) > 1 else (),
         fields=tuple(

@@ -20,7 +20,6 @@ from clusters.presenters.actions.current_values import KNOWN, current, is_read
 from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.words import values
 from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
-from clusters.presenters.words.sentences import sentence
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,7 +183,7 @@ def _choices(question: Question, action: Action, value: str, state: State, key: 
         if _refused(action, state, key, {question.name: choice}):
             continue
         text = CHOICES.get((question.name, choice))
-        hint = " ".join((str(text.hint), *map(sentence, text.losses))).strip() if text else ""
+        hint = str(text.hint) if text else ""
         options.append(TargetOption(choice, choice_label(question.name, choice), hint, selected=choice == value))
     if not any(option.selected for option in options) and options:
         options[0] = TargetOption(options[0].value, options[0].label, options[0].hint, selected=True)

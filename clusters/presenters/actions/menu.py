@@ -10,7 +10,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Group, Risk, Submenu, Tier, any_selection
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
-from clusters.domain.actions.submenus import IN_TABS, MOVES, POWER, PROPERTIES
+from clusters.domain.actions.submenus import IN_TABS, POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -98,7 +98,7 @@ def action_menu(
     list_filter: str = "",
     submenu: str = "",
 ) -> Menu:
-    """Return the menu of these objects, or one of its submenus. In the context menu, a move opens a menu of its nodes.
+    """Return the menu of these objects, or one of its submenus.
 
     `list_filter` is the filter that selects the objects, if all objects that match it are selected.
     """
@@ -117,7 +117,6 @@ def action_menu(
                 cluster.slug,
                 names,
                 list_filter,
-                submenus=not pane,
                 note=notes.get(entry.action.command, ""),
             ),
         )
@@ -132,18 +131,11 @@ def action_menu(
     folded = _folded(lines, state, cluster.slug, keys, list_filter)
     visible = {line.item.name for line in folded}
     shortcuts = tuple(line.item for line in actions if line.item.letter and line.item.name not in visible)
-    return Menu(title, state_word, _in_groups(map(_for_pane, folded) if pane else folded), notice, shortcuts=shortcuts)
-
-
-def _for_pane(line: Line) -> Line:
-    """Return the line as the pane has it: the moves in its submenu open their dialog, which lists the nodes."""
-    if line.item.name != MOVES.name:
-        return line
-    return replace(line, item=replace(line.item, submenu_href=f"{line.item.submenu_href}&pane=1"))
+    return Menu(title, state_word, _in_groups(folded), notice, shortcuts=shortcuts)
 
 
 def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[OfferedAction]:
-    """Return the actions on these objects. A menu of nodes already contains the best one."""
+    """Return the actions on these objects. The dialog of a move already has the best node."""
     return [
         _one_by_one(entry, state, keys, rights) if opens_patching(entry.action, keys) else entry
         for entry in (registry.menu(state, keys, rights) if keys else ())
@@ -270,20 +262,18 @@ def menu_item(
     slug: str,
     names: dict[str, str],
     list_filter: str = "",
-    submenus: bool = False,
     note: str = "",
 ) -> MenuItem:
-    """Return the menu item of an action. With `submenus`, its nodes get a menu of their own."""
+    """Return the menu item of an action."""
     action = entry.action
     reason = sentence(entry.refusal, names)
     some = len(entry.accepts)
     accepted = _("%(some)s of %(all)s") % {"some": some, "all": len(keys)} if 0 < some < len(keys) else ""
     has_dialog = action.risk > Risk.HARMLESS or bool(action.questions)
-    has_submenu = submenus and not reason and opens_node_menu(action, keys)
     return MenuItem(
         name=action.name,
         dom_id=f"act-{action.name}",
-        label=action_label(action.name) + ("…" if has_dialog and not has_submenu else ""),
+        label=action_label(action.name) + ("…" if has_dialog else ""),
         icon=action.icon,
         href="" if reason else address(action, slug, keys, list_filter),
         post=not has_dialog,
@@ -292,5 +282,4 @@ def menu_item(
         note="" if reason else note,
         letter=action.letter.upper() if action.letter == MOVE_LETTER else "",
         danger=action.risk is Risk.DESTROYS,
-        submenu_href=address(action, slug, keys, page="targets") if has_submenu else "",
     )

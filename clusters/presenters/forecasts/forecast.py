@@ -1,7 +1,7 @@
 """Forecasts: the answer, its consequences, and every role concerned."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 
@@ -11,9 +11,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
-from clusters.domain.forecast import ASSUMPTION, Forecast, ForecastOutcome, NodeMemory, RoleEffect
+from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.actions.definition import Risk
+from clusters.domain.actions.registry import row_of
+from clusters.domain.commands import Command
+from clusters.domain.forecast import ASSUMPTION, NOTHING_TO_PLAN, Forecast, ForecastOutcome, NodeMemory, RoleEffect
 from clusters.domain.messages import Message
 from clusters.domain.requests.next_loss import NEXT_LOSS_CODES, PENDING
+from clusters.domain.state import State
+from clusters.domain.verdicts.of_commands import STOPS
 from clusters.models import Cluster, Inquiry
 from clusters.operations import inquiries
 from clusters.presenters.current_state import state_of
@@ -119,12 +125,16 @@ class ForecastPanel:
     error: str = ""
     estimate: Outcomes | None = None
     is_outdated: bool = False
+    is_needless: bool = False
 
 
 def present_forecast(cluster: Cluster, inquiry: Inquiry, now: datetime) -> ForecastPanel:
     """Return the current state of a forecast."""
     error = inquiries.failure_reason(inquiry, now)
-    subject = forecast_subject(inquiries.commands_of(inquiry))
+    commands = inquiries.commands_of(inquiry)
+    subject = forecast_subject(commands)
+    if error.code == NOTHING_TO_PLAN:
+        return ForecastPanel(inquiry.key, cluster.slug, is_needless=True)
     if error:
         return failed_forecast(cluster, error, subject, inquiry.key)
     forecast = inquiries.shown_forecast(inquiry, now)
@@ -133,9 +143,21 @@ def present_forecast(cluster: Cluster, inquiry: Inquiry, now: datetime) -> Forec
     planner = str(PLANNERS.get(cluster.backend, ""))
     is_drain = subject.node and not subject.lost
     reasons_address = partial(_reasons_address, cluster.slug, inquiry.key) if is_drain else _no_address
-    outcomes = present_outcomes(forecast, names_of(state_of(cluster)), subject, reasons_address)
+    state = state_of(cluster)
+    outcomes = present_outcomes(_without_obvious(forecast, commands, state), names_of(state), subject, reasons_address)
     is_outdated = inquiries.has_state_changed(inquiry)
     return ForecastPanel(inquiry.key, cluster.slug, planner, inquiry.answered_at, outcomes, is_outdated=is_outdated)
+
+
+def _without_obvious(forecast: Forecast, commands: Sequence[Command], state: State) -> Forecast:
+    """The dialog of a move or a stop already says that its own roles move or stop, and whether that interrupts them."""
+    asked = {one.subject.id: RoleEffect.MOVES for one in commands if row_of(one).moves_role}
+    asked |= {one.subject.id: RoleEffect.STOPS for one in commands if one.name in STOPS}
+    if not asked or any(asked.get(one.role) is not one.effect for one in forecast.outcomes):
+        return forecast
+    interrupts = Assessment(commands, state).declared_risk >= Risk.INTERRUPTS
+    said = ("forecast-roles-move", *(("forecast-roles-interrupted", "forecast-roles-stop") if interrupts else ()))
+    return replace(forecast, findings=tuple(finding for finding in forecast.findings if finding.code not in said))
 
 
 def failed_forecast(

@@ -38,7 +38,7 @@ class RecentEvents:
 def recent_events(cluster: Cluster, at: datetime) -> RecentEvents:
     """Return the recent events at this moment of cluster time."""
     reset_at = recent_reset(cluster, at)
-    counted = ", ".join(_level_counts(count_by_level(cluster, reset_at or at - RECENT)))
+    counted = ", ".join(level_counts(count_by_level(cluster, reset_at or at - RECENT)))
     return RecentEvents(counted, _address(cluster.slug, reset_at), reset_at)
 
 
@@ -71,7 +71,7 @@ def _address(slug: str, reset_at: datetime | None) -> str:
     return reverse("events", args=[slug]) + query
 
 
-def _level_counts(by_level: dict[int, int]) -> Iterator[str]:
+def level_counts(by_level: dict[int, int]) -> Iterator[str]:
     if count := by_level.get(4, 0):
         yield ngettext("%(count)s critical", "%(count)s critical", count) % {"count": count}
     if count := by_level.get(3, 0):

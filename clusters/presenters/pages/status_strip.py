@@ -15,7 +15,6 @@ from clusters.presenters.lists.issues import INCIDENT, Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, node_mark, summarize
 from clusters.presenters.pages.patching_link import patching_link
-from clusters.presenters.pages.spare_capacity import memory_after_loss
 from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
 
@@ -66,7 +65,7 @@ def present_strip(cluster: Cluster) -> Strip:
         headline_href=worst.href if worst else page_address("cluster", cluster.slug),
         quorum=summary.quorum.sentence,
         quorum_tone=states.TONES[summary.quorum.severity],
-        witness=summary.quorum.witness,
+        witness=summary.quorum.witness if summary.quorum.witness_severity else "",
         witness_tone=states.TONES[summary.quorum.witness_severity],
         capacity=summary.last_margin or summary.mark_if_old(capacity),
         capacity_tone="calm" if summary.contact.old else capacity_tone,
@@ -111,12 +110,8 @@ def _drain(node: Node, summary: ClusterSummary) -> StateMark:
 
 
 def _capacity(summary: ClusterSummary) -> tuple[str, str]:
-    """Return what the failure of a node would cost, what is unknown about it, or how full the memory would be."""
+    """Return what the failure of a node would cost, or what is unknown about it."""
     margin = summary.quorum.margin
     if margin and margin.detail:
         return margin.detail, states.TONES[margin.severity]
-    worst = memory_after_loss(summary.nodes)
-    if worst is None or margin is None:
-        return "", "calm"
-    figures = {"node": worst[0].name, "percent": worst[1]}
-    return _("Enough memory if any 1 node fails (without %(node)s: %(percent)s %% assigned)") % figures, "calm"
+    return "", "calm"

@@ -20,7 +20,7 @@ from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.operations.pane import count_by_status
 from clusters.presenters.pages.places import CLUSTER_ENTRIES, Entry
-from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level, recent_reset
+from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level, level_counts, recent_reset
 from clusters.presenters.past_records import open_operations
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
@@ -183,22 +183,23 @@ def _open_operations(cluster: Cluster) -> int:
     return sum(count for status, count in count_by_status(cluster).items() if status in OPEN)
 
 
-def _recent_errors(cluster: Cluster, summary: ClusterSummary) -> int:
-    """Return the number of errors in the last 24 hours of cluster time, like Recent Cluster Events in FCM."""
+def _recent_errors(cluster: Cluster, summary: ClusterSummary) -> str:
+    """Return the numbers of recent errors and critical events, in the words of the start page."""
     if (at := summary.contact.cluster_at) is None:
-        return 0
+        return ""
     by_level = count_by_level(cluster, recent_reset(cluster, at) or at - RECENT)
-    return sum(count for level, count in by_level.items() if level > WARNING)
+    errors = ", ".join(level_counts({level: count for level, count in by_level.items() if level > WARNING}))
+    return _("Events of the last 24 hours: %(count)s") % {"count": errors} if errors else ""
 
 
 def _history_badge(cluster: Cluster, summary: ClusterSummary) -> StateMark | None:
     """Return what matters most. Recent errors without an open problem have been dealt with, and have no colour."""
     errors = _recent_errors(cluster, summary)
     if errors and summary.severity >= NEEDS_ATTENTION:
-        return StateMark("crit", "crit", counts.count_text("events", errors))
+        return StateMark("crit", "crit", errors)
     if operations := _open_operations(cluster):
         return StateMark("moving", "work", counts.count_text("operations", operations))
-    return StateMark("crit", "calm", counts.count_text("events", errors)) if errors else None
+    return StateMark("crit", "calm", errors) if errors else None
 
 
 def _line(slug: str, entry: Entry) -> TreeItem:

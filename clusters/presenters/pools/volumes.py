@@ -12,7 +12,7 @@ from clusters.domain.items import Disk
 from clusters.domain.pools.copies import current_copies
 from clusters.domain.pools.items import PoolVirtualDisk, StoragePool
 from clusters.domain.pools.layouts import layout_name
-from clusters.domain.pools.states import Resiliency
+from clusters.domain.pools.states import Resiliency, StorageHealth, StorageStatus
 from clusters.domain.state import State
 from clusters.domain.unread import is_marked_as_old
 from clusters.models import Cluster
@@ -68,11 +68,13 @@ def _line(cluster: Cluster, volume: PoolVirtualDisk, repairs: Sequence[RepairLin
     current = current_copies(state, volume)
     drawn = range(min(volume.copies or 0, MAX_DRAWN_COPIES))
     disk = state.find(Disk, volume.disk)
+    is_old = is_unread(state, volume.pool)
+    is_plain = not is_old and volume.health is StorageHealth.HEALTHY and volume.status == (StorageStatus.OK,)
     return VolumeLine(
         name=volume.name,
         href=f"{reverse('storage', args=[cluster.slug])}?{urlencode({'sel': disk.id})}" if disk else "",
         mark=volume_mark(state, volume),
-        status=labels.status_text(volume.status, is_unread(state, volume.pool)),
+        status="" if is_plain else labels.status_text(volume.status, is_old),
         layout=values.word(labels.LAYOUTS, layout_name(volume) or volume.resiliency),
         copies=_copies(volume, current),
         held=() if current is None else tuple(number < current for number in drawn),

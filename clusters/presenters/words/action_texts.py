@@ -61,5 +61,4 @@ class ChoiceText:
     """The texts of one answer to choose."""
 
     label: Promise
-    hint: Promise | str = ""  # what it does
-    losses: tuple[Message, ...] = ()  # what may be lost
+    hint: Promise | str = ""  # what it does, and what may be lost

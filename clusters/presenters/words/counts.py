@@ -8,7 +8,6 @@ COUNTED: dict[str, Promise] = {
     "nodes": counted("%(count)s node", "%(count)s nodes", "count"),
     "storage": counted("%(count)s disk", "%(count)s disks", "count"),
     "networks": counted("%(count)s network", "%(count)s networks", "count"),
-    "events": counted("%(count)s error in the last 24 hours", "%(count)s errors in the last 24 hours", "count"),
     "operations": counted("%(count)s open operation", "%(count)s open operations", "count"),
     "objects": counted("%(count)s object", "%(count)s objects", "count"),
     "volumes": counted("%(count)s shared volume", "%(count)s shared volumes", "count"),

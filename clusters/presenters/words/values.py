@@ -156,6 +156,8 @@ def free_memory(megabytes: int | None) -> str:
 
 def exact_memory(megabytes: int) -> str:
     """Return an amount of memory with one decimal, where it decides whether something fits."""
+    if 0 < megabytes < 100:
+        return memory(megabytes)
     return _("%(figure)s GB") % {"figure": number_format(megabytes / 1024, 0 if megabytes % 1024 == 0 else 1)}
 
 

@@ -16,9 +16,10 @@ def violations(page):
 @pytest.mark.thorough
 def test_a_rehearsal_is_recorded_saved_and_repeated(sign_in, console):
     page = sign_in()
-    page.goto("/clusters/utrecht/break/?sel=UTR-HV02")
+    page.goto("/clusters/utrecht/recordings/")
     page.get_by_role("button", name="Start recording").click()
     page.get_by_text("No steps yet.").wait_for()
+    page.goto("/clusters/utrecht/break/?sel=UTR-HV02")
     # A fault that changes nothing for the other tests of this console.
     page.locator("#faults-node").get_by_text("Make the patch command fail").click()
     page.locator("#ask button.primary").click()

@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain.items import OfflineAction, Power, VirtualMachine
-from vms.domain.offline import DEFAULT, EFFECTS, RUNS_ON, Occasion, choices, effects, refusal
+from vms.domain.offline import DEFAULT, EFFECTS, RUNS_ON, Occasion, effects, refusal
 
 
 def machine(power: Power = Power.RUNNING, **more: Any) -> VirtualMachine:
@@ -58,18 +58,13 @@ def test_only_saving_has_the_state_saving() -> None:
     assert passes == [OfflineAction.SAVE]
 
 
-def test_the_choices_have_the_order_of_fcm() -> None:
-    order = [choice.action.name for choice in choices(machine())]
-    assert order == ["SAVE", "SHUT_DOWN", "SHUT_DOWN_FORCED", "TURN_OFF"]
-
-
 def test_a_running_machine_allows_all_offline_actions() -> None:
-    assert all(choice.refusal == NOTHING for choice in choices(machine()))
+    assert all(refusal(machine(), action) == NOTHING for action in OfflineAction)
 
 
 @pytest.mark.parametrize("power", [Power.OFF, Power.SAVED])
 def test_a_machine_that_is_off_cannot_be_stopped(power: Power) -> None:
-    assert {choice.refusal.code for choice in choices(machine(power))} == {"not-running"}
+    assert {refusal(machine(power), action).code for action in OfflineAction} == {"not-running"}
 
 
 def test_a_shutdown_needs_the_integration_service() -> None:
@@ -86,4 +81,4 @@ def test_a_machine_that_hangs_while_stopping_can_be_turned_off() -> None:
 
 
 def test_a_machine_in_an_unknown_state_allows_no_action() -> None:
-    assert {choice.refusal.code for choice in choices(machine(Power.UNKNOWN))} == {"state-unknown"}
+    assert {refusal(machine(Power.UNKNOWN), action).code for action in OfflineAction} == {"state-unknown"}

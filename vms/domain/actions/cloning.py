@@ -19,7 +19,7 @@ from clusters.domain.actions.definition import (
     first,
 )
 from clusters.domain.actions.questions import AnswerKind, Question
-from clusters.domain.actions.submenus import COPIES
+from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -120,6 +120,6 @@ ACTIONS = (
         refuses=refusals.refusal,
         series=Series(series.commands, series.refusal),
         applies=is_machine,
-        submenu=COPIES,
+        submenu=CHECKPOINTS,
     ),
 )

@@ -110,6 +110,8 @@ def draft_commands(cib: str, commands: Iterable[Command], view: View, at: dateti
     draft = Draft(parse_xml(cib, "cib"), view, at)
     for command in commands:
         change = CHANGES.get(type(command))
+        if change is None and isinstance(command, OfRole):
+            raise NotPredictable(say("nothing-to-plan"))
         if change is None:
             raise NotPredictable(say("scheduler-cannot-simulate", command=getattr(command, "name", "")))
         change(command, draft)

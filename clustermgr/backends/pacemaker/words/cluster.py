@@ -205,6 +205,7 @@ REFUSALS = {
     "only-normal-start": lazy("This cluster supports only a normal start of a node. Choose Start Cluster service."),
     "node-address-missing": lazy("The console has no address for %(node)s. Add the address on the Connection page."),
     "request-not-supported": lazy("This cluster does not support this request."),
+    "nothing-to-plan": lazy("The action needs no plan of Pacemaker's scheduler."),
     "scheduler-cannot-simulate": lazy("No forecast available: Pacemaker's scheduler cannot simulate this action."),
     "forecast-needs-quorum-device": lazy(
         "This forecast assumes that the quorum device gives its vote to the remaining nodes. "

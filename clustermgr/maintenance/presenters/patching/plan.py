@@ -20,6 +20,7 @@ from clusters.domain.messages import NOTHING
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.out_of_service import against_command, against_start, patching_verdict, refusal
 from clusters.domain.state import State
+from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.loses import Judge
 from clusters.models import Cluster
@@ -77,6 +78,10 @@ class Plan:
     answer: str
     usual: str
     has_pool: bool
+
+    @property
+    def is_any_ready(self) -> bool:
+        return any(not node.problem for node in self.nodes)
 
 
 def present_plan(cluster: Cluster, state: State, selected: Collection[str]) -> Plan:
@@ -145,7 +150,7 @@ def _answer(nodes: tuple[PlannedNode, ...]) -> str:
 def _planned(
     state: State, node: Node, names: Names, judge: Judge, selected: Collection[str], patched_at: datetime | None
 ) -> PlannedNode:
-    is_selected = node.id in selected if selected else not against_start(state, [node.id])
+    is_selected = node.id in selected if selected else node.state in IN_SERVICE and not against_start(state, [node.id])
     roles = state.roles_on(node.id)
     count = len(roles)
     text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}

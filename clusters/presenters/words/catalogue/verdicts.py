@@ -8,7 +8,7 @@ NEEDS = {
     "not-enough-memory-where-allowed": lazy("The nodes that can run the role do not have enough free memory."),
     "volume-access-unknown": lazy("It is unknown which nodes reach %(disk)s."),
     "volume-not-usable": lazy("%(disk)s is not online."),
-    "disk-paths-unknown": lazy("The node has lost paths to the storage, and may not reach the disks of the role."),
+    "disk-paths-unknown": lazy("%(node)s has lost paths to the storage, and may not reach the disks of %(name)s."),
     "network-not-connected-there": lazy("The node has no working connection to the network %(network)s."),
     "access-redirected-there": lazy("%(node)s has no path to the storage. Its access is redirected, and slower."),
 }

@@ -12,7 +12,7 @@ from clusters.presenters.words.questions import QUESTIONS
 def _fault_settings(fault: Fault, names: Names) -> str:
     params = (f"{QUESTIONS[name].label}: {text}" for name, text in fault.params if name not in ("side", "node"))
     nodes = (as_names(tuple(text.split(",")), names) for name, text in fault.params if name in ("side", "node"))
-    target = [as_names(fault.target, names)] if fault.target else []
+    target = [as_names(tuple(fault.target.split("@")), names)] if fault.target else []
     return ", ".join((str(TEXTS[f"break-{fault.type}"].label), *target, *nodes, *params))
 
 

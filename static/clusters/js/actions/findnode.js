@@ -1,5 +1,13 @@
-/* Narrows a long list of nodes in a dialog. The selected node stays visible, because the button applies to it. */
+/* The nodes in a dialog. The button names the selected node, which stays visible when a search narrows a long list. */
 (() => {
+  const nameNode = () => {
+    const button = document.querySelector('#ask [data-to]'),
+      selected = document.querySelector('#ask .node-choice :checked');
+    if (!button) return;
+    const node = selected?.value && selected.closest('.node-choice').querySelector('.choice-title').textContent;
+    button.textContent = node ? `${button.dataset.label} ${button.dataset.to} ${node}` : button.dataset.label;
+  };
+  for (const name of ['change', 'htmx:afterSwap']) document.addEventListener(name, nameNode);
   document.addEventListener('input', ({ target: field }) => {
     if (!field.matches('[data-find-node]')) return;
     const wanted = field.value.trim().toLowerCase();

@@ -17,8 +17,8 @@ pytestmark = pytest.mark.browser
 
 PLACES = (
     "", "roles/", "roles/?q=nobody", "nodes/?view=list", "disks/", "networks/", "events/", "operations/", "break/",
-    "roles/?sel=SQL-PROD-02", "roles/?sel=SQL-PROD-01&sel=SQL-PROD-02", "roles/?sel=SQL-PROD-02&tab=offline",
-    *(f"roles/SQL-PROD-02?tab={tab}" for tab in ("summary", "resources", "where", "offline", "guests", "history")),
+    "roles/?sel=SQL-PROD-02", "roles/?sel=SQL-PROD-01&sel=SQL-PROD-02",
+    *(f"roles/SQL-PROD-02?tab={tab}" for tab in ("summary", "resources", "where", "guests", "history")),
     "nodes/AMS-HV02", "nodes/AMS-HV02?tab=connections", "nodes/?sel=AMS-HV02", "disks/?sel=CSV-PROD-01",
     "disks/?sel=CSV-PROD-01&tab=access", "networks/?sel=Heartbeat&tab=connections", "break/?sel=AMS-HV02",
     "plan/pause-drain?kind=node&key=AMS-HV02", "roles/nobody", "events/?chip=information", "lost/AMS-HV02", "add-disk/",

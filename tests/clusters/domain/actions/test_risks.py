@@ -11,9 +11,10 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleState, RoleType
+from clusters.domain.values.role_statuses import WARNING
 from tests.support.small_cluster import FILES, VM, WEB, cluster
 
-RISKY = replace(WEB, failing=(say("fails-restarts-on-node"), STOP, MIGRATION))
+RISKY = replace(WEB, severity=WARNING, failing=(say("fails-restarts-on-node"), STOP, MIGRATION))
 OFF = replace(RISKY, state=RoleState.OFFLINE)
 FENCED = say("failed-stop-fences", node="HV01", count=2)
 STOPPING = (
@@ -32,6 +33,13 @@ def test_an_action_that_stops_a_machine_warns_of_a_failed_stop(action: str) -> N
     assert consequences(ACTIONS[action], cluster(RISKY), [Key("vm", "web")])[-1] == FENCED
 
 
+def test_only_a_role_with_a_problem_gets_the_warning() -> None:
+    healthy = replace(RISKY, severity=0)
+    assert risks_of("shut-down", cluster(healthy), "vm", "web") == ()
+    has_failed = replace(healthy, failed_nodes=(say("failed-there", node="N2"),))
+    assert risks_of("shut-down", cluster(has_failed), "vm", "web") == (FENCED,)
+
+
 def test_fencing_devices_are_not_counted_among_the_roles_of_the_node() -> None:
     device = replace(FILES, id="fence", type=RoleType.CORE)
     assert risks_of("shut-down", cluster(RISKY, device), "vm", "web") == (FENCED,)
@@ -44,11 +52,13 @@ def test_a_live_migration_warns_of_its_failure(action: str) -> None:
 
 @pytest.mark.parametrize("action", ["stop-role", "move-role", "move-role-best"])
 def test_an_action_on_any_role_warns_of_a_failed_stop(action: str) -> None:
-    assert risks_of(action, cluster(replace(FILES, failing=(STOP,))), "role", "fs") == (FENCED,)
+    assert risks_of(action, cluster(replace(FILES, severity=WARNING, failing=(STOP,))), "role", "fs") == (FENCED,)
 
 
 def test_several_roles_on_one_node_give_one_warning() -> None:
-    assert risks_of("stop-role", cluster(RISKY, replace(FILES, failing=(STOP,))), "role", "web", "fs") == (FENCED,)
+    assert risks_of(
+        "stop-role", cluster(RISKY, replace(FILES, severity=WARNING, failing=(STOP,))), "role", "web", "fs"
+    ) == (FENCED,)
 
 
 @pytest.mark.parametrize("action", ["pause-drain", "stop-node"])

@@ -363,15 +363,12 @@ def test_a_second_click_needs_no_second_confirmation(alice: Client, cluster: Clu
     assert Operation.objects.count() == 1
 
 
-@pytest.mark.parametrize(
-    "path",
-    ["/clusters/ams/roles/dc-02?tab=offline", "/clusters/ams/do/set-offline-action?kind=role&key=dc-02"],
-    ids=["tab", "dialog"],
-)
-def test_every_offline_action_shows_possible_data_loss(alice: Client, path: str) -> None:
-    shown = alice.get(path).content.decode()
-    for choice in EFFECTS.values():
-        assert all(sentence(loss) in shown for loss in choice.loses)
+def test_every_offline_action_says_what_may_be_lost_in_the_order_of_fcm(alice: Client) -> None:
+    shown = alice.get("/clusters/ams/do/set-offline-action?kind=role&key=dc-02").text
+    places = [
+        shown.index(text) for text in ("saved to disk", "is turned off", "Unsaved work is lost", "Data may be lost")
+    ]
+    assert places == sorted(places)
 
 
 @pytest.mark.parametrize("action", ["move-machine", "stop-machine"])

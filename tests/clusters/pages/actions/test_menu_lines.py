@@ -23,7 +23,7 @@ from tests.support.menus import whole_menu
 
 MACHINE = "/clusters/ams/menu/role/dc-02"
 LINES = [
-    "Connect…", "Power", "Move", "Checkpoints", "Clone…", "Settings…", "Why did it move?",
+    "Connect…", "Power", "Move", "Checkpoints and clones", "Settings…", "Why did it move?",
     "Events and reports", "Remove",
 ]  # fmt: skip
 
@@ -34,7 +34,7 @@ def lines_of(menu: str) -> list[str]:
     return [unescape(text.strip()) for text in texts]
 
 
-def test_a_virtual_machine_has_nine_lines(alice: Client) -> None:
+def test_a_virtual_machine_has_eight_lines(alice: Client) -> None:
     assert lines_of(alice.get(MACHINE).content.decode()) == LINES
 
 

@@ -1,4 +1,4 @@
-"""The submenu with the target nodes of a role: the best node first, each with its free memory or the reason why not."""
+"""The released address with the target nodes of a role: the best first, each with its free memory or a refusal."""
 
 import re
 from dataclasses import replace
@@ -17,9 +17,10 @@ OF_ANOTHER = "/clusters/ams/targets/live-migrate?kind=role&key=app-prod-01"
 """Of a role whose node takes part in no migration."""
 
 
-def test_moving_one_role_opens_a_submenu_with_nodes(alice: Client) -> None:
+def test_moving_one_role_opens_the_dialog_as_the_pane_does(alice: Client) -> None:
     menu = whole_menu(alice, MENU)
-    assert 'data-sub="/clusters/ams/targets/live-migrate?' in menu
+    assert "/clusters/ams/do/live-migrate?" in menu
+    assert "/targets/" not in menu
     assert "menu-item-live-migrate-best" not in menu
 
 

@@ -165,7 +165,7 @@ def test_the_dialog_of_a_stop_warns_of_fencing(alice: Client, cluster: Cluster) 
     machine, other = [item for item in sample_cluster.items("") if isinstance(item, Role) and item.status == "running"][
         :2
     ]
-    risky = replace(machine, failing=(say("stop-fails-fences"), say("migration-fails-reboots")))
+    risky = replace(machine, severity=2, failing=(say("stop-fails-fences"), say("migration-fails-reboots")))
     sample_cluster.store(cluster, instead=(risky,))
     assert "is fenced, with all" in dialog(alice, "save", risky)
     assert "Set on-fail=block for migrate_to" in dialog(alice, "live-migrate", risky)
@@ -174,6 +174,6 @@ def test_the_dialog_of_a_stop_warns_of_fencing(alice: Client, cluster: Cluster) 
 
 def test_the_forecast_of_a_drain_warns_of_fencing(alice: Client, cluster: Cluster) -> None:
     machine = next(item for item in sample_cluster.items("") if isinstance(item, Role) and item.status == "running")
-    sample_cluster.store(cluster, instead=(replace(machine, failing=(say("stop-fails-fences"),)),))
+    sample_cluster.store(cluster, instead=(replace(machine, severity=2, failing=(say("stop-fails-fences"),)),))
     query = {"kind": "node", "key": machine.owner}
     assert "is fenced, with all" in alice.get("/clusters/ams/plan/pause-drain", query).content.decode()

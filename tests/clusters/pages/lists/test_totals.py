@@ -30,5 +30,5 @@ def test_operations_are_counted_beyond_the_shown_ones(alice: Client) -> None:
 
 def test_the_tree_shows_new_errors_as_a_badge(alice: Client) -> None:
     line = alice.get("/clusters/ams/").content.decode().partition('id="tree-ams-events-link"')[2].partition("</a>")[0]
-    assert "2 errors in the last 24 hours" in line
+    assert "Events of the last 24 hours: 1 critical, 1 error" in line
     assert 'class="tree-count"' not in line

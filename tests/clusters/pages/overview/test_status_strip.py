@@ -22,15 +22,15 @@ def strip(client: Client) -> str:
     return client.get("/clusters/ams/").content.decode().partition('id="strip"')[2].partition("</section>")[0]
 
 
-def test_enough_memory_for_the_loss_of_a_node_is_shown(alice: Client) -> None:
-    assert "Enough memory if any 1 node fails" in strip(alice)
+def test_a_healthy_cluster_says_only_what_it_can_lose(alice: Client) -> None:
+    assert "Can lose" in strip(alice)
+    assert "Witness" not in strip(alice)
 
 
 def test_a_machine_that_fits_on_no_other_node_is_named(alice: Client, cluster: Cluster) -> None:
     large = sample_cluster.machine("HUGE-01", "ams-hv02", memory_mb=200 * GB)
     sample_cluster.store(cluster, instead=(*nodes(220), *large))
     assert "If AMS-HV02 fails: HUGE-01 would stay offline. No node has enough free memory." in strip(alice)
-    assert "Enough memory if" not in strip(alice)
 
 
 def test_a_machine_with_less_memory_is_no_longer_named(alice: Client, cluster: Cluster) -> None:
@@ -41,14 +41,14 @@ def test_a_machine_with_less_memory_is_no_longer_named(alice: Client, cluster: C
     sample_cluster.store(
         cluster, instead=(*nodes(220), *sample_cluster.machine("HUGE-01", "ams-hv02", memory_mb=20 * GB))
     )
-    assert "Enough memory if any 1 node fails" in strip(alice)
+    assert "HUGE-01" not in strip(alice)
 
 
 @pytest.mark.slow
 def test_a_role_that_failed_on_all_other_nodes_is_named(alice: Client, cluster: Cluster) -> None:
     role, *rest = sample_cluster.machine("WEB-01", "ams-hv02", memory_mb=20 * GB)
     sample_cluster.store(cluster, instead=(*nodes(220), role, *rest))
-    assert "Enough memory if" in strip(alice)
+    assert "Can lose" in strip(alice)
     failed = tuple(say("failed-there", node=node) for node in sample_cluster.NODES if node != "ams-hv02")
     sample_cluster.store(cluster, instead=(*nodes(220), replace(role, failed_nodes=failed), *rest))
     assert "Cannot lose a node. Limit: owners" in strip(alice)
