@@ -17,7 +17,7 @@ TERMS = {
     "Cancel live migration": "Livemigratie annuleren", "Best possible node": "Best mogelijke knooppunt",
     "Offline action": "Offlineactie", "Save": "Opslaan", "Shut down": "Afsluiten", "Turn off": "Uitschakelen",
     "Shut down (forced)": "Afsluiten (geforceerd)", "Bring online": "Online brengen", "Take offline": "Offline zetten",
-    "data may be lost": "er kunnen gegevens verloren gaan", "Pause": "Pauzeren", "Resume": "Hervatten",
+    "Pause": "Pauzeren", "Resume": "Hervatten",
     "Start Cluster service": "Clusterservice starten", "Stop Cluster service": "Clusterservice stoppen",
     "Maintenance mode": "Onderhoudsmodus", "Redirected access": "Omgeleide toegang", "Properties": "Eigenschappen",
     "Maximum failures in the specified period": "Maximum aantal fouten in de opgegeven periode",

@@ -179,6 +179,10 @@ def test_settings_of_the_console_are_refused_to_other_users(alice: Client) -> No
     assert first(alice, "quiet hours") == "Quiet hours Off"
 
 
+def test_the_dutch_word_for_maintenance_finds_patching(alice: Client) -> None:
+    assert any("patchen" in found.casefold() for found in results(alice, "onderhoud", language="nl"))
+
+
 def test_every_synonym_belongs_to_an_action_or_a_page(db: None) -> None:
     names = {offer.name for offer in offers()} | {page.name for page in (*CONSOLE_PAGES, *COPY_PAGES)}
     assert not SYNONYMS.keys() - names
