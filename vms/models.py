@@ -67,6 +67,7 @@ class VirtualMachine(Observed):
     remarks = models.JSONField(default=list)
     warnings = models.JSONField(default=list)
     ip_addresses = models.JSONField(default=list)
+    host_parts = models.JSONField(default=list, null=True)
 
 
 class GuestService(Observed):

@@ -59,6 +59,7 @@ $rules = @{
         @{Columns = @('ErrorId'); Pattern = '\A(?:(HRESULT 0x[0-9A-Fa-f]{8}|[A-Za-z]{1,80})(,(Microsoft(\.[A-Za-z]+)+|[A-Z][a-z]+-[A-Za-z]+))?)\z'}
         @{Columns = @('resources.Type', 'types.Name', 'types.DisplayName'); Pattern = '\A(?:Cloud Witness|Cross Cluster Dependency Orchestrator|ClusterAwareUpdatingResource|DFS Replicated Folder|DHCP Service|Disjoint IPv[46] Address|Distributed (File System|Network Name|Transaction Coordinator)|File Server|File Share Witness|Generic (Application|Script|Service)|Health Service|IP Address|IPv6 (Tunnel )?Address|iSCSI Target Server|Microsoft iSNS|MSMQ(Triggers)?|Nat|Network File System|Network Name|Physical Disk|Provider Address|Scale Out File Server|SDDC Management|SQL Server( Agent| Availability Group)?|Storage (Pool|Policies|QoS Policy Manager|Replica)|Task Scheduler|Virtual Machine( Configuration| Cluster WMI| Replication (Broker|Coordinator))?|WINS Service)\z'}
         @{Columns = @('DllName'); Pattern = '\A(?:(?i)(clusres2?|vmclusres|mqclus|mqtgclus|nfsres|wtclusres|wvrres|healthres|sddcres)\.dll)\z'}
+        @{Columns = @('parts.Kind'); Pattern = '\A(?:VM(DvdDrive|FloppyDiskDrive|Processor|AssignableDevice|GpuPartitionAdapter))\z'}
         @{Columns = @('boot.Device'); Pattern = '\A(?:Disk|Dvd|Network)\z'}
         @{Columns = @('SecureBootTemplate'); Pattern = '\A(?:MicrosoftWindows|MicrosoftUEFICertificateAuthority|OpenSourceShieldedVM)\z'}
         @{Columns = @('Provider'); Pattern = '\A(?:Microsoft-Windows-(FailoverClustering|Hyper-V-(High-Availability|VMMS)))\z'}
@@ -663,6 +664,33 @@ function Get-WsfcTpmCertificate {
     try { $store.Certificates } finally { $store.Close() }
 }
 
+function Get-WsfcHostPart {
+    # The parts of these machines that can depend on this node, with the nouns of their cmdlets. One query for each kind,
+    # because the cmdlets need a call for each machine. Older versions of Windows lack some of the classes.
+    param([object[]]$Machine)
+    Set-StrictMode -Off
+    $ids = @{}
+    foreach ($one in $Machine) { $ids["Microsoft:$($one.Id)"] = $one.Id }
+    $medium = "InstanceID,HostResource FROM Msvm_StorageAllocationSettingData WHERE ResourceSubType='Microsoft:Hyper-V:Virtual {0} Disk'"
+    $queries = [ordered]@{
+        VMDvdDrive = $medium -f 'CD/DVD'
+        VMFloppyDiskDrive = $medium -f 'Floppy'
+        VMProcessor = 'InstanceID FROM Msvm_ProcessorSettingData WHERE LimitProcessorFeatures=TRUE'
+        VMAssignableDevice = 'InstanceID FROM Msvm_PciExpressSettingData'
+        VMGpuPartitionAdapter = 'InstanceID FROM Msvm_GpuPartitionSettingData'
+        VMRemoteFx3dVideoAdapter = 'InstanceID FROM Msvm_Synthetic3DDisplayControllerSettingData'
+        VMFibreChannelHba = 'InstanceID FROM Msvm_SyntheticFcPortSettingData'
+    }
+    foreach ($kind in $queries.Keys) {
+        try { $found = @(Get-CimInstance -Namespace root/virtualization/v2 -Query "SELECT $($queries[$kind])" -ErrorAction Stop) }
+        catch { if ($_.FullyQualifiedErrorId -match '^HRESULT 0x80041010') { continue } else { throw } }
+        foreach ($part in $found) {
+            $id = $ids[$part.InstanceID.Split('\')[0]]  # checkpoints have other ids
+            if ($id) { [pscustomobject]@{ VMId = $id; Kind = $kind; Path = @($part.HostResource)[0] } }
+        }
+    }
+}
+
 function Get-WsfcMachine {
     # The machines of this node, clustered or not, and what it offers to new ones. With -Id: one machine, with details
     # that take long to read. With -Id and -Files: only the files of its disks, because a dead disk can hold that up.
@@ -711,6 +739,7 @@ function Get-WsfcMachine {
             } | Write-WsfcTable -Table adapters -Columns VMId, Id, Name, SwitchName, MacAddress, ClusterMonitored,
                 DynamicMacAddressEnabled, IPAddresses, VlanMode, VlanId
         }
+        parts = { Get-WsfcHostPart $machines.ToArray() | Write-WsfcTable -Table parts -Columns VMId, Kind, Path }
         protectors = { Write-WsfcProtector $machines.ToArray() -Seconds 20 }
         guests = {
             # The names that running guests report. Each item is an object in XML, with a Name and its Data.

@@ -34,6 +34,9 @@ KINDS = {
     FindingKind.IDLE: KindText(
         lazy("Idle machine"), lazy("Idle machines"), lazy("processor below 2 percent all week"), "moon"
     ),
+    FindingKind.UNMERGED_DISK: KindText(
+        lazy("Unmerged disk"), lazy("Unmerged disks"), lazy("left by a backup or a checkpoint"), "history"
+    ),
 }
 ADVICE = {
     FindingKind.OLD_CHECKPOINT: lazy(
@@ -47,6 +50,7 @@ ADVICE = {
     FindingKind.OVERSIZED: lazy("A week does not show monthly work, so ask the owner before you reduce the memory."),
     FindingKind.UNDERSIZED: lazy("More memory for this machine leaves less room for a failover."),
     FindingKind.IDLE: lazy("A machine with little work can still be needed, so ask the owner before you shut it down."),
+    FindingKind.UNMERGED_DISK: lazy("Never delete this file: it has the newest data of the machine."),
 }
 ACTION_LABELS = {
     "delete-checkpoint": lazy("Delete checkpoint…"),

@@ -111,11 +111,17 @@ class Node(Named):
     site: str = ""
     information: Message = NOTHING
     remarks: tuple[Message, ...] = ()  # other information from the cluster: type of node, health, attributes
+    host_memory_mb: int = 0  # what machines certainly cannot have; `placement.host_memory` adds what is in doubt
 
     @property
     def memory(self) -> Utilization | None:
         """The memory that its roles use; None if it is unknown or not reported."""
-        return utilization(self.memory_used_mb, self.memory_mb)
+        return utilization(self.memory_used_mb, self.memory_mb, self.host_memory_mb)
+
+    @property
+    def memory_for_machines_mb(self) -> int:
+        """The memory without that of the host itself. It means nothing if the memory is unknown or not reported."""
+        return max((self.memory_mb or 0) - self.host_memory_mb, 0)
 
     @property
     def is_memory_unknown(self) -> bool:

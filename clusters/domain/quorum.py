@@ -205,9 +205,14 @@ def votes_without(state: State, nodes: Collection[str]) -> QuorumResult:
     if windows_version(state.cluster):
         return lose(ballot_of(state), *nodes)[0]
     cluster = state.cluster
-    lost = sum(node.current_vote for node in state.nodes() if node.id in nodes and node.state in MEMBER_STATES)
+    lost = sum(node.current_vote for node in state.nodes() if node.id in nodes and has_fixed_vote(node))
     present = cluster.votes_present - lost
     return QuorumResult(present >= cluster.votes_needed, present, cluster.votes_needed, cluster.votes)
+
+
+def has_fixed_vote(node: Node) -> bool:
+    """Corosync still votes on a node on which only Pacemaker was stopped."""
+    return node.state in MEMBER_STATES or node.information.code == "cluster-service-stopped"
 
 
 def ballot_of(state: State) -> Ballot:

@@ -56,6 +56,7 @@ class RoleType(StrEnum):
     GENERIC_SCRIPT = "generic-script"
     CORE = "core"
     AVAILABLE_STORAGE = "available-storage"
+    SHARED_VOLUME = "shared-volume"  # the clone that mounts it, in Pacemaker
     OTHER = "other"
     # Found on Windows clusters. The console does not create these.
     PRINT_SERVER = "print-server"
@@ -81,6 +82,8 @@ class RoleType(StrEnum):
 
 INTERNAL_ROLES = frozenset({RoleType.CORE, RoleType.AVAILABLE_STORAGE})
 """Roles that the cluster uses itself."""
+UNCOUNTED_ROLES = INTERNAL_ROLES | {RoleType.SHARED_VOLUME}
+"""A volume can be started and stopped like a role, but it is counted and drawn as a volume."""
 
 
 class Priority:
@@ -121,6 +124,8 @@ class AccessState(StrEnum):
     MAINTENANCE = "maintenance"
 
 
+BECAUSE_OF_REFS = "FileSystemReFs"
+"""The reason of an access that Windows always redirects. That is no fault."""
 USABLE_ACCESS = frozenset({AccessState.DIRECT, AccessState.FILE_SYSTEM_REDIRECTED, AccessState.BLOCK_REDIRECTED})
 """With this access, a node can read and write."""
 

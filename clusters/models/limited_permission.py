@@ -79,7 +79,7 @@ class LimitedPermission(models.Model):
         """The same with the present name of its machine or node, which needs a query."""
         model = {LimitKind.MACHINE.value: Role, LimitKind.NODE.value: Node}.get(self.limit_kind)
         found = (
-            model.objects.filter(cluster=self.cluster_id, key=self.limit_value).first()
+            model._default_manager.filter(cluster=self.cluster_id, key=self.limit_value).first()
             if model and self.cluster_id
             else None
         )

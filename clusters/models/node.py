@@ -21,6 +21,7 @@ class Node(Observed):
     site = models.CharField(max_length=255, blank=True)
     information = models.JSONField(default=dict)
     remarks = models.JSONField(default=list)
+    host_memory_mb = models.IntegerField(default=0)
 
 
 class Network(Observed):

@@ -71,7 +71,9 @@ def test_role_with_one_possible_owner_is_lost_and_blocks_patching():
 @pytest.mark.slow
 def test_proposed_memory_is_enough_for_all_rehearsals():
     def with_memory(memory_mb):
-        return changed(cluster(), (replace(node, memory_mb=memory_mb) for node in cluster().all(Node)))
+        return changed(
+            cluster(), (replace(node, memory_mb=memory_mb + node.host_memory_mb) for node in cluster().all(Node))
+        )
 
     cure = only(run(with_memory(16_384)), Obstacle.MEMORY).cure
     assert (cure.change, cure.before.lost, cure.after.lost) == (Change.ADD_MEMORY, 2, 0)

@@ -8,12 +8,14 @@ from clustermgr.replication.domain.pairs import is_read, pairs_of, should_run, w
 from clustermgr.replication.domain.readiness import MIN_FREE_MB
 from clustermgr.replication.domain.starts import takeovers_of, verdict_on
 from clusters.domain.items import GroupSet, Role
+from clusters.domain.messages import say
 from clusters.domain.states import DiskState, RoleState, RoleType
 from clusters.domain.values.replication import FailoverTest, ReplicationMode
 from clusters.domain.verdicts.recorded import INCOMPLETE
 from tests.clusters.domain.verdicts.small_cluster import GB, NODES, WEB, WINDOWS, node, offer
 from tests.replication.test_starts import UNPLUGGED, VOLUME, answers, paired, takeover
 from tests.replication.two_sites import WORKING, in_state, primary, replica, site
+from vms.domain.hardware import VirtualDisk
 from vms.domain.items import Power
 
 SMALL = node("N2", memory_mb=GB), node("N3", memory_mb=GB)
@@ -60,8 +62,26 @@ def test_a_replica_that_no_node_has_described_is_unknown():
 
 def test_without_the_hardware_of_the_primary_one_connected_adapter_is_needed():
     unread = primary("a", machine={"is_hardware_known": False, "adapters": ()})
-    assert codes(start(replica("a", machine=UNPLUGGED), original=unread)) == ["replica-not-connected"]
-    assert codes(start(replica("a", machine={"adapters": ()}), original=unread)) == []
+    assert codes(start(replica("a", machine=UNPLUGGED), original=unread))[0] == "replica-not-connected"
+    assert codes(start(replica("a", machine={"adapters": ()}), original=unread)) == ["primary-disks-unread"]
+
+
+def test_a_missing_disk_is_a_no_until_somebody_accepts_it():
+    """Microsoft, "Excluding virtual disks in Hyper-V Replica": a disk that is added later is not replicated."""
+    system = VirtualDisk("1", "System", "vol")
+    original = primary("a", machine={"disks": (system, VirtualDisk("2", "Page File", "vol"))})
+    (reason,) = start(replica("a", machine={"disks": (system,)}), original=original).verdict.reasons
+    assert reason.message == say("replica-lacks-disk", name="Page File", tag="not-replicated-page-file")
+    accepted = start(
+        replica("a", machine={"disks": (system,), "tags": ("Not-Replicated-Page-File",)}), original=original
+    )
+    assert (accepted.verdict.answer, accepted.verdict.remarks[0].code) == ("yes", "replica-lacks-accepted-disk")
+
+
+def test_other_differences_are_remarks():
+    found = start(replica("a", 4, {"cpus": 2})).verdict
+    assert found.is_yes
+    assert [one.code for one in found.remarks] == ["replica-has-other-processors", "replica-has-other-memory"]
 
 
 def test_an_incomplete_recording_gives_no_yes():

@@ -9,14 +9,17 @@ from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.rehearsals.interruptions import is_serving
 from clustermgr.backends.simulator.scenario import runner
 from clustermgr.backends.simulator.scenario.language import parse
+from clustermgr.backends.simulator.scenario.transcript import Transcript
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.commands import InjectFault, PauseNode, ShutDownNode, StopNode
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.items import Disk, Node, Role
+from clusters.domain.items import Disk, Node, Resource, Role, key_of
+from clusters.domain.placement.host_memory import LEAST_MB
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.states import Priority
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.outage import Manner
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import HostOffer, Power, UnclusteredMachine, VirtualMachine
@@ -30,6 +33,25 @@ def weak_cluster(seed):
     return weakened(_setup(chance), chance.sample(WEAKNESSES, chance.randint(0, 3)), chance)
 
 
+def cluster_in_incident(seed):
+    """Return a cluster whose hosts need memory, with two or three weaknesses, before its incident has ended."""
+    chance = Random(seed)
+    lines = _setup(chance).replace(" memory=64g", " memory=66g host_memory=2g", 1)
+    engine = weakened(lines, chance.sample(WEAKNESSES, chance.randint(2, 3)), chance)
+    role = engine.facts.role(_machine(engine, chance).role)
+    incidents = (
+        (f"fail isolate {chance.choice(nodes_in_service(engine))}", "run 30s"),
+        (f"set resource {role.id}.vm restart_action=0", "run 5s", f"simulate-failure {role.id}.vm", "run 1m"),
+    )
+    run_lines(engine, *chance.choice(incidents))
+    return engine
+
+
+def healthy_cluster(seed):
+    chance = Random(seed)
+    return weakened(_setup(chance), (), chance)
+
+
 def weakened(lines, weaknesses, chance):
     """Return the cluster of these lines, with those of the weaknesses that stop no role."""
     engine = runner.set_up(runner.Progress(VIRTUAL_MACHINES, VOCABULARY), parse(lines + "\n----\nok\n").blocks[0].lines)
@@ -41,6 +63,24 @@ def weakened(lines, weaknesses, chance):
             engine = later
     settle(engine)
     return engine
+
+
+def run_lines(engine, *lines):
+    """Carry out lines of a scenario."""
+    progress = runner.Progress(VIRTUAL_MACHINES, VOCABULARY)
+    progress.engine, progress.transcript, progress.setting_up = engine, Transcript(engine), False
+    for line in parse("\n".join(lines)).blocks[0].lines if lines else ():
+        runner.run_line(progress, line)
+
+
+def as_windows(state):
+    """Return the state as the backend for Windows would report its nodes."""
+    nodes = (replace(node, host_memory_mb=LEAST_MB) for node in state.nodes())
+    limited = (
+        replace(resource, possible_owners=tuple(node.id for node in state.nodes())) for resource in state.all(Resource)
+    )
+    items = (*nodes, *limited, replace(state.cluster, traits=(Trait.WINDOWS,)))
+    return state.with_changes((key_of(item), item) for item in items)
 
 
 def _setup(chance):

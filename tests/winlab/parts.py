@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 Tables = dict[str, Rows]
 MAX_GROUPS_WITH_OWNERS = 5
-OF_EACH_MACHINE = ("hardware", "drives", "adapters", "protectors", "guests", "checkpoints")
+OF_EACH_MACHINE = ("hardware", "drives", "adapters", "parts", "protectors", "guests", "checkpoints")
 
 PARTS = {
     "Cluster": (

@@ -58,6 +58,16 @@ class CheckpointType(StrEnum):
     UNKNOWN = "unknown"  # older endpoints do not report it
 
 
+class HostTie(StrEnum):
+    """How a part of a machine depends on its node."""
+
+    NOT_LIVE = "not-live"  # no live migration; whether another node can start the machine is unknown
+    DOUBTFUL = "doubtful"  # whether another node has what it needs is unknown
+    PROCESSOR = "processor"  # a live migration needs the same processor
+    LAYOUT = "layout"  # it names processors of the node, which an equal node has too
+    TPM = "tpm"  # emulated by libvirt; its keys must be on shared storage
+
+
 class BootDevice(StrEnum):
     DISK = "disk"
     DVD = "dvd"

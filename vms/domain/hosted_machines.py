@@ -1,13 +1,17 @@
 """The machines of all nodes, roles or not, in the forms that the gate and the judge need."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 
+from clusters.domain.commands import Command
+from clusters.domain.messages import say, to_parameter
 from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.requests.announced_stops import AnnouncedMachine
 from clusters.domain.state import State
+from clusters.domain.verdicts.verdict import YES, Verdict, join, remark
+from vms.domain.commands import AddMachine
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import HostOffer, Power, UnclusteredMachine, VirtualMachine
-from vms.domain.needs import is_real
+from vms.domain.needs import MachineNeeds, is_real
 from vms.domain.volumes import volumes_of
 
 
@@ -54,3 +58,14 @@ def machines_named(state: State, name: str) -> Iterator[VirtualMachine]:
 
 def nodes_of_server(state: State, name: str) -> Iterator[str]:
     return (machine.owner for machine in machines_named(state, name))
+
+
+def verdict_on_additions(state: State, requested: Sequence[Command]) -> Verdict:
+    """Return remarks about machines that would become roles, although other nodes cannot run them."""
+    configs = {command.config for command in requested if isinstance(command, AddMachine)}
+    if not configs:
+        return YES
+    needs = MachineNeeds(state)
+    added = (one.machine for one in state.all(UnclusteredMachine) if configs & {one.config, one.id, one.name})
+    lacks = (lack for machine in added for lack in needs.of_machine(machine) if lack.nodes - {machine.owner})
+    return join(remark(say("added-machine-may-not-fail-over", why=to_parameter([one.message]))) for one in lacks)

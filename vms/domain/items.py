@@ -160,6 +160,7 @@ class VirtualMachine(Named):
     tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those that its TPM needs on Hyper-V
     folder: str = ""  # with its configuration, as Hyper-V reports it
     condition: MachineCondition = MachineCondition.UNKNOWN
+    host_parts: tuple[tuple[str, str], ...] | None = ()  # that depend on its node: name and `HostTie`
 
     @property
     def known_memory_mb(self) -> int:

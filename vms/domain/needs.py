@@ -1,9 +1,9 @@
-"""What a virtual machine needs of a node: switches, processors, firmware, TPM certificates and its files."""
+"""What a virtual machine needs of a node: switches, processors, firmware, TPM certificates, devices and files."""
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 
-from clusters.domain.items import Disk, Role
+from clusters.domain.items import Disk, Node, Role
 from clusters.domain.messages import say
 from clusters.domain.placement.needs import Lack, LacksOf
 from clusters.domain.placement.role_needs import accepting_ids
@@ -12,7 +12,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.recorded import is_recorded
 from clusters.domain.versions.windows_versions import is_windows, windows_version
 from vms.domain.file_places import FilePlace, file_places
-from vms.domain.hardware import Firmware
+from vms.domain.hardware import Firmware, HostTie
 from vms.domain.items import HostOffer, VirtualMachine
 from vms.domain.volumes import volumes_of
 
@@ -53,11 +53,13 @@ class MachineNeeds:
         self.of_host: Callable[[int | None, Firmware, str], Sequence[Lack]] = cache(
             lambda cpus, firmware, owner: (*self._processors(cpus, owner), *self._offer(firmware, owner))
         )
+        self._of_part: Callable[[str, str, str], Sequence[Lack]] = cache(self._part)
 
     def __call__(self, role: Role) -> Sequence[Lack]:
         machine = self._find_machine(role.id)
-        if machine is None:
-            return ()
+        return self.of_machine(machine) if machine else ()
+
+    def of_machine(self, machine: VirtualMachine) -> Sequence[Lack]:
         lacks = [*self.of_host(machine.cpus, machine.firmware, machine.owner)]
         for adapter in machine.adapters:
             lacks += self.of_switch(adapter.switch)
@@ -71,6 +73,8 @@ class MachineNeeds:
         if machine.dvd and is_windows(self._state.cluster):
             lacks += self._file(machine.dvd, machine, is_disk=False)
         lacks += self.of_tpm(machine)
+        if machine.host_parts != ():
+            lacks += self._parts(machine)
         if machine.pending and self._is_real:
             lacks += self._memory_of_next_start(machine)
         if not machine.is_hardware_known:
@@ -86,6 +90,27 @@ class MachineNeeds:
         if machine.tpm_certificates == () or machine.has_tpm is False:
             return ()
         return self._of_certificates(machine.tpm_certificates, machine.owner)
+
+    def _parts(self, machine: VirtualMachine) -> Iterator[Lack]:
+        if machine.host_parts is None and machine.is_hardware_known:
+            yield Lack(self._nodes - {machine.owner}, say("host-parts-unread"), is_certain=False)
+        for name, tie in machine.host_parts or ():
+            yield from self._of_part(name, tie, machine.owner)
+
+    def _part(self, name: str, tie: str, owner: str) -> Sequence[Lack]:
+        """The console does not read the devices of nodes, so it never knows that another node has this one."""
+        others = self._nodes - {owner}
+        message = say("host-part-may-be-missing", part=name)
+        if tie == HostTie.PROCESSOR:
+            return ()
+        if tie == HostTie.LAYOUT:
+            layouts = {node.id: (node.hardware, node.cpus) for node in self._state.nodes() if node.cpus}
+            own = {layouts[owner]} if owner in layouts else set(layouts.values())
+            others = frozenset(node for node in others if own != {layouts.get(node)})
+        elif tie == HostTie.TPM:
+            others -= {offer.id for offer in self._offers if offer.has_tpm}
+            message = say("tpm-keys-not-shared")
+        return (Lack(others, message, is_certain=False),) if others else ()
 
     def _certificates(self, needed: tuple[str, ...] | None, owner: str) -> Iterator[Lack]:
         others = frozenset(self._cpus) - {owner}
@@ -173,8 +198,13 @@ def _next_start_mb(machine: VirtualMachine) -> int:
 
 
 def same_model(state: State) -> LacksOf | None:
-    """A running machine needs the features of its present processor. Only the model of each server is known."""
+    """A running machine needs the features of its present processor.
+
+    Windows tells only the model of each server. On libvirt, only some machines see the processor of their host.
+    """
     models = {node.id: node.hardware for node in state.nodes() if node.hardware}
+    if Trait.MACHINE_FILES in state.cluster.traits:
+        return _same_processor(state)
     if not is_real(state) or len(set(models.values())) < 2:
         return None
 
@@ -188,6 +218,40 @@ def same_model(state: State) -> LacksOf | None:
         return other_models(role.owner) if machine and not machine.processor_compatibility else ()
 
     return lacks_of
+
+
+def _same_processor(state: State) -> LacksOf:
+    @cache
+    def other_processors(owner: str) -> Sequence[Lack]:
+        own = state.find(Node, owner)
+        model = own.hardware if own else ""
+        others = [node for node in state.nodes() if node.id != owner and (node.hardware != model or not model)]
+        foreign = frozenset(node.id for node in others if model and _vendor(node.hardware) not in ("", _vendor(model)))
+        doubtful = frozenset(node.id for node in others) - foreign
+        lacks = Lack(foreign, say("processor-of-other-vendor")), Lack(doubtful, say("host-processor-differs"), False)
+        return [lack for lack in lacks if lack.nodes]
+
+    return lambda role: other_processors(role.owner) if _parts_with(state, role, HostTie.PROCESSOR) else ()
+
+
+def _vendor(processor: str) -> str:
+    return processor.partition(" ")[0]
+
+
+def parts_that_migrate(state: State) -> LacksOf | None:
+    """The hypervisor refuses the live migration of a machine that uses certain devices of its host."""
+    nodes = accepting_ids(state)
+
+    def lacks_of(role: Role) -> Sequence[Lack]:
+        names = _parts_with(state, role, HostTie.NOT_LIVE)
+        return [Lack(nodes - {role.owner}, say("host-part-does-not-migrate", part=name)) for name in names]
+
+    return lacks_of
+
+
+def _parts_with(state: State, role: Role, wanted: HostTie) -> list[str]:
+    machine = state.find(VirtualMachine, role.id)
+    return [name for name, tie in machine.host_parts or () if tie == wanted] if machine else []
 
 
 def refreshed_configuration(state: State) -> LacksOf:

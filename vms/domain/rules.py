@@ -6,10 +6,10 @@ from clusters.domain.editing import disk_changes, weakening
 from clusters.domain.incidents import interruptions
 from clusters.domain.placement import other_machines, role_needs
 from clusters.domain.requests import announced_stops
-from clusters.domain.verdicts import margin, relevance, votes
+from clusters.domain.verdicts import margin, of_commands, relevance, votes
 from clusters.domain.versions import features
 from vms.domain import changed_needs, hosted_machines, needs, versions
-from vms.domain.actions import machine_losses
+from vms.domain.actions import machine_losses, writes
 from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
 from vms.domain.replicas import guards
@@ -29,13 +29,16 @@ RULES = (
     role_needs.UNREAD_VOLUMES.plus(unread_running_machines),
     role_needs.MOVES_LIVE.plus(machine_losses.moves_live),
     role_needs.NEEDS.plus(needs.of_machines),
-    role_needs.LIVE_NEEDS.plus(needs.refreshed_configuration, needs.tested_connections, needs.same_model),
+    role_needs.LIVE_NEEDS.plus(
+        needs.refreshed_configuration, needs.tested_connections, needs.same_model, needs.parts_that_migrate
+    ),
     role_needs.STARTUP_MEMORY.plus(needs.startup_memory),
     other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
     margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"),
     relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
     relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
+    of_commands.FURTHER_VERDICTS.plus(writes.verdict_on_space, hosted_machines.verdict_on_additions),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
     weakening.CHANGED_ITEMS.plus_new({SetMachine: changed_needs.changed_items}),
     disk_changes.USERS.plus(users_of),

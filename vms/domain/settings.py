@@ -110,20 +110,28 @@ def _disk_refusals(state: State, machine: VirtualMachine, command: SetMachine) -
     first = machine.disks[0].id if machine.disks else ""
     if machine.power is not Power.OFF and first in command.detached_disks:
         yield say("machine-runs-from-disk", disk=disks[first].name)
-    added_mb: Counter[str] = Counter()
     for disk, text in command.sizes_mb:
         if not text.isdecimal() or int(text) < disks[disk].size_mb:
             yield say("disk-cannot-shrink", disk=disks[disk].name, size_mb=disks[disk].size_mb)
-        else:
-            added_mb[disks[disk].volume or machine.disk] += int(text) - disks[disk].size_mb
     for new in new_disks(machine, command):
-        added_mb[new.volume or machine.disk] += new.size_mb
         if new.path:
             yield from file_refusals(state, new.path, FileType.DISK)
         elif new.size_mb < 1:
             yield say("disk-needs-size", disk=new.name)
-    for volume, size_mb in added_mb.items():
+    for volume, size_mb in added_mb(machine, command).items():
         yield sizing.volume_refusal(state.find(Disk, volume), size_mb)
+
+
+def added_mb(machine: VirtualMachine, command: SetMachine) -> Counter[str]:
+    """Return how much the disks of the machine grow on each volume."""
+    added: Counter[str] = Counter()
+    sizes = dict(command.sizes_mb)
+    for disk in machine.disks:
+        if sizes.get(disk.id, "").isdecimal() and int(sizes[disk.id]) >= disk.size_mb:
+            added[disk.volume or machine.disk] += int(sizes[disk.id]) - disk.size_mb
+    for new in new_disks(machine, command):
+        added[new.volume or machine.disk] += new.size_mb
+    return added
 
 
 def new_disks(machine: VirtualMachine, command: SetMachine) -> list[NewDisk]:

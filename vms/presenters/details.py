@@ -8,6 +8,7 @@ from django.utils.translation import ngettext
 from clusters.domain.actions import registry
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
+from clusters.domain.messages import say
 from clusters.domain.states import DiskUse, RoleType
 from clusters.presenters.actions.links import address, properties_address
 from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
@@ -24,6 +25,7 @@ from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import drift_text, sentence
 from vms.domain.items import GuestService, Heartbeat, Power, VirtualMachine
+from vms.domain.windows.windows_paths import unmerged_disks
 from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
 from vms.presenters.summary import MachineSummary
@@ -119,7 +121,8 @@ def _hardware(subject: TabSubject, vm: VirtualMachine) -> tuple[Fact, ...]:
 
 
 def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
-    notes = [Note(sentence(warning, subject.names), "", "warn") for warning in vm.warnings]
+    unmerged = (say("checkpoint-not-merged", name=disk.name) for disk in unmerged_disks(vm))
+    notes = [Note(sentence(warning, subject.names), "", "warn") for warning in (*vm.warnings, *unmerged)]
     notes += [*(Note("", sentence(remark, subject.names)) for remark in vm.remarks), *pending_notes(vm)]
     if backup := subject.item.backup:
         notes.append(Note(f"{BACKUP_STATES[backup]}.", str(BACKUP_NOTES[backup])))

@@ -23,6 +23,8 @@ def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:
     if vm.adapters:
         networks = ", ".join(map(_network, vm.adapters))
         yield Fact(_("Networks"), networks)
+    if vm.host_parts:
+        yield Fact(_("Depends on its node"), ", ".join(name for name, _tie in vm.host_parts))
     yield from _hyper_v_facts(vm)
     if vm.created_at:
         yield Fact(_("Created"), at=vm.created_at)

@@ -33,6 +33,7 @@ FIELDS = {
     "checkpoints": lazy("checkpoints"), "checkpoint": lazy("checkpoint"),
     "pending": lazy("settings for the next start"), "repairs": lazy("corrections that it needs"),
     "tpm_certificates": lazy("TPM certificates"), "condition": lazy("status in Hyper-V"),
+    "host_parts": lazy("parts that depend on the node"),
     "computer_name": lazy("computer name"), "integration_services": lazy("integration services"),
     "is_hardware_known": lazy("hardware was read"), "integration_version": lazy("version of the integration services"),
     "warnings": lazy("warnings"), "macs": lazy("MAC address"), "startup_mb": lazy("startup memory (MB)"),

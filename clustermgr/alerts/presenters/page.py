@@ -100,13 +100,17 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
         lazy("The volume is fuller than this. The alert is critical when half of the rest is used, too."),
     ),
     RuleCode.POOL_FAILED: (lazy("Storage pool failed"), lazy("Also if it is read-only or unhealthy.")),
+    RuleCode.POOL_AT_RISK: (
+        lazy("Storage pool at risk"),
+        lazy("It lacks the space for a repair, or the Health Service reports a fault."),
+    ),
     RuleCode.VOLUME_UNHEALTHY: (
         lazy("Virtual disk not healthy"),
         lazy("A volume of a storage pool has lost copies of its data."),
     ),
     RuleCode.DRIVE_FAILED: (
         lazy("Physical disk not healthy"),
-        lazy("A disk of a storage pool is lost, or predicts its failure."),
+        lazy("A disk of a storage pool is lost, or reports a problem."),
     ),
     RuleCode.STORAGE_MAINTENANCE: (
         lazy("Storage maintenance mode"),

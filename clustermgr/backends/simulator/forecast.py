@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 
 from clustermgr.backends.simulator.engine import checkpoint, rest
 from clustermgr.backends.simulator.engine.engine import Engine
+from clustermgr.backends.simulator.roles.placing import RETRY_MS
 from clusters.contract.backend import Answer
 from clusters.domain.commands import Command, PauseNode
 from clusters.domain.log import Transition
@@ -18,10 +19,12 @@ from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
 from clusters.domain.placement.backups import after_backups, drain_wait
 from clusters.domain.state import State
+from clusters.domain.states import RoleState
 
 MAX_FORECAST_MS = 1_800_000
 MAX_TIMERS = 60_000  # about 20 s of work, more than the loss of half of a cluster with 8,000 machines needs
 SEED = 1
+PREEMPTED = "preempted:"
 FORECAST_THREADS = ThreadPoolExecutor(max_workers=2, thread_name_prefix="forecast")
 """Separate threads for forecasts, so that they never delay observations."""
 
@@ -41,6 +44,8 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     for number, command in enumerate(commands):
         engine.submit(_key(number), command)
     settled = rest.settle(engine, MAX_FORECAST_MS, MAX_TIMERS, copying)
+    while settled and _will_start_again(engine, copying):
+        settled = _retry(engine, copying)
     transitions, _ = engine.journal.since(seen)
     ended = _last_effect(engine.moment(began - engine.now), transitions, expected) if baseline else engine.moment()
     seconds = (ended - engine.moment(began - engine.now)) // timedelta(seconds=1)
@@ -48,6 +53,20 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     after = engine.state()
     messages = (*_failures(engine, commands), *([takes] if seconds and not waits else []))
     return Answer(messages, after, transitions, baseline)
+
+
+def _will_start_again(engine: Engine, copying: Collection[str]) -> bool:
+    """Return whether a preempted role starts at its next attempt. Otherwise, the forecast does not wait for that."""
+    waiting = [name.removeprefix(PREEMPTED) for name in engine.timeline.timers if name.startswith(PREEMPTED)]
+    if not waiting:
+        return False
+    later = checkpoint.fork(engine)
+    return _retry(later, copying) and any(later.facts.role(role).state is RoleState.ONLINE for role in waiting)
+
+
+def _retry(engine: Engine, copying: Collection[str]) -> bool:
+    engine.run_until(engine.now + RETRY_MS)
+    return rest.settle(engine, MAX_FORECAST_MS, MAX_TIMERS, copying)
 
 
 def _skip_backups(engine: Engine) -> None:

@@ -42,6 +42,10 @@ class Mirror(Protocol):
         """Return the reads for what only the page of this role shows."""
         ...
 
+    def take_monitored(self, role: str, services: tuple[str, ...]) -> None:
+        """Keep the services that are monitored in the guest of this role."""
+        ...
+
     def group_name(self, group: str) -> str:
         """Return the name of the group with this id exactly as Windows has it, or ""."""
         ...

@@ -1,4 +1,4 @@
-"""Finds old checkpoints."""
+"""Finds old checkpoints, and the files of checkpoints that were never merged."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
@@ -12,6 +12,7 @@ from vms.domain.commands import DeleteCheckpoint
 from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import VirtualMachine
 from vms.domain.replicas import guards
+from vms.domain.windows.windows_paths import unmerged_disks
 
 OLD = timedelta(days=7)
 
@@ -23,6 +24,13 @@ def old_checkpoints(state: State, machines: Sequence[VirtualMachine], now: datet
             age = now - (checkpoint.created_at or now)
             if age > OLD and checkpoint.type is not CheckpointType.REPLICA:
                 yield _finding(state, vm, checkpoint, age.days, now)
+
+
+def unmerged_files(machines: Sequence[VirtualMachine], now: datetime) -> Iterator[Waste]:
+    for vm in machines:
+        for disk in unmerged_disks(vm):
+            evidence = say("checkpoint-not-merged", name=disk.name)
+            yield Waste(FindingKind.UNMERGED_DISK, disk.path, vm.name, evidence, None, now, None, vm.id, path=disk.path)
 
 
 def checkpoint_gaps(machines: Sequence[VirtualMachine]) -> Iterator[Message]:

@@ -16,10 +16,11 @@ class FindingKind(StrEnum):
     OVERSIZED = "oversized"
     UNDERSIZED = "undersized"
     IDLE = "idle"
+    UNMERGED_DISK = "unmerged-disk"
 
     @property
     def is_about_disks(self) -> bool:
-        return self in (FindingKind.OLD_CHECKPOINT, FindingKind.UNUSED_FILE)
+        return self in (FindingKind.OLD_CHECKPOINT, FindingKind.UNUSED_FILE, FindingKind.UNMERGED_DISK)
 
 
 ACTIONS = {

@@ -49,13 +49,14 @@ def present_finding(found: Found, audience: Audience) -> FindingDetails:
     state = state_of(found.cluster)
     vm = state.find(VirtualMachine, waste.role)
     warnings = checkpoint_rules.warnings(state, DeleteCheckpoint(waste.role, waste.checkpoint))
+    has_action = vm is not None and waste.kind in ACTIONS
     return FindingDetails(
         line=present_line(found),
         facts=tuple(_facts(found, vm)),
         advice=" ".join((*map(sentence, warnings), str(ADVICE[waste.kind]))),
         machine_href=page_address("role", slug, waste.role) if vm else "",
-        action=str(ACTION_LABELS[ACTIONS[waste.kind]]) if vm else "",
-        action_href=_action_address(found) if vm else "",
+        action=str(ACTION_LABELS[ACTIONS[waste.kind]]) if has_action else "",
+        action_href=_action_address(found) if has_action else "",
         # Dynamic memory has three values, and a person has to choose which of them changes.
         memory=values.gigabytes(waste.suggested_mb) if waste.suggested_mb and vm and not vm.memory_max_mb else "",
         keep_href=page_address("housekeeping-keep", slug, waste.id),

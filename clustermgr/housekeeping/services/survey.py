@@ -106,11 +106,12 @@ def _examine(
     else:
         own = tuple(vm for vm in own if any(permit.covers(state, Key(Role.kind, vm.id)) for permit in rights))
         wastes, gaps = [], [say("housekeeping-limited")]
+    of_checkpoints = *checkpoints.old_checkpoints(state, own, at), *checkpoints.unmerged_files(own, at)
     return (
-        [*wastes, *checkpoints.old_checkpoints(state, own, at), *machines.machine_findings(state, own, week, at)],
+        [*wastes, *of_checkpoints, *machines.machine_findings(state, own, week, at)],
         {
             (FindingKind.UNUSED_FILE,): gaps,
-            (FindingKind.OLD_CHECKPOINT,): [*checkpoints.checkpoint_gaps(own)],
+            (FindingKind.OLD_CHECKPOINT, FindingKind.UNMERGED_DISK): [*checkpoints.checkpoint_gaps(own)],
             tuple(kind for kind in FindingKind if not kind.is_about_disks): [*machines.machine_gaps(own, week, at)],
         },
     )

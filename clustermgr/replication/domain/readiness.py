@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from clustermgr.replication.domain.differences import differences
 from clustermgr.replication.domain.pairs import Side
 from clusters.domain.items import Disk
 from clusters.domain.messages import say
@@ -38,10 +39,16 @@ def readiness(state: State, replica: Side, primary: Side | None) -> Iterator[Ver
         yield remark(say("replica-test-must-stop"))
     if replica.machine is None or not replica.machine.is_hardware_known:
         yield unknown(Limit.DATA, say("machine-hardware-unread"))
-        return
-    if _connections(replica.machine) < _needed_connections(replica.machine, primary.machine if primary else None):
+    else:
+        yield from _of_hardware(state, replica.machine, primary.machine if primary else None)
+
+
+def _of_hardware(state: State, replica: VirtualMachine, primary: VirtualMachine | None) -> Iterator[Verdict]:
+    if primary:
+        yield from differences(replica, primary)
+    if _connections(replica) < _needed_connections(replica, primary):
         yield no(Limit.OWNERS, say("replica-not-connected"))
-    for volume in sorted(volumes_of(replica.machine)):
+    for volume in sorted(volumes_of(replica)):
         disk = state.find(Disk, volume)
         if disk and disk.capacity_mb and disk.used_mb and disk.capacity_mb - disk.used_mb < MIN_FREE_MB:
             yield unknown(Limit.STORAGE, say("replica-volume-full", disk=volume))

@@ -2,14 +2,22 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.sentences import Sentences
 
-SENTENCES = Sentences({
+TEXTS = {
     "replica-not-seen": lazy("The replica was not found in the clusters that you can see in this console."),
     "replica-cluster-outdated": lazy("The cluster of the replica does not respond."),
     "replica-disks-in-doubt": lazy("A resynchronization or an update of the replica's disks has not finished."),
     "replica-test-must-stop": lazy("Stop the test failover first."),
     "replica-not-connected": lazy("A network connection is missing. Connect the replica to a virtual switch."),
+    "replica-lacks-disk": lazy(
+        "The replica lacks the disk %(name)s. Replicate it, or accept that by giving the machine the tag %(tag)s."
+    ),
+    "replica-lacks-accepted-disk": lazy("The replica lacks the disk %(name)s, which was accepted."),
+    "primary-disks-unread": lazy("The disks of the primary have not been read, so the replica may lack one."),
+    "replica-has-other-processors": lazy("Processors of the replica: %(value)s. Of the primary: %(usual)s."),
+    "replica-has-other-memory": lazy("The replica starts with %(memory_mb)s, and the primary with %(needed_mb)s."),
     "replica-volume-full": lazy("%(disk)s is almost full, and a failover needs space for a checkpoint."),
     "replica-must-move": lazy("The owner node cannot run the replica. Move the replica before you start it."),
     "replica-runs-already": lazy("The replica is running already."),
@@ -26,4 +34,5 @@ SENTENCES = Sentences({
     "machines-without-replica": lazy("No replica is known of %(roles)s."),
     "further-replicas-unknown": lazy("These machines have not been read, and may be replicas too: %(roles)s."),
     "replicas-with-cause": lazy("%(roles)s: %(why)s"),
-})  # fmt: skip
+}
+SENTENCES = Sentences(TEXTS, {("replica-has-other-memory", name): memory for name in ("memory_mb", "needed_mb")})

@@ -19,6 +19,7 @@ from clusters.domain.operations import Operation
 from clusters.domain.requests.claims import changed_by
 from clusters.domain.state import State
 from clusters.domain.states import (
+    BECAUSE_OF_REFS,
     AccessState,
     DrainState,
     NetworkState,
@@ -232,7 +233,7 @@ def _events(before: Item, after: Item) -> Iterator[Event]:
         case Network(), Network() if before.state is not after.state and after.state in NETWORK_EVENTS:
             code, level = NETWORK_EVENTS[after.state]
             yield code, level, {"network": after.name}
-        case VolumeAccess(), VolumeAccess() if before.state is not after.state and after.state in ACCESS_EVENTS:
+        case VolumeAccess(), VolumeAccess() if _is_new_trouble(before, after):
             code, level = ACCESS_EVENTS[after.state]
             yield code, level, {"disk": after.disk, "node": after.node}
         case Witness(), Witness() if _became(before.state, after.state, WitnessState.FAILED):
@@ -257,3 +258,7 @@ def _node_events(before: Node, after: Node) -> Iterator[Event]:
 
 def _became(before: object, after: object, what: object) -> bool:
     return after is what and before is not what
+
+
+def _is_new_trouble(before: VolumeAccess, after: VolumeAccess) -> bool:
+    return before.state is not after.state and after.state in ACCESS_EVENTS and after.reason != BECAUSE_OF_REFS

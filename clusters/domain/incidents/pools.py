@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Disk, Item, Node, key_of
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.pools.maintenance_mode import drives_in_maintenance, nodes_left_in_maintenance
 from clusters.domain.pools.settling import is_stopped, unhealthy_volumes
@@ -14,7 +14,7 @@ from clusters.domain.state import State
 from clusters.domain.states import DiskState, NodeState, ResourceState
 
 DRIVE_RULES = frozenset({RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE})
-POOL_RULES = DRIVE_RULES | {RuleCode.POOL_FAILED, RuleCode.VOLUME_UNHEALTHY}
+POOL_RULES = DRIVE_RULES | {RuleCode.POOL_FAILED, RuleCode.POOL_AT_RISK, RuleCode.VOLUME_UNHEALTHY}
 
 
 def pool_problems(state: State) -> Iterator[ObjectProblem]:
@@ -32,10 +32,15 @@ def pool_problems(state: State) -> Iterator[ObjectProblem]:
         yield from _drive_problems(state, away)
     if _is_read(RuleCode.VOLUME_UNHEALTHY, state) and not any(map(is_stopped, pools)):
         yield from _volume_problems(state, away)
+    for pool in pools if _is_read(RuleCode.DRIVE_FAILED, state) and not away else ():
+        if not is_stopped(pool) and (risk := _risk(state, pool)):
+            yield _problem(RuleCode.POOL_AT_RISK, pool, risk)
 
 
 def is_pool_problem_over(rule: str, item: Item | None, state: State) -> bool:
     """Return whether the object is certainly free of that problem, if `pool_problems` does not return it."""
+    if isinstance(item, StoragePool) and rule == RuleCode.POOL_AT_RISK:
+        return _is_read(RuleCode.DRIVE_FAILED, state) and not _risk(state, item)
     if isinstance(item, StoragePool):
         return item.state is ResourceState.ONLINE and not is_stopped(item)
     if not _is_read(rule, state):
@@ -44,7 +49,7 @@ def is_pool_problem_over(rule: str, item: Item | None, state: State) -> bool:
         case PoolVirtualDisk():
             return item.is_healthy or item.is_detached_on_purpose
         case PhysicalDisk():
-            return item.health is StorageHealth.HEALTHY
+            return item.shown_health is StorageHealth.HEALTHY
         case Node():
             return not drives_in_maintenance(state, item.id)
     return True
@@ -65,6 +70,23 @@ def _drive_problems(state: State, away: set[str]) -> Iterator[ObjectProblem]:
             yield _problem(RuleCode.DRIVE_FAILED, drive, say("incident-drive-lost", **facts))
         elif StorageStatus.PREDICTIVE_FAILURE in drive.status:
             yield _problem(RuleCode.DRIVE_FAILED, drive, say("incident-drive-failing", **facts))
+        elif drive.has_warning:
+            yield _problem(RuleCode.DRIVE_FAILED, drive, say("incident-drive-warns", **facts))
+
+
+def _risk(state: State, pool: StoragePool) -> Message:
+    """Return that the pool could not repair its largest drive, or a fault that no drive, volume or repair explains."""
+    drives = [drive for drive in state.all(PhysicalDisk) if drive.pool == pool.id]
+    reserve_mb = max((drive.size_mb or 0 for drive in drives if drive.usage is DriveUsage.DATA), default=0)
+    has_spare = any(drive.usage is DriveUsage.SPARE for drive in drives)
+    if pool.size_mb and pool.allocated_mb is not None and not has_spare:
+        free_mb = max(pool.size_mb - pool.allocated_mb, 0)
+        if free_mb < reserve_mb:
+            return say("incident-pool-lacks-reserve", free_mb=free_mb, needed_mb=reserve_mb)
+    is_explained = any(drive.shown_health is not StorageHealth.HEALTHY for drive in drives)
+    if is_explained or state.all(StorageJob) or any(True for _volume in unhealthy_volumes(state)):
+        return NOTHING
+    return next(iter(pool.faults), NOTHING)
 
 
 def _volume_problems(state: State, away: set[str]) -> Iterator[ObjectProblem]:

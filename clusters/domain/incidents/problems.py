@@ -17,6 +17,7 @@ from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.placement.replicas import has_old_copy
 from clusters.domain.state import State
 from clusters.domain.states import (
+    BECAUSE_OF_REFS,
     INTERNAL_ROLES,
     DiskState,
     DiskUse,
@@ -217,7 +218,9 @@ def _redirected_nodes(disk: Disk, state: State) -> list[str]:
     return sorted(
         access.node
         for access in state.all(VolumeAccess)
-        if access.disk == disk.id and access.state.endswith("redirected") and access.reason != BY_USER
+        if access.disk == disk.id
+        and access.state.endswith("redirected")
+        and access.reason not in (BY_USER, BECAUSE_OF_REFS)
     )
 
 

@@ -27,6 +27,7 @@ class RuleCode(StrEnum):
     VOLUME_REDIRECTED = "volume-redirected"
     VOLUME_FULL = "volume-full"
     POOL_FAILED = "pool-failed"
+    POOL_AT_RISK = "pool-at-risk"
     VOLUME_UNHEALTHY = "volume-unhealthy"
     DRIVE_FAILED = "drive-failed"
     STORAGE_MAINTENANCE = "storage-maintenance"
@@ -80,6 +81,7 @@ RULES: dict[str, Rule] = {
         # In percent. Half of the rest is the threshold for a critical level: 80 and 90 %.
         Rule(RuleCode.VOLUME_FULL, _C, only_after_min=15, threshold=80),
         Rule(RuleCode.POOL_FAILED, _C),
+        Rule(RuleCode.POOL_AT_RISK, _W, only_after_min=15),
         Rule(RuleCode.VOLUME_UNHEALTHY, _C, only_after_min=2),
         # After the restart of a node, reading its physical disks can take minutes.
         Rule(RuleCode.DRIVE_FAILED, _W, only_after_min=5),
@@ -106,6 +108,7 @@ STATE_RULES = frozenset(RuleCode) - {
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
     RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.TEST_FORGOTTEN,
     RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
+    RuleCode.POOL_AT_RISK,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

@@ -10,6 +10,7 @@ from clusters.domain.affinity import Affinity
 from clusters.domain.bookings import INACTIVE, Bookings, nodes_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement import host_memory
 from clusters.domain.placement.needs import Lacks, Needs, Way
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.role_needs import LIVE_NEEDS, NEEDS
@@ -68,6 +69,7 @@ class Capacity:
                 self.other_machines_mb[machine.node] += machine.memory_mb
             elif machine.node in self.by_id and not self.node_refusals[machine.node]:
                 self.unknown_memory.add(machine.node)
+        self.doubtful_mb = host_memory.doubtful_mb(state)
         profile = windows_version(state.cluster)
         self.max_vms_per_node = profile.max_vms_per_node if profile else None
         self.max_vms = profile.max_vms if profile else None
@@ -104,13 +106,19 @@ class Capacity:
 
     def free_mb(self, node: Node) -> int:
         """Return the memory that nothing is known to use. It means nothing if that of the node is unknown."""
-        return (node.memory_mb or 0) - self.bookings.memory_mb[node.id] - self.other_machines_mb.get(node.id, 0)
+        return node.memory_for_machines_mb - self.bookings.memory_mb[node.id] - self.other_machines_mb.get(node.id, 0)
 
     def free_for(self, role: Role, node: Node) -> int:
         """Return the memory that the role may use on the node, with what it uses there already."""
         own = role.known_memory_mb if node.id in nodes_in_use(role) else 0
         reserved = reserved_from(role, node.id, self.reserved.values()) if self.reserved else 0
         return self.free_mb(node) - reserved + own
+
+    def is_near_limit(self, role: Role, node: str) -> bool:
+        """Return whether the role would take memory that the host may need for itself."""
+        if not role.memory_mb or not (doubtful_mb := self.doubtful_mb.get(node)):
+            return False
+        return self.free_for(role, self.by_id[node]) - role.memory_mb < doubtful_mb
 
     def rooms(self) -> list[Room]:
         """Return the nodes that accept roles, the one with most free memory first."""

@@ -6,6 +6,7 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
+from clusters.domain.placement.guest_nodes import is_guest_node, machine_of
 from clusters.domain.state import State, for_last_state
 
 DEPENDENCY_CODES = frozenset({"why-after-must", "why-together-must"})  # codes of messages that name a dependency
@@ -13,13 +14,24 @@ DEPENDENCY_CODES = frozenset({"why-after-must", "why-together-must"})  # codes o
 
 def dependent_roles(state: State, key: Key) -> tuple[Message, ...]:
     """Return the message that names the running roles which depend on this one, if there are any."""
-    names = sorted(role.name for role in depending_on(state, {key.id}))
+    names = sorted(role.name for role in _following(state, {key.id}, _needs(state)))
     return (say("dependent-roles-move", roles=", ".join(names)),) if names else ()
 
 
 def depending_on(state: State, roles: Set[str]) -> tuple[Role, ...]:
-    """Return the other running roles that depend on these, directly or through others."""
-    needs = _needs(state)
+    """Return the other running roles that depend on these, directly or through others.
+
+    Those on a guest node stop with its machine, although a live migration does not interrupt them.
+    """
+    needs = dict(_needs(state))
+    for node in filter(is_guest_node, state.nodes()):
+        if machine := state.find(Resource, machine_of(node)):
+            inside = (role for role in state.roles_on(node.id) if role.state not in INACTIVE)
+            needs |= {role.id: {machine.role, *needs.get(role.id, ())} for role in inside}
+    return _following(state, roles, needs)
+
+
+def _following(state: State, roles: Set[str], needs: dict[str, set[str]]) -> tuple[Role, ...]:
     affected = set(roles)
     while more := {role for role, needed in needs.items() if role not in affected and needed & affected}:
         affected |= more

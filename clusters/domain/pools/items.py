@@ -21,6 +21,16 @@ MAINTENANCE = frozenset(
     {StorageStatus.IN_MAINTENANCE, StorageStatus.STARTING_MAINTENANCE, StorageStatus.STOPPING_MAINTENANCE}
 )
 LOST = frozenset({StorageStatus.LOST_COMMUNICATION, StorageStatus.FAILED_MEDIA})
+STILL_SERVING = frozenset(
+    {
+        StorageStatus.PREDICTIVE_FAILURE,
+        StorageStatus.ABNORMAL_LATENCY,
+        StorageStatus.IO_ERROR,
+        StorageStatus.TRANSIENT_ERROR,
+        StorageStatus.THRESHOLD_EXCEEDED,
+    }
+)
+"""Warnings with which a drive is still read and written."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +48,7 @@ class StoragePool(Named):
     size_mb: int | None = None
     allocated_mb: int | None = None
     is_read_only: bool = False
-    faults: tuple[Message, ...] = ()  # of the Health Service. They come and go late, so they decide nothing
+    faults: tuple[Message, ...] = ()  # of the Health Service. They come and go late, so no verdict uses them
     unread: Message = NOTHING  # why its health, virtual disks or jobs are missing or old
     drives_unread: Message = NOTHING  # why its physical disks are
     unread_since: datetime | None = None
@@ -103,12 +113,20 @@ class PhysicalDisk(Named):
 
     @property
     def is_working(self) -> bool:
-        """Whether it is known to serve its data. One that only predicts its failure does."""
+        """Whether it is known to serve its data. One with a warning does."""
         if self.is_lost or self.is_in_maintenance:
             return False
-        return self.health is StorageHealth.HEALTHY or {*self.status} - {StorageStatus.OK} == {
-            StorageStatus.PREDICTIVE_FAILURE
-        }
+        troubles = {*self.status} - {StorageStatus.OK}
+        return self.health is StorageHealth.HEALTHY or (bool(troubles) and troubles <= STILL_SERVING)
+
+    @property
+    def has_warning(self) -> bool:
+        """Whether it works, but reports more than OK. Windows may call such a drive healthy."""
+        return self.is_working and not {*self.status} <= {StorageStatus.OK, StorageStatus.IN_SERVICE}
+
+    @property
+    def shown_health(self) -> StorageHealth:
+        return StorageHealth.WARNING if self.has_warning else self.health
 
 
 @dataclass(frozen=True, slots=True)

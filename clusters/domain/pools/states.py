@@ -26,6 +26,18 @@ class StorageStatus(StrEnum):
     IN_MAINTENANCE = "in-maintenance-mode"
     STARTING_MAINTENANCE = "starting-maintenance-mode"
     STOPPING_MAINTENANCE = "stopping-maintenance-mode"
+    ABNORMAL_LATENCY = "abnormal-latency"
+    IO_ERROR = "io-error"
+    TRANSIENT_ERROR = "transient-error"
+    THRESHOLD_EXCEEDED = "threshold-exceeded"
+    REMOVING_FROM_POOL = "removing-from-pool"
+    NOT_USABLE = "not-usable"
+    SPLIT = "split"
+    STALE_METADATA = "stale-metadata"
+    UNRECOGNIZED_METADATA = "unrecognized-metadata"
+    DEVICE_HARDWARE_ERROR = "device-hardware-error"
+    UPDATING_FIRMWARE = "updating-firmware"
+    STARTING = "starting"
 
 
 class Resiliency(StrEnum):

@@ -14,6 +14,7 @@ from clusters.domain.affinity import RuleType, Strength
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import NO_LACKS, Lacks
 from clusters.domain.pools.resilience import MAX_NODES_AWAY
 from clusters.domain.verdicts import recovery
@@ -45,6 +46,8 @@ def bounds(judge: Judge, at_once: bool) -> Bounds:
     """Return the bounds of a cluster after the outages that it has suffered."""
     roles = _RoleBounds(judge.failover)
     found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
+    if judge.links.pairs:
+        found.append(_of_links(judge))
     if judge.storage.pools:
         found.append(_of_pools(judge))
     if missing := judge.completeness.missing:
@@ -106,6 +109,13 @@ def _of_pools(judge: Judge) -> Bounds:
     return found
 
 
+def _of_links(judge: Judge) -> Bounds:
+    serving = judge.storage.serving - judge.away
+    weakest = min(judge.links.pairs, key=lambda pair: len(pair.bridges - judge.away))
+    certain = max(len(weakest.bridges - judge.away) - 1, 0)
+    return Bounds(len(serving), certain, weakest.doubt.missing, (), frozenset())
+
+
 def _of_clones(judge: Judge) -> Bounds:
     serving = judge.storage.serving - judge.away
     fewest = min((nodes - judge.away - judge.drained for nodes in judge.clones.values()), key=len, default=serving)
@@ -145,7 +155,10 @@ class _RoleBounds:
         for (may, can), sizes in largest.items():
             count = self._failures(may, max(sizes.values()), is_strict=False)
             hoped = min(hoped, count)
-            certain = min(certain, self._failures(can, max(sizes.values()), is_strict=True))
+            strictly = self._failures(can, max(sizes.values()), is_strict=True)
+            certain = min(certain, strictly)
+            if strictly < count and can == may and self._capacity.doubtful_mb and not self._capacity.unknown_memory:
+                self._doubts[NEAR_LIMIT] = None
             unproven.update(() if count else sizes)
         if self._capacity.unknown_memory and any(self._displaced_mb):
             self._doubts[say("memory-may-not-suffice")] = None
@@ -219,7 +232,7 @@ class _RoleBounds:
         free = sorted(
             -1 if is_strict and memory_mb and node.id in unknown
             else endless if node.memory_mb is None
-            else capacity.free_mb(node)
+            else capacity.free_mb(node) - (capacity.doubtful_mb.get(node.id, 0) if is_strict and memory_mb else 0)
             for node in capacity.accepting_nodes
         )  # fmt: skip
         rooms = [free_mb - memory_mb + 1 for free_mb in free[: max(nodes, 0)] if free_mb >= memory_mb]
@@ -240,13 +253,14 @@ class _RoleBounds:
         return self._displaced[earlier_failures] // places if places > 0 else len(self._accepting)
 
     def _unrecovered(self) -> Iterator[str]:
-        """Yield the nodes with roles that the cluster would leave alone. An empty node may get some later."""
+        """Yield the nodes with roles that the cluster would not start again. An empty one may get some."""
         failover = self._failover
         for node in self._capacity.nodes:
             is_held = bool(failover.unmanaged) and any(
                 role.id in failover.unmanaged for role in failover.hosted[node.id]
             )
-            if is_held or recovery.against_recovery(failover.state, node, Manner.FAIL):
+            is_stuck = bool(failover.stuck) and any(role.id in failover.stuck for role in failover.hosted[node.id])
+            if is_held or is_stuck or recovery.against_recovery(failover.state, node, Manner.FAIL):
                 yield node.id
 
     def _doubts_about_cluster(self) -> Iterator[Reason]:

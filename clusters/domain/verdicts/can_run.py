@@ -8,15 +8,23 @@ from clusters.domain.items import Disk, Role, VolumeAccess
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import Way
 from clusters.domain.placement.role_needs import NO_PATH, needed_volumes
 from clusters.domain.state import State
-from clusters.domain.states import USABLE_ACCESS, DiskState
+from clusters.domain.states import USABLE_ACCESS, AccessState, DiskState, DiskUse
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.verdicts import recovery, votes
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
 OF_MEMORY = frozenset(
-    {"not-enough-memory", "not-enough-memory-anywhere", "not-enough-memory-where-allowed", "memory-may-not-suffice"}
+    {
+        "not-enough-memory",
+        "not-enough-memory-anywhere",
+        "not-enough-memory-where-allowed",
+        "memory-may-not-suffice",
+        NEAR_LIMIT.code,
+    }
 )
 OF_STORAGE = frozenset({"volume-not-reached-there", "volume-access-unknown", "disk-paths-unknown"})
 UNUSABLE = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
@@ -72,6 +80,20 @@ def judged_ranking(
             notes = (*candidate.notes, *(reason.message for reason in verdict.missing), *verdict.remarks)
             candidates.append(replace(candidate, notes=tuple(dict.fromkeys(notes)), is_certain=verdict.is_yes))
     return choice.Ranking(tuple(candidates), (*refusals, *ranking.refusals))
+
+
+def without_volumes(state: State, roles: Iterable[Role]) -> dict[str, Message]:
+    """Return the roles that run although they need a volume that no node can use, such as one with an ISO file."""
+    accesses = state.all(VolumeAccess)
+    reached = {access.disk for access in accesses if access.state is not AccessState.UNAVAILABLE}
+    shared = (disk for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME)
+    known = {access.disk for access in accesses}
+    unusable = {disk.id for disk in shared if disk.id in known and (disk.state in UNUSABLE or disk.id not in reached)}
+    if not unusable:
+        return {}
+    running = (role for role in roles if role.status != RoleStatus.PAUSED_CRITICAL)
+    needs = ((role.id, unusable & needed_volumes(state, role.id)) for role in running)
+    return {role: say("volume-not-usable", disk=min(volumes)) for role, volumes in needs if volumes}
 
 
 def limit_of(refusal: Message) -> Limit:

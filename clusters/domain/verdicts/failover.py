@@ -20,16 +20,20 @@ from clusters.domain.placement.preemption import (
 from clusters.domain.placement.recovery import by_priority, starts_by_itself
 from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain
 from clusters.domain.state import State
-from clusters.domain.states import INTERNAL_ROLES, RoleState
+from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.item_copies import updated
 from clusters.domain.verdicts import recovery
-from clusters.domain.verdicts.can_run import limit_of
-from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.can_run import limit_of, without_volumes
+from clusters.domain.verdicts.outage import Manner, Outage, failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED, roles_that_may_overfill
-from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
+from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.domain.versions.profiles import number
 from clusters.domain.versions.windows_versions import windows_version
+
+GIVEN_UP_SOON = frozenset({NodeState.ISOLATED, NodeState.QUARANTINED})
+"""The loss of such a node has begun: its roles will need room on the others."""
+MAY_NOT_START = say("failed-role-may-not-start")
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +49,8 @@ class _Findings:
 class Failover:
     """Where the roles run after some outages. `moved` has the new node of each role that left its own, or ""."""
 
-    def __init__(self, state: State) -> None:
+    def __init__(self, state: State, started: Collection[str] = ()) -> None:
+        """The caller books the roles that are `started`."""
         self.state = state
         self.capacity = Capacity(state)
         self.moved: dict[str, str] = {}
@@ -66,7 +71,28 @@ class Failover:
             else:
                 self._offline[role.owner].append(role)
         self._sorted: dict[str, tuple[list[Role], list[Role]]] = {}
+        self._idle: dict[str, Role] = {}
+        self.stuck = without_volumes(state, (role for roles in self.hosted.values() for role in roles))
         self._lowest_priority = min((role.priority for roles in self.hosted.values() for role in roles), default=0)
+        self._begun: dict[str, Verdict] = {}
+        for node in self.capacity.nodes:
+            if node.state in GIVEN_UP_SOON and self.hosted[node.id]:
+                self._begun[node.id] = self.suffer(failure(node.id))
+        self._book_wanted_roles({*started, *self.unmanaged})
+
+    def _book_wanted_roles(self, left_out: Collection[str]) -> None:
+        """Give room to the roles that the cluster wants online, although they have failed or are waiting.
+
+        They are down already, so it is no loss if they find no node later.
+        """
+        offline = (role for roles in self._offline.values() for role in roles if role.persistent_online)
+        for role in by_priority(role for role in offline if starts_by_itself(role) and role.id not in left_out):
+            fits_here = not choice.refusal(role, role.owner, self.capacity)
+            if node := role.owner if fits_here else choice.best(role, self.capacity):
+                self._idle[role.id] = role
+                self.capacity.add_role(role, node)
+                self.hosted[node].append(replace(role, state=RoleState.ONLINE, owner=node))
+                self._lowest_priority = min(self._lowest_priority, role.priority)
 
     def copy(self) -> "Failover":
         other = copy(self)
@@ -93,9 +119,23 @@ class Failover:
         while waiting:  # preempted roles try again last, and may preempt still less important ones
             role, *waiting = by_priority(waiting)
             waiting += self._start(role, findings)
+        findings = self._without_idle(findings)
         if outage.manner is Manner.DRAIN and windows_version(self.state.cluster):
             self._drain_offline_roles(nodes, unwanted, findings)
-        return _verdict(findings, outage.manner)
+        begun = (self._begun[node] for node in nodes if node in self._begun)
+        return join((*begun, _verdict(findings, outage.manner)))
+
+    def _without_idle(self, findings: _Findings) -> _Findings:
+        """Leave out the roles that are down already. That a failed one can make a drain fail still counts."""
+        if not self._idle:
+            return findings
+        kept = _Findings(preempted=[role for role in findings.preempted if role.id not in self._idle])
+        kept.not_started.extend(findings.not_started)
+        for found, left in ((findings.lost, kept.lost), (findings.doubted, kept.doubted)):
+            for cause, roles in found.items():
+                if counted := [role for role in roles if role.id not in self._idle or cause[1] == MAY_NOT_START]:
+                    left[cause] = counted
+        return kept
 
     def _drain_offline_roles(self, nodes: Iterable[str], unwanted: Collection[str], findings: _Findings) -> None:
         """On Windows, a role that is offline needs another owner, too. Otherwise the drain fails."""
@@ -122,6 +162,9 @@ class Failover:
             elif manner is Manner.FAIL and not starts_by_itself(role):
                 findings.not_started.extend([role] if role.persistent_online else [])
                 self._leave_behind(role, node, manner)
+            elif role.id in self.stuck:
+                findings.lost[Limit.STORAGE, self.stuck[role.id]].append(role)
+                self._leave_behind(role, node, manner)
             else:
                 leaving.append(role)
         if manner is not Manner.DRAIN:
@@ -145,6 +188,12 @@ class Failover:
 
     def _drain(self, role: Role, source: str, unwanted: Collection[str], findings: _Findings) -> None:
         role = role if role.owner == source else replace(role, owner=source, target="")
+        if (
+            role.id in self._idle
+            and self._idle[role.id].state is RoleState.FAILED
+            and windows_version(self.state.cluster)
+        ):
+            findings.doubted[Limit.RECOVERY, MAY_NOT_START].append(role)
         if role.target and role.target != source and not self.capacity.node_refusals.get(role.target, True):
             self._record(role, role.target)  # its memory is booked there already
             return

@@ -1,6 +1,6 @@
 """Finds what the cluster loses in an outage, at its worst moment."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from copy import copy
 from dataclasses import replace
 
@@ -13,6 +13,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
+from clusters.domain.verdicts.links import Links
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.pools import Absence
 from clusters.domain.verdicts.recorded import completeness
@@ -39,12 +40,13 @@ class Judge:
     Without `counts_votes`, the cluster is taken to keep its quorum.
     """
 
-    def __init__(self, state: State, counts_votes: bool = True) -> None:
+    def __init__(self, state: State, counts_votes: bool = True, started: Collection[str] = ()) -> None:
         self.state = state
         self.counts_votes = counts_votes
         self.votes = votes.Votes.of(state)
         self.storage = Storage(state)
-        self.failover = Failover(state)
+        self.links = Links(state)
+        self.failover = Failover(state, started)
         self.clones = clones.places_of_clones(state, self.failover.capacity)
         self.away = frozenset[str]()
         self.drained = frozenset[str]()
@@ -77,6 +79,7 @@ class Judge:
             self.completeness,
             counted,
             of_pools,
+            self.links.without(self.away) if self.away != before else YES,
             *(self.storage.without_nodes(self.away, before) if self.away != before else ()),
             *map(self.storage.without_volume, outage.volumes),
             self.failover.suffer(outage),

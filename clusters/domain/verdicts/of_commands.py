@@ -1,6 +1,6 @@
 """The verdict on commands: what their outages cost, whether moved and started roles can run, and what stops too."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import groupby
 
 from clusters.domain import commands
@@ -16,6 +16,7 @@ from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.domain.text.name_lists import listed
+from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.loses import Judge
@@ -25,6 +26,8 @@ from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.STARTS, "live-migrate": Way.LIVE}
 """By the name of the command."""
 STOPS = frozenset({"stop-role", "save-vm", "shut-down-vm", "turn-off-vm"})
+FURTHER_VERDICTS: Rows[Callable[[State, Sequence[Command]], Verdict]] = Rows()
+"""What other apps say about the commands of a request."""
 
 
 def outages_of(command: Command, state: State) -> tuple[Outage, ...]:
@@ -60,15 +63,15 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     outages = together(requested, state)
     moves = [command for command in requested if command.name in MOVES]
     starts = [command for command in requested if isinstance(command, commands.StartRole)]
-    stops = _stopping_too(requested, state)
+    others = join((_stopping_too(requested, state), *(judge(state, requested) for judge in FURTHER_VERDICTS)))
     if not (outages or moves or starts):
-        return stops
+        return others
     backed_up = [role for command in moves for role in backups.of_role(state, command.subject.id)]
-    judge = Judge(state)
+    judge = Judge(state, started={command.subject.id for command in starts})
     for earlier in together(open_commands, state):
         judge.suffer(earlier)
     return join((
-        stops,
+        others,
         *map(judge.suffer, outages),
         *(_move(command, state, judge.failover.capacity) for command in moves),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),

@@ -50,7 +50,7 @@ def without_room(forecast: Forecast, capacity: Capacity) -> Iterator[tuple[Forec
         arriving = state.find(Role, outcome.role)
         node = capacity.by_id.get(outcome.target)
         if arriving and arriving.memory_mb and node and node.memory_mb is not None:
-            free_mb = node.memory_mb - used_mb[node.id]
+            free_mb = node.memory_for_machines_mb - used_mb[node.id]
             if arriving.memory_mb > free_mb:
                 yield outcome, say("not-enough-memory", needed_mb=arriving.memory_mb, free_mb=max(free_mb, 0))
             else:

@@ -90,6 +90,8 @@ class Pools:
             yield no(Limit.STORAGE, self._settling.why)
         elif leaving:
             for pool in self._pools:
+                weak = (drive for drive in pool.drives if drive.has_warning and drive.node not in absent | leaving)
+                yield from (remark(say("verdict-pool-drive-warns", name=one.name, node=one.node)) for one in weak)
                 yield from (self._volume(pool, one, absent | leaving) for one in pool.volumes if not one.is_offline)
 
     def _volume(self, pool: Resilience, volume: PoolVirtualDisk, absent: frozenset[str]) -> Verdict:

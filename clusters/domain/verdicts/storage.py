@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Disk, Role, VolumeAccess
 from clusters.domain.messages import say
+from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.placement.role_needs import NO_PATH, UNREAD_VOLUMES, needed_volumes
@@ -36,7 +37,8 @@ class Storage:
 
     def __init__(self, state: State) -> None:
         self._state = state
-        self.serving = frozenset(node.id for node in state.nodes() if node.state in IN_SERVICE)
+        servers = (node for node in state.nodes() if not is_guest_node(node))
+        self.serving = frozenset(node.id for node in servers if node.state in IN_SERVICE)
         self.pools = Pools(state, self.without_volume) if has_direct_storage(state) else None
         read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
         for access in state.all(VolumeAccess):

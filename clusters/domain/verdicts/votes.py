@@ -140,7 +140,7 @@ class Votes:
 
 def _spare_of_fixed_votes(state: State) -> int:
     left = state.cluster.votes_present - state.cluster.votes_needed
-    votes = sorted((node.current_vote for node in state.nodes() if node.state in quorum.MEMBER_STATES), reverse=True)
+    votes = sorted((node.current_vote for node in state.nodes() if quorum.has_fixed_vote(node)), reverse=True)
     return sum(sum(votes[:count]) <= left for count in range(1, len(votes)))
 
 

@@ -108,7 +108,7 @@ def _hint(verdict: str, candidate: placement.NodeCandidate, taken: Message, name
 def _candidate(candidate: placement.NodeCandidate, node: Node, needed: int, first: bool, hint: str) -> TargetOption:
     if candidate.free_after_mb is None or node.memory_mb is None:
         return TargetOption(candidate.node, node.name, hint, "", first)
-    used = node.memory_mb - candidate.free_after_mb
+    used = node.memory_for_machines_mb - candidate.free_after_mb
     used_percent = percent(used, node.memory_mb)
     added_percent = percent(needed, node.memory_mb)
     figures = {"percent": used_percent, "free": values.memory(candidate.free_after_mb)}

@@ -73,6 +73,8 @@ def node_facts(subject: TabSubject, is_explained: bool = False) -> Facts:
         right.append(Fact(_("Site"), node.site, setting="site"))
     right += [Fact(_("Note"), sentence(remark, subject.names)) for remark in node.remarks]
     used = values.memory_in_use(node.memory_used_mb, node.memory_mb)
+    if node.host_memory_mb and node.memory:
+        used = _("%(used)s; %(host)s for the host") % {"used": used, "host": values.memory(node.host_memory_mb)}
     meter = Meter(_("Assigned Memory"), used, round(node.memory.percent) if node.memory else 0)
     key = Key("node", node.id)
     notes = _node_notes(subject, node, is_explained)

@@ -78,6 +78,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Bring back the missing nodes and disks"),
         lazy("If the pool stays offline, bring it online in Failover Cluster Manager."),
     ),
+    RuleCode.POOL_AT_RISK: (
+        lazy("Check the free space and the faults of the pool"),
+        lazy("Add disks or shrink volumes until the space of one disk for each node is free."),
+    ),
     RuleCode.VOLUME_UNHEALTHY: (
         lazy("Check the physical disks and the free space of the pool"),
         lazy("Then run Repair-VirtualDisk. Do not restart a node before the repair ends."),

@@ -132,7 +132,7 @@ def _details(
     state = state_of(cluster)
     own = [line for job, line in repairs.items() if job.pool == pool.id]
     drives = [drive for drive in state.all(PhysicalDisk) if drive.pool == pool.id]
-    counts = {"part": sum(drive.health is StorageHealth.HEALTHY for drive in drives), "whole": len(drives)}
+    counts = {"part": sum(drive.shown_health is StorageHealth.HEALTHY for drive in drives), "whole": len(drives)}
     is_known = drives and not pool.drives_unread and not is_marked_as_old(state)
     return PoolDetails(
         name=pool.name,

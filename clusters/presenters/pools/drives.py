@@ -51,7 +51,7 @@ def shelves(slug: str, state: State, drives: Iterable[PhysicalDisk]) -> tuple[Sh
     return tuple(
         _shelf(slug, state, node, own)
         for node, own in by_node.items()
-        if len(by_node) <= MAX_NODES or any(drive.health is not StorageHealth.HEALTHY for drive in own)
+        if len(by_node) <= MAX_NODES or any(drive.shown_health is not StorageHealth.HEALTHY for drive in own)
     )
 
 
@@ -72,7 +72,7 @@ def drive_table(state: State, drives: Iterable[PhysicalDisk]) -> FactTable:
 
 
 def drive_mark(state: State, drive: PhysicalDisk) -> StateMark:
-    return labels.health_mark(drive.health, _is_old(state, drive))
+    return labels.health_mark(drive.shown_health, _is_old(state, drive))
 
 
 def _is_old(state: State, drive: PhysicalDisk) -> bool:

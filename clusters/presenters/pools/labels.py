@@ -39,6 +39,18 @@ STATUS = {
     StorageStatus.IN_MAINTENANCE: lazy("In Maintenance Mode"),
     StorageStatus.STARTING_MAINTENANCE: lazy("Starting Maintenance Mode"),
     StorageStatus.STOPPING_MAINTENANCE: lazy("Stopping Maintenance Mode"),
+    StorageStatus.ABNORMAL_LATENCY: lazy("Abnormal Latency"),
+    StorageStatus.IO_ERROR: lazy("IO Error"),
+    StorageStatus.TRANSIENT_ERROR: lazy("Transient Error"),
+    StorageStatus.THRESHOLD_EXCEEDED: lazy("Threshold Exceeded"),
+    StorageStatus.REMOVING_FROM_POOL: lazy("Removing From Pool"),
+    StorageStatus.NOT_USABLE: lazy("Not Usable"),
+    StorageStatus.SPLIT: pgettext_lazy("storage", "Split"),
+    StorageStatus.STALE_METADATA: lazy("Stale Metadata"),
+    StorageStatus.UNRECOGNIZED_METADATA: lazy("Unrecognized Metadata"),
+    StorageStatus.DEVICE_HARDWARE_ERROR: lazy("Device Hardware Error"),
+    StorageStatus.UPDATING_FIRMWARE: lazy("Updating Firmware"),
+    StorageStatus.STARTING: pgettext_lazy("storage", "Starting"),
 }
 LAYOUTS = {
     **LAYOUT_LABELS,

@@ -59,6 +59,10 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     ),
     RuleCode.VOLUME_FULL: (lazy("The volume %(name)s is nearly full"), lazy("The volume %(name)s was nearly full")),
     RuleCode.POOL_FAILED: (lazy("The storage pool %(name)s has failed"), lazy("The storage pool %(name)s had failed")),
+    RuleCode.POOL_AT_RISK: (
+        lazy("The storage pool %(name)s is at risk"),
+        lazy("The storage pool %(name)s was at risk"),
+    ),
     RuleCode.VOLUME_UNHEALTHY: (
         lazy("The virtual disk %(name)s is not healthy"),
         lazy("The virtual disk %(name)s was not healthy"),

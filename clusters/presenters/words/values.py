@@ -19,6 +19,7 @@ ROLE_TYPES: Words = {
     "generic-script": lazy("Generic Script"),
     "core": lazy("Cluster Core"),
     "available-storage": lazy("Available Storage"),
+    "shared-volume": lazy("Cluster Shared Volume"),
     "other": lazy("Other Server"),
     "print-server": lazy("Print Server"),
     "dhcp-server": lazy("DHCP Server"),

@@ -56,14 +56,14 @@ def verdict(forecast: Forecast, subject: ForecastSubject) -> tuple[str, str]:
         return "", ""
     if subject.lost:
         return _failure_answer(forecast, subject.node), _restart_summary(forecast)
-    return _drain_answer(forecast, subject.node), _drain_summary(forecast, subject.node)
+    return _drain_answer(forecast), _drain_summary(forecast, subject.node)
 
 
-def _drain_answer(forecast: Forecast, node: str) -> str:
+def _drain_answer(forecast: Forecast) -> str:
     codes = {finding.code for finding in forecast.findings}
     if QUORUM_LOST.code in codes:
         return _("No: the cluster would stop.")
-    stopped = [role.name for role in forecast.outcomes if role.effect is RoleEffect.STOPS and role.source == node]
+    stopped = [role.name for role in forecast.outcomes if role.effect is RoleEffect.STOPS]
     if len(stopped) > MAX_NAMES:
         return _("No: this would stop %(count)s roles.") % {"count": len(stopped)}
     if stopped:

@@ -161,6 +161,7 @@ UNREPORTED = {
     "network.speed_mbit": WITHOUT_SOURCE,
     "node.drain_done": OTHER_DRAIN,
     "node.drain_total": OTHER_DRAIN,
+    "node.host_memory_mb": Allowed("Windows does not report it, so the console assumes the least"),
     "node.information": WITH_LESS_DETAIL,
     "node.memory_used_mb": Allowed("roles on their way to a node are not reported", _is_target),
     "node.until": FROM_LOGS,

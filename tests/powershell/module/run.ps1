@@ -230,6 +230,18 @@ Test 'Cluster service that was started again' '1 error WsfcServiceRestarted' {
 # ---- Machines and logs ----------------------------------------------------------------------------------------------
 
 Test-Rows 'machines-of-node' { Get-WsfcMachine }
+Test 'media and devices of the node are named by their cmdlets' "VMDvdDrive D:\a.iso`nVMProcessor `nVMAssignableDevice " {
+    $own = "Microsoft:$($Machines[0].Id)\Part"
+    $before = $Tables['Msvm_StorageAllocationSettingData']
+    $Tables['Msvm_StorageAllocationSettingData'] = @([pscustomobject]@{
+        InstanceID = $own; ResourceSubType = 'Microsoft:Hyper-V:Virtual CD/DVD Disk'; HostResource = @('D:\a.iso')
+    })
+    $Columns['Msvm_PciExpressSettingData'] = @('InstanceID')
+    $Tables['Msvm_PciExpressSettingData'] = @([pscustomobject]@{ InstanceID = $own })
+    & (Get-Module WsfcConsole) { Get-WsfcHostPart $args[0] } $Machines | ForEach-Object { "$($_.Kind) $($_.Path)" }
+    $Columns.Remove('Msvm_PciExpressSettingData')
+    $Tables['Msvm_StorageAllocationSettingData'] = $before
+}
 Test-Rows 'machine' { Get-WsfcMachine -Id $Machines[0].Id }
 Test-Rows 'machine-files' { Get-WsfcMachine -Id $Machines[0].Id -Files }
 Test 'the parents of a disk' 'a.avhdx a.vhdx' { (& (Get-Module WsfcConsole) { Get-WsfcChain 'a.avhdx' }).Path -join ' ' }

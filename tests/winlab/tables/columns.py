@@ -76,6 +76,7 @@ COLUMNS = {
     "drives": "VMId Id Path ControllerType ControllerNumber ControllerLocation",
     "adapters": "VMId Id Name SwitchName MacAddress ClusterMonitored DynamicMacAddressEnabled IPAddresses VlanMode"
     " VlanId",
+    "parts": "VMId Kind Path",
     "protectors": "VMId TpmEnabled Thumbprints",
     "guests": "VMId ComputerName",
     "checkpoints": "VMId Id Name ParentSnapshotId CreationTime SizeOfSystemFiles SnapshotType",

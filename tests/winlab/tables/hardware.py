@@ -124,6 +124,12 @@ def services(view: View, vm: VirtualMachine) -> list[Row]:
     ]  # fmt: skip
 
 
+def parts(view: View, vm: VirtualMachine) -> list[Row]:
+    found = [("VMDvdDrive", vm.dvd)] * bool(vm.dvd) + [("VMProcessor", None)] * bool(vm.processor_compatibility)
+    found += [(kind, None) for kind, _tie in vm.host_parts or ()]
+    return [ROW["parts"](ids.machine_id(vm), kind, path) for kind, path in found]
+
+
 def protectors(view: View, vm: VirtualMachine) -> list[Row]:
     thumbprints = list(vm.tpm_certificates or SHARED) if vm.has_tpm else None
     return [ROW["protectors"](ids.machine_id(vm), bool(vm.has_tpm), thumbprints)]

@@ -74,6 +74,7 @@ class HostedMachine(Identity):
     ip_addresses: list[str]
     cpus: int | None
     processor_compatibility: bool | None
+    host_parts: Annotated[list[str] | None, Field(description="The parts that depend on its node.")]
     memory_mb: Annotated[int | None, Field(description="Assigned to the machine while it runs.")]
     memory_startup_mb: int | None
     dynamic_memory: bool | None
@@ -171,6 +172,7 @@ def _describe(vm: VirtualMachine, others: References) -> HostedMachine:
         "ip_addresses": list(vm.ip_addresses),
         "cpus": vm.cpus or None,
         "processor_compatibility": vm.processor_compatibility,
+        "host_parts": None if vm.host_parts is None else [name for name, _tie in vm.host_parts],
         "memory_mb": vm.memory_mb or None,
         "memory_startup_mb": (vm.startup_mb or vm.memory_mb or None) if is_known else None,
         "dynamic_memory": bool(vm.memory_max_mb) if is_known else None,

@@ -94,7 +94,7 @@ def describe_settings(state: State, vm: VirtualMachine, role: Role) -> MachineSe
         "protected_network": if_known("protected_network", later.protected_network),
         "monitor_heartbeat": later.monitor_heartbeat,
         "monitor_applications": later.monitor_applications,
-        "monitored_services": None if has_unread_services(state) else list(later.monitored_services),
+        "monitored_services": list(later.monitored_services) or (None if has_unread_services(state) else []),
         "start_action": if_known("start_action", later.start_action),
         "stop_action": if_known("stop_action", later.stop_action),
         "secure_boot": if_known("secure_boot", later.secure_boot),

@@ -7,6 +7,7 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
+from vms.domain.actions.writes import space_warnings
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, DeleteMachine, RenameCheckpoint
 from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import VirtualMachine
@@ -49,8 +50,8 @@ def refusal(state: State, command: Command) -> Message:
 
 
 def warnings(state: State, command: Command) -> tuple[Message, ...]:
-    """Return which of the command's checkpoints a program may still need."""
-    return tuple(filter(None, map(_warning, affected(state, command))))
+    """Return which of the command's checkpoints a program may still need, and whether a volume may become full."""
+    return *filter(None, map(_warning, affected(state, command))), *space_warnings(state, command)
 
 
 def _warning(checkpoint: Checkpoint) -> Message:

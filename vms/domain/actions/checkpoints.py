@@ -13,7 +13,7 @@ from clusters.domain.times.comparison.fields import Topic
 from clusters.domain.values.releases import Release
 from vms.domain import comparison, libvirt_rules
 from vms.domain import conditions as vm
-from vms.domain.actions import checkpoint_rules, machine_losses
+from vms.domain.actions import checkpoint_rules, machine_losses, writes
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint
 from vms.domain.windows.disks_on_shares import share_warnings
@@ -49,7 +49,10 @@ ACTIONS = (
         ),
         make=create,
         check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup, _hypervisor_allows),
-        effects=lambda state, key: (say("checkpoint-takes-space"),),
+        effects=lambda state, key: (
+            say("checkpoint-takes-space"),
+            *writes.space_warnings(state, CreateCheckpoint(key.id)),
+        ),
         questions=(
             Question("label", AnswerKind.TEXT, optional=True),
             Question("memory", AnswerKind.FLAG, optional=True),

@@ -4,6 +4,8 @@ import re
 from dataclasses import dataclass
 
 from clusters.domain.messages import NOTHING, Message, say
+from vms.domain.hardware import VirtualDisk
+from vms.domain.items import MachineCondition, VirtualMachine
 
 FORBIDDEN = re.compile(r'[\\/:*?"<>|\[\]`\x00-\x1f]')
 """By Windows. Cmdlets take brackets and the backtick in a path for a pattern."""
@@ -121,3 +123,10 @@ def is_template(path: str) -> bool:
 def without_checkpoint(path: str) -> str:
     """Return the disk that the file of a checkpoint usually continues. Other paths stay as they are."""
     return CHECKPOINT_FILE.sub(r".\3", path) if ".avhd" in path.lower() else path  # the search is slow
+
+
+def unmerged_disks(machine: VirtualMachine) -> list[VirtualDisk]:
+    """Return the disks that write to the file of a checkpoint that no longer exists. Backups leave such files."""
+    if machine.checkpoints or not machine.is_hardware_known or machine.condition is MachineCondition.IN_SERVICE:
+        return []
+    return [disk for disk in machine.disks if disk.path.casefold().endswith((".avhd", ".avhdx"))]

@@ -12,7 +12,7 @@ from vms.domain.hardware import Firmware
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 from vms.domain.live_changes import waits_for_start
 from vms.domain.setting_rows import Applied, applied
-from vms.domain.windows.windows_paths import name_refusal
+from vms.domain.windows.windows_paths import name_refusal, unmerged_disks
 
 MEMORY = ("memory_mb", "memory_min_mb", "memory_max_mb")
 OFF_OR_RUNNING = frozenset({*MEMORY, "disks", "adapters"})
@@ -99,6 +99,8 @@ def _power_refusals(
 def _disk_refusals(machine: VirtualMachine, command: SetMachine) -> Iterator[Message]:
     if command.sizes_mb and machine.checkpoints:
         yield say("disk-has-checkpoints")
+    growing = (disk for disk in unmerged_disks(machine) if disk.id in dict(command.sizes_mb))
+    yield from (say("checkpoint-not-merged", name=disk.name) for disk in growing)
     for disk in command.new_disks:
         if not disk.path and (not disk.name or name_refusal(f"{disk.name}.vhdx")):
             yield say("no-name-for-a-disk", name=disk.name)

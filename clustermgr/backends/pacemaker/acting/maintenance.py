@@ -259,4 +259,4 @@ def against_starting(identity: str, view: View) -> Message:
     node = find_node(identity, view)
     if node is None:
         return say("no-such-node", node=identity)
-    return say("node-runs-already", node=node.name) if node.online is not False else NOTHING
+    return say("node-runs-already", node=node.name) if node.online is not False and not node.pending else NOTHING

@@ -18,6 +18,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
+from clusters.domain.placement.host_memory import LEAST_MB
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import WARNING, RoleStatus, role_severity
@@ -246,7 +247,13 @@ def with_machines(
                 used[role.owner] = used.get(role.owner, 0) + vm.known_memory_mb
     for node in state.all(Node):
         cpus, memory_mb = sizes.get(node.id, (0, 0))
-        items[Key("node", node.id)] = replace(node, cpus=cpus, memory_mb=memory_mb, memory_used_mb=used.get(node.id, 0))
+        items[Key("node", node.id)] = replace(
+            node,
+            cpus=cpus,
+            memory_mb=memory_mb,
+            memory_used_mb=used.get(node.id, 0),
+            host_memory_mb=LEAST_MB if memory_mb else 0,
+        )
     return State(items)
 
 

@@ -9,7 +9,7 @@ The folder and the ending of its name decide the type of a file, because nothing
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any
@@ -32,11 +32,13 @@ SKIP_SYSTEM_FOLDERS = ("-regex", r".*/(lost\+found|\.snapshots?|\.zfs)", "-prune
 """Lets `find` leave out the folders of the file system itself: that of fsck, which only root may read, and those that
 show earlier states of the volume."""
 LISTED_LEVELS = 2  # a volume, and its direct folders
-FILES = ("-maxdepth", str(LISTED_LEVELS), "-regextype", "posix-extended", *SKIP_SYSTEM_FOLDERS, "-type", "f",
+MAX_LEVELS = 5
+FILES = ("-regextype", "posix-extended", *SKIP_SYSTEM_FOLDERS, "-type", "f",
          "-iregex", r".*(\.(qcow2|img|raw|iso|xml)|/\.console-incomplete)",
          "-printf", r"%s\t%b\t%T@\t%p\0")  # fmt: skip
-"""Arguments of `find`, after the folder."""
+"""Arguments of `find`, after the folder and the depth."""
 BLOCK_BYTES = 512
+MAX_NAME = 100
 MAX_TYPES = 16  # the newest
 MIB = 1024**2
 NUMBER = re.compile(r"[0-9]{1,20}")  # Python refuses to read one with thousands of digits
@@ -100,6 +102,14 @@ class Capabilities:
     uefi: tuple[UefiFiles, ...] = ()
     video: tuple[str, ...] = ()
     has_tpm: bool = False
+    processor: str = ""  # vendor and model
+
+
+def levels_to_list(volume: str, disks: Iterable[str]) -> int:
+    """Return how deep the files of a volume are listed: as deep as machines keep their disks there."""
+    folder = f"{volume.rstrip('/')}/"
+    depths = (path.removeprefix(folder).count("/") + 1 for path in disks if path.startswith(folder))
+    return min(max([LISTED_LEVELS, *depths]), MAX_LEVELS)
 
 
 def read_files(text: str) -> Iterator[FoundFile]:
@@ -153,7 +163,14 @@ def read_capabilities(host: str, domain: str, descriptions: str = "", shares_tpm
         uefi=read_uefi_files(descriptions),
         video=tuple(value.text or "" for value in details.iterfind("devices/video/enum[@name='modelType']/value")),
         has_tpm=emulates_tpm and shares_tpm,
+        processor=_processor(top),
     )
+
+
+def _processor(top: Element) -> str:
+    """Return vendor and model, or "" if libvirt does not know both."""
+    words = [top.findtext(f"host/cpu/{tag}", "").strip()[:MAX_NAME] for tag in ("vendor", "model")]
+    return " ".join(words) if all(words) else ""
 
 
 def _machine_types(guest: Element) -> Iterator[str]:

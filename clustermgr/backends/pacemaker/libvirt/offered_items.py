@@ -12,11 +12,13 @@ from clustermgr.backends.pacemaker.libvirt.xml.hardware import disk_name
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import NamedFile
 from clustermgr.backends.pacemaker.libvirt.xml.resource_files import files_of_resources
 from clustermgr.backends.pacemaker.parsing.cib import Definition
-from clusters.domain.items import Disk, Node, VolumeAccess
+from clusters.domain.editing.node_differences import hardware_hint
+from clusters.domain.items import ClusterInfo, Disk, Node, VolumeAccess, key_of
 from clusters.domain.keys import Key
+from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskUse
-from vms.domain.hardware import VirtualDisk
+from vms.domain.hardware import HostTie, VirtualDisk
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, UnclusteredMachine, VirtualMachine
 
 Item = HostOffer | StoredFile | UnclusteredMachine
@@ -69,7 +71,7 @@ def with_hardware(
     if domain is None:
         return replace(
             vm, is_hardware_known=False, memory_mb=vm.memory_mb or None, cpus=vm.cpus or None, boot_order=None,
-            dvd=None, secure_boot=None,
+            dvd=None, secure_boot=None, host_parts=None,
         )  # fmt: skip
     pools = offers.pools if any(disk.pool for disk in domain.hardware.disks) else {}
     hardware = domain.hardware.with_pools(pools)
@@ -95,6 +97,7 @@ def with_hardware(
         boot_order=hardware.boot_order,
         dvd=hardware.dvd,
         files=hardware.files,
+        host_parts=tuple(dict.fromkeys((*hardware.host_parts, *_plugged_in(vm, running)))),
         notes=hardware.notes,
         tags=hardware.tags,
         created_at=hardware.created_at,
@@ -105,6 +108,22 @@ def with_hardware(
         drift=tuple(message for message in vm.drift if message[0] not in _awaited(hardware.pending)),
         pending=tuple(_pending(domain, running)) if running and vm.power not in (Power.OFF, Power.SAVED) else (),
     )
+
+
+def _plugged_in(vm: VirtualMachine, running: Domain | None) -> list[tuple[str, str]]:
+    """Return the devices of the host that only the present run may have. libvirt adds processors there by itself."""
+    parts = running.hardware.host_parts if running and vm.power not in (Power.OFF, Power.SAVED) else ()
+    return [(name, tie) for name, tie in parts if tie == HostTie.NOT_LIVE or name.startswith("<hostdev")]
+
+
+def with_processors(state: State, offers: Offers) -> State:
+    """Return the nodes with their processors, and the cluster with a hint if they differ and it has no other."""
+    read = ((node, offers.nodes[node.name].capabilities) for node in state.nodes() if node.name in offers.nodes)
+    nodes = [replace(node, hardware=capabilities.processor) for node, capabilities in read]
+    items: list[Node | ClusterInfo] = [*nodes]
+    if (hint := hardware_hint(node for node in nodes if not is_guest_node(node))) and not state.cluster.hint:
+        items.append(replace(state.cluster, hint=hint))
+    return state.with_changes((key_of(item), item) for item in items)
 
 
 def with_definition_file(vm: VirtualMachine, path: str, volumes: Mapping[str, str]) -> VirtualMachine:

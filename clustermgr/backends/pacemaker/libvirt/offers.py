@@ -19,6 +19,7 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     Capabilities,
     FoundFile,
     Image,
+    levels_to_list,
     named_format,
     read_bridges,
     read_capabilities,
@@ -195,7 +196,8 @@ class Offers:
             return False
         size_mb, used_mb = read_space(await _output(host, ("df", "--block-size=1M", "--output=size,used", "--", path)))
         # Also fails if only one folder cannot be read.
-        found = await host.run(("find", path, *FILES), DEADLINE_SECONDS)
+        levels = levels_to_list(path, self._formats or ())
+        found = await host.run(("find", path, "-maxdepth", str(levels), *FILES), DEADLINE_SECONDS)
         if not size_mb or (found.code != 0 and not found.out) or not await _is_mounted(host, path):
             return False
         files = tuple(read_files(found.out))

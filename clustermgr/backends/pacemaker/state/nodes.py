@@ -134,6 +134,8 @@ def _node(node: ReportedNode, view: View, own_view: View | None) -> Node:
         if node.unclean is False and node.expected_up is False and own_view.quorate is not False:
             state = NodeState.JOINING
             information = say("node-pending", node=node.name)
+    if is_only_in_corosync(node) and own_view is None:
+        state, information = NodeState.DOWN, say("cluster-service-stopped", node=node.name)
     drain, drain_message = drain_state(node, view)
     paused = node.is_paused and node.pending is not True  # a joining node is briefly reported as paused
     return Node(
@@ -148,6 +150,11 @@ def _node(node: ReportedNode, view: View, own_view: View | None) -> Node:
         information=information or drain_message,
         remarks=of_node(node, view),
     )
+
+
+def is_only_in_corosync(node: ReportedNode) -> bool:
+    """Pacemaker reports a node on which it was stopped as pending, for as long as Corosync runs there."""
+    return node.online is True and node.pending is True and node.unclean is False and node.expected_up is False
 
 
 def _votes(node: ReportedNode, view: View) -> int:

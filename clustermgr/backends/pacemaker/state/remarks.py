@@ -90,19 +90,21 @@ def _cluster(view: View) -> Iterator[Message]:
     yield from quorum_device.remarks(view)
     yield from capacity.of_cluster(view)
     if monitor.mixed_versions:
-        yield _version_message(monitor)
+        yield from _version_messages(monitor)
     for ticket in monitor.tickets:
         yield _ticket_message(ticket)
 
 
-def _version_message(monitor: Monitor) -> Message:
-    """Return that versions differ or are unknown. Pacemaker reports both in the same way."""
-    online = [node for node in monitor.nodes if node.online is True and node.type in MEMBERS]
+def _version_messages(monitor: Monitor) -> Iterator[Message]:
+    """Yield that versions differ or are unknown. Pacemaker reports both in the same way, also for a pending node."""
+    members = [node for node in monitor.nodes if node.online is True and node.type in MEMBERS]
+    online = [node for node in members if not node.pending]
     without_version = [node.name for node in online if not node.feature_set]
     versions = {node.feature_set for node in online if node.feature_set}
     if without_version and len(versions) == 1:
-        return say("node-version-unknown", nodes=", ".join(without_version))
-    return say("cluster-versions-differ")
+        yield say("node-version-unknown", nodes=", ".join(without_version))
+    elif len(versions) > 1 or online == members:
+        yield say("cluster-versions-differ")
 
 
 def _ticket_message(ticket: TicketStatus) -> Message:

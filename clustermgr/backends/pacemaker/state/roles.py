@@ -62,6 +62,8 @@ def role_type(unit: Unit) -> RoleType:
     if unit.kind in ("resource", "group") and any(is_virtual_machine(agent) for agent in agents):
         return RoleType.VIRTUAL_MACHINE
     kinds = {resource_type(agent) for agent in agents}
+    if unit.kind == "clone" and kinds == {"disk"}:
+        return RoleType.SHARED_VOLUME
     if "file-server" in kinds or "file-share" in kinds:
         return RoleType.FILE_SERVER
     return RoleType.GENERIC_SERVICE if kinds == {"generic-service"} else RoleType.OTHER

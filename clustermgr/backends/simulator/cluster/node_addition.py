@@ -1,5 +1,6 @@
 """Adds a node to a running cluster. Its Cluster service then joins like that of a node that was restarted."""
 
+from dataclasses import replace
 from ipaddress import ip_address
 
 from clustermgr.backends.simulator.cluster import building, faults
@@ -27,6 +28,7 @@ def add_node(engine: Engine, key: str, command: AddNode) -> None:
     with engine.caused_by(ChangeReason(Cause.USER, say("node-added", node=name), key)):
         node = Node(name, name, NodeState.DOWN, current_vote=0, cpus=command.cpus, memory_mb=command.memory_mb,
                     hardware=command.hardware, site=command.site)  # fmt: skip
+        node = replace(node, host_memory_mb=max(other.host_memory_mb for other in engine.facts.nodes()))
         _allow_new_node(engine, name)
         engine.put(node)
         engine.services[name] = Service.TRYING

@@ -1,7 +1,7 @@
 """Demo clusters with nodes, volumes and networks, but without roles."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from math import ceil
 from zlib import crc32
@@ -12,6 +12,7 @@ from clustermgr.backends.simulator.pools.repairs import HISTORY
 from clustermgr.backends.simulator.storage import pool_building as pools
 from clustermgr.backends.simulator.storage.spare_disks import add_spare_disks
 from clusters.domain.items import Disk, Network, Node, Resource, Role
+from clusters.domain.placement.host_memory import USUAL_MB
 from clusters.domain.states import DiskUse, NetworkUse, RoleType, WitnessKind
 
 GB = 1024
@@ -114,7 +115,7 @@ def build(sample: Sample, origin: datetime, tables: Tables) -> Engine:
     for name in sample.nodes:
         hardware = sample.hardware
         node = Node(name, name, cpus=hardware.cpus, memory_mb=hardware.memory_gb * GB, hardware=hardware.model)
-        building.add_node(engine, node)
+        building.add_node(engine, replace(node, host_memory_mb=USUAL_MB))
     for number, (name, use, rank, mbit) in enumerate(sample.networks, start=1):
         subnet = f"10.{number}.0.0/24"
         network = Network(name, name, use=use, subnet=subnet, migration_rank=rank, speed_mbit=mbit)

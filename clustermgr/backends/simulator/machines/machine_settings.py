@@ -76,7 +76,11 @@ def apply_pending(engine: Engine, machine: VirtualMachine) -> VirtualMachine:
     host = engine.facts.node(role.owner)
     needed_mb = values.get("memory_mb", 0)
     others_mb = (host.memory_used_mb or 0) - (0 if role.state in INACTIVE else role.known_memory_mb)
-    if needed_mb > role.known_memory_mb and host.memory_mb is not None and others_mb + needed_mb > host.memory_mb:
+    if (
+        needed_mb > role.known_memory_mb
+        and host.memory_mb is not None
+        and others_mb + needed_mb > host.memory_for_machines_mb
+    ):
         return machine
     return configure(engine, machine.role, values | {"pending": ()})
 

@@ -108,7 +108,7 @@ def has_memory(engine: Engine, role: Role, node: str) -> bool:
     others = (machine for machine in other_machines(engine.facts) if machine.node == node and machine.is_certain)
     used = (host.memory_used_mb or 0) + sum(machine.memory_mb or 0 for machine in others)
     used += free_memory.reserved_mb(engine, role, node)
-    return host.memory_mb is None or used + needed <= host.memory_mb
+    return host.memory_mb is None or used + needed <= host.memory_for_machines_mb
 
 
 def count_failover(engine: Engine, role: Role) -> None:

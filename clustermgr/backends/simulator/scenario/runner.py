@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from clustermgr.backends.simulator.cluster import building
@@ -40,7 +40,7 @@ from clusters.domain.versions.properties import PROPERTIES, normalized, only_in_
 
 ORIGIN = datetime(2026, 1, 5, 8, 0, tzinfo=UTC)
 YEARS = range(1970, 2201)
-OF_CLUSTER = ("profile", "nodes", "memory", "witness", "name", "seed", "jitter", "at")
+OF_CLUSTER = ("profile", "nodes", "memory", "host_memory", "witness", "name", "seed", "jitter", "at")
 UNATTENDED = "unattended"
 COMMAND = "command"
 SETTLE_MS = 86_400_000  # `settle` stops after a day of cluster time
@@ -180,9 +180,10 @@ def _cluster(progress: Progress, line: ScenarioLine) -> Engine:
     seed = line.count("seed", 0)
     engine = building.new(name, profile.name, _moment(line), progress.tables, seed)
     engine.jitter = _jitter(line)
-    memory = line.size("memory", "64g")
+    memory, of_host = line.size("memory", "64g"), line.size("host_memory", "0")
+    usual = Node("", "", cpus=16, memory_mb=memory, hardware="standard", host_memory_mb=of_host)
     for place in range(1, line.count("nodes", 2) + 1):
-        add_node(engine, Node(f"N{place}", f"N{place}", cpus=16, memory_mb=memory, hardware="standard"), line)
+        add_node(engine, replace(usual, id=f"N{place}", name=f"N{place}"), line)
     witness = line.choice("witness", WitnessKind.NONE)
     if witness not in profile.witnesses:
         raise ScenarioError(line.number, f"{profile.label} has no {witness} witness")

@@ -28,6 +28,7 @@ def node(engine: Engine, line: ScenarioLine) -> None:
             memory_mb=line.size("memory", f"{before.memory_mb}"),
             hardware=line.values.get("hardware", before.hardware), site=line.values.get("site", before.site),
             assigned_vote=line.count("vote", before.assigned_vote, maximum=1),
+            host_memory_mb=line.size("host_memory", f"{before.host_memory_mb}"),
         )  # fmt: skip
         add_node(engine, changed, line)
 

@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.endings import Unread
 from clustermgr.backends.windows.acting.own_moves import OwnMoves
 from clustermgr.backends.windows.acting.search_pace import SearchPace
 from clustermgr.backends.windows.history.records import Record, parse_records
+from clustermgr.backends.windows.observing.interpreter import Monitored
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.outage import Errors
@@ -44,6 +45,10 @@ class Inspector:
 
     async def group_name(self, group: str) -> str:
         return await self._observer.interpreter.group_name(group)
+
+    async def show_monitored(self, role: str, services: tuple[str, ...]) -> None:
+        self._observer.interpreter.add(Monitored(role, services))
+        await self._observer.interpreter.catch_up()
 
     async def answers(self, check: Check[Any]) -> list[TableAnswer]:
         """Return the answers to the reads of a check. While the cluster does not respond, this waits for it. Raises

@@ -125,6 +125,10 @@ class Run:
         """Return the name of a group as Windows has it, for parameters. Items have a form that is safe to show."""
         return await self._inspector.group_name(group)
 
+    async def show_monitored(self, role: str, services: tuple[str, ...]) -> None:
+        """Put what the guest has answered into the state."""
+        await self._inspector.show_monitored(role, services)
+
     async def read(self, *reads: Read, roles: tuple[str, ...] = ()) -> View:
         """Read the groups with these ids, then the rest. Not stored. Raises Unread."""
         return await self._look(Check(bool, roles, reads))

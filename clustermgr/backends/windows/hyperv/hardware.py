@@ -1,6 +1,7 @@
 """The settings of a machine. Those whose table has not been read stay as they were seen."""
 
 from clustermgr.backends.windows.hyperv import devices
+from clustermgr.backends.windows.hyperv.host_parts import with_host_parts
 from clustermgr.backends.windows.hyperv.power import STOPPED
 from clustermgr.backends.windows.hyperv.settings import Tables
 from clustermgr.backends.windows.hyperv.tpm_certificates import with_tpm_certificates
@@ -30,7 +31,7 @@ def unknown_machine(identity: str, name: str, uuid: str) -> VirtualMachine:
     """Return a machine of which nothing has been read."""
     return VirtualMachine(
         identity, name, identity, uuid, Power.UNKNOWN, memory_mb=None, cpus=None, guest_shutdown=None, boot_order=None,
-        dvd=None, start_action=None, stop_action=None, secure_boot=None, is_hardware_known=False,
+        dvd=None, start_action=None, stop_action=None, secure_boot=None, is_hardware_known=False, host_parts=None,
     )  # fmt: skip
 
 
@@ -55,7 +56,7 @@ def with_hardware(machine: VirtualMachine, tables: Tables, folders: Folders) -> 
     if "guests" in rows:
         name = next(iter(rows["guests"]), NO_RECORD).text("ComputerName")
         machine = updated(machine, computer_name="" if machine.power in STOPPED else name)
-    return with_tpm_certificates(_with_details(machine, rows), tables)
+    return with_host_parts(with_tpm_certificates(_with_details(machine, rows), tables), tables, folders)
 
 
 def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:

@@ -19,6 +19,7 @@ from clustermgr.backends.windows.state.roles import NO_GUEST, Guest
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_owners
+from clusters.domain.values.item_copies import updated
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
 OF_HOSTS = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINES, Part.LOCAL_MACHINES, Part.FILES)
@@ -75,6 +76,11 @@ class HyperVMirror(ClusterMirror):
                 self._machines.moves.plan(SETTLE_SECONDS)
                 self._machines.jobs.plan(host, SETTLE_SECONDS)
         return super().miss(read, reason)
+
+    def take_monitored(self, role: str, services: tuple[str, ...]) -> None:
+        if machine := self.facts.draft.find(VirtualMachine, role):
+            self.facts.draft.put(updated(machine, monitored_services=services))
+            self._snapshot = None
 
     def details(self, role: str) -> Sequence[Read]:
         if not role:  # the page for a new machine

@@ -7,7 +7,7 @@ from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.answers import Rows, TableAnswer
 from clustermgr.backends.windows.state.records import Record, guid
 
-OF_ALL = ("drives", "adapters", "guests", "checkpoints")
+OF_ALL = ("drives", "adapters", "guests", "checkpoints", "parts")
 """Tables whose rows name their machine."""
 OF_ONE = ("dvds", "services", "options", "boot")
 """Tables that only a read of one machine has."""

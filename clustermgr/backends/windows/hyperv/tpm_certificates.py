@@ -1,7 +1,7 @@
 """The certificates that the TPM of a machine needs, and those that a node has. Only thumbprints are read."""
 
 from clustermgr.backends.windows.hyperv.settings import Tables
-from clustermgr.backends.windows.state.records import NO_RECORD, Record
+from clustermgr.backends.windows.state.records import NO_RECORD, Record, safe_text
 from clusters.domain.values.item_copies import updated
 from vms.domain.hardware import Firmware
 from vms.domain.items import VirtualMachine
@@ -21,7 +21,7 @@ def with_tpm_certificates(machine: VirtualMachine, tables: Tables) -> VirtualMac
 
 
 def needed_thumbprints(row: Record) -> tuple[str, ...]:
-    return tuple(sorted({text.upper() for text in row.texts("Thumbprints")}))
+    return tuple(sorted({safe_text(text).upper() for text in row.texts("Thumbprints")}))
 
 
 def usable_thumbprints(rows: list[Record]) -> tuple[str, ...]:

@@ -30,7 +30,15 @@ class Stopped:
     """The Cluster service runs on no node."""
 
 
-News = Reply | Missed | Stopped | Moving | Checked
+@dataclass(frozen=True, slots=True)
+class Monitored:
+    """The services that the cluster monitors in a guest. Only the guest knows them, so they are not read regularly."""
+
+    role: str
+    services: tuple[str, ...]
+
+
+News = Reply | Missed | Stopped | Moving | Checked | Monitored
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,6 +152,9 @@ class Interpreter:
                 return ()
             case Checked():
                 self._checked = news
+                return ()
+            case Monitored():
+                self._mirror.take_monitored(news.role, news.services)
                 return ()
             case Stopped():
                 self._mirror.stop()

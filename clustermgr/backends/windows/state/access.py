@@ -3,7 +3,7 @@
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import Record
 from clusters.domain.items import Disk, Node, VolumeAccess
-from clusters.domain.states import AccessState, DiskState, NodeState
+from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, NodeState
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
 
@@ -54,5 +54,5 @@ def _reported(row: Record) -> tuple[AccessState, str] | None:
     reason = next(reasons, "")
     # Windows always redirects ReFS, which Storage Spaces Direct uses: that is no fault.
     if state is AccessState.FILE_SYSTEM_REDIRECTED and not reason and row.flags("FileSystemRedirectedIOReason") & REFS:
-        return AccessState.DIRECT, "FileSystemReFs"
+        return state, BECAUSE_OF_REFS
     return None if state is None else (state, reason)

@@ -8,6 +8,7 @@ from clustermgr.backends.windows.state.records import MAX_INT, MAX_TEXT, UNLIMIT
 from clusters.domain.bookings import nodes_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.host_memory import LEAST_MB
 from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState
 from clusters.domain.values.item_copies import updated
 
@@ -120,7 +121,7 @@ def _with_hardware(facts: Facts, node: Node) -> Node:
     for host in (facts.of_host(node.id, "host") or ())[:1]:
         cpus = host.number("LogicalProcessorCount")
         memory_mb = host.megabytes("MemoryCapacity")
-        node = updated(node, cpus=cpus or node.cpus, memory_mb=memory_mb or node.memory_mb)
+        node = updated(node, cpus=cpus or node.cpus, memory_mb=memory_mb or node.memory_mb, host_memory_mb=LEAST_MB)
     for computer in (facts.of_host(node.id, "computer") or ())[:1]:
         maker = computer.text("Manufacturer").strip()
         model = computer.text("Model").strip()

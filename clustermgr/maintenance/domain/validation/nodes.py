@@ -16,6 +16,7 @@ from clustermgr.maintenance.domain.validation.definition import (
     unknown,
     warning,
 )
+from clusters.domain.editing.node_differences import comparable_memory
 from clusters.domain.items import Node
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
@@ -23,7 +24,6 @@ from clusters.domain.states import DrainState, NodeState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.traits import Trait
 
-MEMORY_TOLERANCE = 0.01  # firmware reserves some memory, and not the same amount in equal servers
 Value = str | int
 Describe = Callable[[str, int, Value, Value], Message]
 """Return the message about nodes (their names and number) with another value than the usual one."""
@@ -48,10 +48,10 @@ def equal_processors(state: State, at: datetime) -> Findings:
 
 
 def equal_memory(state: State, at: datetime) -> Findings:
-    sizes = [size for size, _count in Counter(node.memory_mb or 0 for node in full_nodes(state)).most_common()]
+    memory = comparable_memory(full_nodes(state))
     return _equal(
         state,
-        lambda node: next(size for size in sizes if abs(size - (node.memory_mb or 0)) <= size * MEMORY_TOLERANCE),
+        lambda node: memory[node.id],
         lambda nodes, count, value, usual: say(
             "found-other-memory", nodes=nodes, count=count, value=value, usual=usual
         ),

@@ -16,7 +16,7 @@ from clustermgr.maintenance.domain.validation.definition import (
 from clusters.domain.items import Disk, Item, Node, VolumeAccess
 from clusters.domain.messages import say
 from clusters.domain.state import State
-from clusters.domain.states import AccessState, DiskState, DiskUse
+from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, DiskUse
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_maintenance
 from clusters.domain.values.traits import Trait
@@ -24,8 +24,8 @@ from clusters.domain.values.traits import Trait
 ALMOST_FULL_PERCENT = 90
 FULL_PERCENT = 98
 REDIRECTED = frozenset({AccessState.BLOCK_REDIRECTED, AccessState.FILE_SYSTEM_REDIRECTED})
-BY_DESIGN = frozenset({"FileSystemTiering", "StorageSpaceNotAttached", "VolumeReplicationEnabled"})
-"""Reasons for which Windows always redirects: Storage Spaces, and Storage Replica."""
+BY_DESIGN = frozenset({BECAUSE_OF_REFS, "FileSystemTiering", "StorageSpaceNotAttached", "VolumeReplicationEnabled"})
+"""Reasons for which Windows always redirects: ReFS, Storage Spaces, and Storage Replica."""
 NEVER_OFFLINE = frozenset({DiskUse.SHARED_VOLUME, DiskUse.WITNESS})
 
 

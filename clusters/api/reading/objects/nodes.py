@@ -31,6 +31,7 @@ class NodeData(Identity):
     cpus: int | None
     memory_mb: int | None
     memory_used_mb: Annotated[int | None, Field(description="The memory that is assigned to its roles.")]
+    host_memory_mb: Annotated[int, Field(description="The memory that virtual machines cannot have.")]
     hardware: str | None
     site: str | None
     information: MessageOut | None
@@ -53,6 +54,7 @@ def describe_node(node: Node, others: References) -> NodeData:
         "cpus": node.cpus or None,
         "memory_mb": node.memory_mb or None,
         "memory_used_mb": node.memory_used_mb if node.memory_mb else node.memory_used_mb or None,
+        "host_memory_mb": node.host_memory_mb,
         "hardware": node.hardware or None,
         "site": node.site or None,
         "information": others.message(node.information),

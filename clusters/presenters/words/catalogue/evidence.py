@@ -49,9 +49,7 @@ CLUSTER = {
         "%(source)s uses %(used)s %% of its processors, above the limit of %(limit)s %%. %(target)s uses "
         "%(target_used)s %%."
     ),
-    "nodes-differ": lazy(
-        "The nodes differ: %(hardware)s. Microsoft recommends the same hardware and settings for all nodes."
-    ),
+    "nodes-differ": lazy("The nodes differ: %(hardware)s. All nodes should have the same hardware and settings."),
     "cluster-was-reset": lazy("The cluster was reset. Earlier operations were discarded."),
 }
 

@@ -2,6 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.sentences import Sentences
 
 TEXTS = {
@@ -55,8 +56,13 @@ TEXTS = {
     ),
     "incident-drive-lost": lazy("The disk has failed or cannot be reached. Node: %(node)s. Serial number: %(serial)s."),
     "incident-drive-failing": lazy("The disk predicts its own failure. Node: %(node)s. Serial number: %(serial)s."),
+    "incident-drive-warns": lazy("The disk works, but reports a problem. Node: %(node)s. Serial number: %(serial)s."),
+    "verdict-pool-drive-warns": lazy("The physical disk %(name)s of %(node)s holds copies, but reports a problem."),
+    "incident-pool-lacks-reserve": lazy(
+        "The pool has %(free_mb)s free. To repair a lost disk, it needs %(needed_mb)s."
+    ),
     "incident-copies-lost": lazy("Too many copies of its data are missing."),
     "incident-copies-not-repaired": lazy("Copies of its data are missing or outdated, and no repair is running."),
 }
 
-SENTENCES = Sentences(TEXTS)
+SENTENCES = Sentences(TEXTS, {("incident-pool-lacks-reserve", name): memory for name in ("free_mb", "needed_mb")})

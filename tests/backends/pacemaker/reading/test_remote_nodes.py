@@ -3,10 +3,17 @@
 import pytest
 
 from clustermgr.backends.pacemaker.acting.commands import against_moving
+from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_services
+from clusters.domain.commands import StopRole
 from clusters.domain.items import Node, Role
+from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
+from clusters.domain.placement.dependents import dependent_roles
 from clusters.domain.states import NodeState
+from clusters.domain.verdicts.of_commands import verdict_on
+from clusters.domain.verdicts.storage import Storage
 from tests.backends.pacemaker.recordings import chosen_view, state
+from vms.domain.items import GuestService
 
 RECORDING = "ways-unclean"  # node1 healthy, node2 lost, node3 unclean; each connects to a guest node and a remote node
 
@@ -71,3 +78,14 @@ def test_a_circular_connection_makes_a_remote_node_unknown() -> None:
     found = state(RECORDING, with_circular_connection).find(Node, "remote-well")
     assert found
     assert found.state is NodeState.UNKNOWN
+
+
+def test_a_guest_node_is_a_part_of_its_machine() -> None:
+    found = with_guest_services(state(RECORDING))
+    service = found.find(GuestService, "on-guest-well")
+    assert service
+    assert (service.nodes, service.guest_cluster, service.state) == (("vm-well",), "guest-well", "online")
+    assert "guest-well" not in Storage(found).serving
+    assert "remote-well" in Storage(found).serving
+    assert verdict_on(found, [StopRole("vm-well")]).lost_roles == ("on-guest-well",)
+    assert not dependent_roles(found, Key("role", "vm-well"))  # a live migration does not interrupt it

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 from clustermgr.backends.simulator.copies.forecaster import Forecaster
 from clustermgr.backends.simulator.engine import checkpoint, rest
-from clustermgr.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS
+from clustermgr.backends.simulator.forecast import MAX_FORECAST_MS, MAX_TIMERS, PREEMPTED
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.copies.from_state import assumptions
+from clustermgr.backends.simulator.roles.placing import RETRY_MS
 from clusters.domain.commands import InjectFault, MoveRole, PauseNode, StopNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.forecast import compare
@@ -47,6 +48,9 @@ def result_of(engine, command):
     engine.submit("compared", command)
     for cluster in (engine, undisturbed):
         rest.settle(cluster, MAX_FORECAST_MS, MAX_TIMERS)
+        if any(name.startswith(PREEMPTED) for name in cluster.timeline.timers):  # they try again
+            cluster.run_until(cluster.now + RETRY_MS)
+            rest.settle(cluster, MAX_FORECAST_MS, MAX_TIMERS)
     methods, leaving = methods_of(engine.journal.since(seen)[0]), {drained_node(command)} - {""}
     return compare(before, engine.state(), methods, leaving, baseline=undisturbed.state())
 

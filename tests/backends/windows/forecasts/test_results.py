@@ -19,7 +19,7 @@ from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
 from vms.domain.commands import LiveMigrate, QuickMigrate
 
-CLUSTER = """cluster profile={version} nodes=4 memory=32g witness=disk
+CLUSTER = """cluster profile={version} nodes=4 memory=33g host_memory=512 witness=disk
 csv vol1 on=N1
 csv vol2 on=N2
 vm db on=N1 memory=16g priority=high preferred=N1,N3

@@ -43,7 +43,7 @@ add-set all members=web,db
 checkpoint db name=first
 stop old
 settle
-set vm old has_tpm=on
+set vm old has_tpm=on processor_compatibility=on
 live-migrate web to=N2
 move-storage db to=vol2
 run 2s

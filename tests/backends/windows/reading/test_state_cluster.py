@@ -200,7 +200,7 @@ def test_redirection_because_of_refs_is_normal():
     )
     assert observed.find(VolumeAccess, f"{VOLUME}@1").reason == "FileSystemReFs"
     assert observed.find(Disk, VOLUME).state is DiskState.ONLINE
-    assert observed.find(VolumeAccess, f"{VOLUME}@2").state is AccessState.DIRECT
+    assert observed.find(VolumeAccess, f"{VOLUME}@2").state is AccessState.FILE_SYSTEM_REDIRECTED
 
 
 def test_storage_tiers_do_not_hide_a_lost_disk():

@@ -78,7 +78,7 @@ def test_a_role_has_the_type_of_its_group(number, kind):
 
 
 def test_every_type_of_role_has_a_number_and_a_text():
-    assert {*TYPES.values(), RoleType.OTHER} == set(RoleType) == set(ROLE_TYPES)
+    assert {*TYPES.values(), RoleType.OTHER, RoleType.SHARED_VOLUME} == set(RoleType) == set(ROLE_TYPES)
 
 
 def test_a_role_that_was_stored_without_replication_opens():

@@ -4,11 +4,13 @@ from datetime import UTC, datetime
 
 import pytest
 
+from clusters.domain.commands import PauseNode
 from clusters.domain.incidents.evaluation import ObservedStep, continue_incidents
 from clusters.domain.messages import say
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk
 from clusters.domain.pools.states import StorageJobState
 from clusters.domain.states import ResourceState
+from clusters.domain.verdicts.of_commands import verdict_on
 from tests.clusters.domain.pools.pool_cluster import (
     changed,
     down,
@@ -24,6 +26,14 @@ from tests.clusters.domain.pools.pool_cluster import (
 
 WELL = pool_cluster()
 DEGRADED = warning(WELL, "degraded", "data")
+SLOW = changed(WELL, "N2-1", status=("ok", "abnormal-latency"))
+FAULT = say("pool-stopped", name="S2D")
+
+
+def filled(allocated_mb):
+    return changed(changed(WELL, "N2-1", size_mb=1000), "pool", size_mb=12_000, allocated_mb=allocated_mb)
+
+
 CASES = {
     "healthy": (WELL, ""),
     "a paused node": (paused(WELL, "N2"), ""),
@@ -35,6 +45,11 @@ CASES = {
     "a pulled drive": (pulled(WELL, "N2-1"), "drive-failed N2-1 WARNING"),
     "a pulled drive beside a paused node": (pulled(paused(WELL, "N3"), "N2-1"), "drive-failed N2-1 WARNING"),
     "a worn drive": (warning(WELL, "predictive-failure", "N2-1"), "drive-failed N2-1 WARNING"),
+    "a slow drive that Windows calls healthy": (SLOW, "drive-failed N2-1 WARNING"),
+    "its fault opens no second one": (changed(SLOW, "pool", faults=(FAULT,)), "drive-failed N2-1 WARNING"),
+    "another fault": (changed(WELL, "pool", faults=(FAULT,)), "pool-at-risk S2D on C WARNING"),
+    "less than one drive is free": (filled(11_700), "pool-at-risk S2D on C WARNING"),
+    "one drive is free": (filled(11_000), ""),
     "left in the mode": (in_maintenance(WELL, "N2-1", "N2-2"), "storage-maintenance N2 WARNING"),
     "a failed repair": (with_job(DEGRADED, StorageJobState.FAILED), "volume-unhealthy Data WARNING"),
     "detached beside a paused node": (
@@ -64,3 +79,9 @@ def test_neither_missing_data_nor_a_pause_ends_an_incident(case):
     opened = step((), state)
     unread = changed(without(without(state, PhysicalDisk), PoolVirtualDisk), "pool", unread=say("state-is-outdated"))
     assert step(opened, unread) == step(opened, paused(state, "N2")) == ()
+
+
+def test_drives_with_a_warning_hold_their_copies():
+    """Microsoft, "Storage Spaces health and operational states": such a drive can still be read and written."""
+    found = verdict_on(warning(WELL, "abnormal-latency", "N2-1", "N3-1"), [PauseNode("N1")])
+    assert (found.answer, [dict(one.params)["node"] for one in found.remarks]) == ("yes", ["N2", "N3"])

@@ -25,7 +25,8 @@ OPEN = {
     "a move that fills the only target": (cluster(*ONE_PLACE, SMALL), commands.MoveRole("small", "N2"), "no"),
     "a move with enough room": (cluster(SMALL), commands.MoveRole("small", "N2"), "yes"),
     "a start that fills the only target": (
-        cluster(*ONE_PLACE, replace(SMALL, owner="N2", state=RoleState.OFFLINE)), commands.StartRole("small"), "no",
+        cluster(*ONE_PLACE, replace(SMALL, owner="N2", state=RoleState.OFFLINE, persistent_online=False)),
+        commands.StartRole("small"), "no",
     ),
     "the end of the cluster": (cluster(), commands.StopCluster(), "no"),
     "another witness": (cluster(), commands.SetWitness("none"), "unknown"),

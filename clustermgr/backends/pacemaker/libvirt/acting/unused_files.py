@@ -25,7 +25,9 @@ async def unused_files(paths: Collection[str], cluster: ManagedCluster) -> Answe
     if names := kept.nodes or (kept.machines if kept.doubtful else ()):
         doubts.append(say("file-users-unread", names=", ".join(names)))
     doubts += [gap for gap in kept.gaps if gap not in doubts]
-    if deep := sorted(path for path in users.unnamed_images() if _is_deep_disk(path, cluster.volumes.values())):
+    found = {file.path for volume in volumes.values() for file in volume.files}
+    unlisted = (path for path in users.unnamed_images() if path not in found)
+    if deep := sorted(path for path in unlisted if _is_deep_disk(path, cluster.volumes.values())):
         doubts.append(say("disks-too-deep", count=len(deep), file=deep[0]))
     # No node knows which other computers mount a shared file system.
     unused = (

@@ -13,31 +13,16 @@ from xml.etree.ElementTree import Element, SubElement
 from clustermgr.backends.pacemaker.libvirt.xml import adapter_edits
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import disk_file, read_hardware
+from clustermgr.backends.pacemaker.libvirt.xml.host_parts import InClone, parts_for_clone
 from clustermgr.backends.pacemaker.libvirt.xml.mac_addresses import fixed_mac
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
 from vms.domain.commands import CloneMachine
 
-NOT_COPYABLE = {
-    "devices/disk[@device='lun']": "<disk device='lun'>",
-    "devices/disk/source/dataStore": "<dataStore>",
-    "devices/filesystem": "<filesystem>",
-    "devices/shmem": "<shmem>",
-    "devices/lease": "<lease>",
-    "devices/pstore": "<pstore>",
-    "devices/audio[@type='file']": "<audio type='file'>",
-    "devices/memory/source/path": "<memory><source><path>",
-    "devices/tpm/backend[@type!='emulator']": "<tpm>",
-    "os/loader[@readonly='no']": "<loader readonly='no'>",
-    "os/nvram/source": "<nvram><source>",
-    "{*}commandline/*": "<qemu:commandline>",
-}
-"""Parts through which a clone could change data of its original, and their names in messages."""
 SWITCHED_ADAPTERS = ("network", "bridge", "direct", "user")
 LEFT_OUT = (
     "description", "hwuuid", "sysinfo/system/entry[@name='uuid']", "sysinfo/*/entry[@name='serial']",
-    "devices/hostdev", "devices/redirdev[@type!='spicevmc']", "devices/smartcard[@type!='spicevmc']",
-    "devices/input[source]", *(f"devices/interface[@type='{kind}']" for kind in adapter_edits.OF_THE_HOST),
+    *(part.path for part in parts_for_clone(InClone.LEFT_OUT)),
     "devices/interface/mac", "devices/interface/target", "devices/interface/portForward",
     "devices/interface/filterref/parameter[@name='MAC']", "devices/tpm/backend/source", "devices/*/log",
 )  # fmt: skip
@@ -90,7 +75,7 @@ def set_files(top: Element, disks: Mapping[str, str], nvram: str) -> None:
 
 
 def _require_copyable(top: Element) -> None:
-    parts = [name for path, name in NOT_COPYABLE.items() if top.find(path) is not None]
+    parts = [part.name for part in parts_for_clone(InClone.REFUSED) if top.find(part.path) is not None]
     if any(loader.get("readonly") != "yes" for loader in top.iterfind("os/loader[@type='pflash']")):
         parts.append("<loader readonly='no'>")  # also without the attribute
     kinds = (interface.get("type") for interface in top.iterfind("devices/interface"))

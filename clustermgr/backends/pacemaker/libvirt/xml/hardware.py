@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from xml.etree.ElementTree import register_namespace
 
+from clustermgr.backends.pacemaker.libvirt.xml.host_parts import host_parts
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import files_of
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_number
 from vms.domain.hardware import BootDevice, Checkpoint, Firmware, NetworkAdapter, SecureBoot
@@ -80,6 +81,7 @@ class Hardware:
     checkpoint: str = ""  # the one that the present state continues
     applied: str = ""  # the operation that last returned to a checkpoint
     pending: tuple[str, ...] = ()  # settings that the console changed while the machine was running
+    host_parts: tuple[tuple[str, str], ...] = ()
 
     def with_pools(self, pools: Mapping[str, str]) -> "Hardware":
         """Return the hardware with the paths of the disks in these pools, which are given as folders by name."""
@@ -119,6 +121,7 @@ def read_hardware(top: Element) -> Hardware:
         checkpoint=_own(top, "present-checkpoint"),
         applied=_own(top, "applied-by"),
         pending=tuple(_own(top, "pending").split()),
+        host_parts=host_parts(top),
     )
 
 

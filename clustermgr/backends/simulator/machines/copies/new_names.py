@@ -43,12 +43,18 @@ def _numeric(names: Replacements, machine: VirtualMachine, settings: Any) -> tup
     return tuple((name, text) for name, text in settings if name.startswith(("memory", "cpus")) and text.isdecimal())
 
 
+def _numbered_parts(names: Replacements, machine: VirtualMachine, parts: Any) -> tuple[tuple[str, str], ...]:
+    """Keep how each part ties the machine to its node."""
+    return tuple((f"device-{number}", tie) for number, (_name, tie) in enumerate(parts, start=1))
+
+
 RULES: Rules = {
     **new_names.RULES,
     VirtualMachine: {
         **like_id(ROLE), "role": ROLE, "owner": NODE, "disk": DISK, "monitored_services": labelled("service"),
         "protected_network": NETWORK, "checkpoint": CHECKPOINT, "disks": _numbered("disk"),
         "adapters": _numbered("adapter"), "pending": _numeric, "drift": _numeric, "tpm_certificates": CERTIFICATE,
+        "host_parts": _numbered_parts,
     },
     VirtualDisk: {**like_id(_part), "volume": DISK},
     NetworkAdapter: {"id": _part, "switch": SWITCH},

@@ -27,8 +27,8 @@ WITNESS_TYPE = choice({kind.value: kind for kind in (*NAMES, WitnessKind.NONE)})
 DISK_WORDS = {"owner": "on", "capacity_mb": "size", "used_mb": "used"}
 DISK_SHAPE = Shape(Disk, DISK_WORDS, {"on": A_NODE, "role": A_ROLE})
 NODE_SHAPE = Shape(
-    Node, {"memory_mb": "memory", "assigned_vote": "vote"}, {"vote": VOTE, "current_vote": VOTE},
-    without=("memory_used_mb", "remarks"),
+    Node, {"memory_mb": "memory", "host_memory_mb": "host_memory", "assigned_vote": "vote"},
+    {"vote": VOTE, "current_vote": VOTE}, without=("memory_used_mb", "remarks"),
 )  # fmt: skip
 
 

@@ -12,7 +12,7 @@ from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import adapters, drives
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, read_once
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
-from clustermgr.backends.windows.hyperv.procedures.role_calls import monitor, role_calls
+from clustermgr.backends.windows.hyperv.procedures.role_calls import monitor, role_calls, show_monitored
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import (
     Wanted,
     as_configured,
@@ -119,6 +119,8 @@ class _Change:
         for service, text in command.monitored:
             await monitor(run, self._machine, service, is_wanted=text == "on")
             self.has_begun = True
+        if command.monitored:
+            await show_monitored(run, self._machine)
         await _set_role(run, command)
         return remark
 

@@ -2,11 +2,12 @@
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline, properties, step
 from clustermgr.backends.windows.acting.checks import existing
-from clustermgr.backends.windows.acting.endings import Declined
+from clustermgr.backends.windows.acting.endings import Declined, Unread
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.machines import RECOVERS_APPLICATIONS
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import MACHINE, resources_of
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import Calls, Wanted
+from clustermgr.backends.windows.state.records import safe_text
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from vms.domain.items import VirtualMachine
@@ -37,9 +38,7 @@ async def monitor(run: Run, machine: VirtualMachine, service: str, *, is_wanted:
     """Start or stop to monitor a service of the guest. Windows may refuse what is so already."""
 
     async def is_monitored() -> bool:
-        steps = (step("Get-ClusterVMMonitoredItem", VMId=machine.uuid),)
-        items = await run.query(Call(steps, owner_of=machine.id, limit_s=GUEST_SECONDS))
-        return service.casefold() in {str(item.get("Name")).casefold() for item in items}
+        return service.casefold() in map(str.casefold, await _monitored(run, machine))
 
     cmdlet = "Add-ClusterVMMonitoredItem" if is_wanted else "Remove-ClusterVMMonitoredItem"
     steps = step(cmdlet, VMId=machine.uuid, Service=[service]), step("Out-Null")
@@ -48,3 +47,18 @@ async def monitor(run: Run, machine: VirtualMachine, service: str, *, is_wanted:
     except Declined:
         if await run.step(f"monitored {service}", is_monitored) != is_wanted:
             raise
+
+
+async def show_monitored(run: Run, machine: VirtualMachine) -> None:
+    """Show the services on the page of the machine. If the guest does not answer, the former list is outdated."""
+    try:
+        services = await _monitored(run, machine)
+    except (Declined, Unread):
+        services = ()
+    await run.show_monitored(machine.id, tuple(map(safe_text, services)))
+
+
+async def _monitored(run: Run, machine: VirtualMachine) -> tuple[str, ...]:
+    steps = (step("Get-ClusterVMMonitoredItem", VMId=machine.uuid),)
+    items = await run.query(Call(steps, owner_of=machine.id, limit_s=GUEST_SECONDS))
+    return tuple(str(item.get("Name")) for item in items)

@@ -41,6 +41,7 @@ COLUMNS = {
     ERROR_ID: "ErrorId",
     RESOURCE_TYPE: "resources.Type types.Name types.DisplayName",
     r"(?i)(clusres2?|vmclusres|mqclus|mqtgclus|nfsres|wtclusres|wvrres|healthres|sddcres)\.dll": "DllName",
+    "VM(DvdDrive|FloppyDiskDrive|Processor|AssignableDevice|GpuPartitionAdapter)": "parts.Kind",
     "Disk|Dvd|Network": "boot.Device",
     "MicrosoftWindows|MicrosoftUEFICertificateAuthority|OpenSourceShieldedVM": "SecureBootTemplate",
     "Microsoft-Windows-(FailoverClustering|Hyper-V-(High-Availability|VMMS))": "Provider",

@@ -51,6 +51,18 @@ STATUS = Meanings[str]("", {
     "53270 InMaintenanceMode": StorageStatus.IN_MAINTENANCE,
     "53276 StartingMaintenanceMode": StorageStatus.STARTING_MAINTENANCE,
     "53277 StoppingMaintenanceMode": StorageStatus.STOPPING_MAINTENANCE,
+    "53286 AbnormalLatency": StorageStatus.ABNORMAL_LATENCY,
+    "53255 IOError": StorageStatus.IO_ERROR,
+    "53274 TransientError": StorageStatus.TRANSIENT_ERROR,
+    "53285 ThresholdExceeded": StorageStatus.THRESHOLD_EXCEEDED,
+    "53269 RemovingFromPool": StorageStatus.REMOVING_FROM_POOL,
+    "53273 NotUsable": StorageStatus.NOT_USABLE,
+    "53253 Split": StorageStatus.SPLIT,
+    "53254 StaleMetadata": StorageStatus.STALE_METADATA,
+    "53256 UnrecognizedMetadata": StorageStatus.UNRECOGNIZED_METADATA,
+    "53272 DeviceHardwareError": StorageStatus.DEVICE_HARDWARE_ERROR,
+    "53271 UpdatingFirmware": StorageStatus.UPDATING_FIRMWARE,
+    "8 Starting": StorageStatus.STARTING,
     "53284 NoRedundancy": StorageStatus.NO_REDUNDANCY,  # undocumented; as in FailoverClusters.Framework
 })  # fmt: skip
 BY_POLICY = Meanings(False, {"2 ByPolicy": True})

@@ -126,7 +126,6 @@ CASES = [
         lambda *_: {"monitored": (("Spooler", "on"), ("DNS", "off"))},
         lambda machine: machine.monitored_services == ("W32Time", "Spooler"),
         was={"monitored_services": ("DNS", "W32Time")},
-        shown=bool,  # the console does not read them
     ),
     Case(
         "settings: name and priority",
