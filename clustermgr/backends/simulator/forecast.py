@@ -43,9 +43,7 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     seen = engine.journal.count
     for number, command in enumerate(commands):
         engine.submit(_key(number), command)
-    settled = rest.settle(engine, MAX_FORECAST_MS, MAX_TIMERS, copying)
-    while settled and _will_start_again(engine, copying):
-        settled = _retry(engine, copying)
+    settled = _settle(engine, copying)
     transitions, _ = engine.journal.since(seen)
     ended = _last_effect(engine.moment(began - engine.now), transitions, expected) if baseline else engine.moment()
     seconds = (ended - engine.moment(began - engine.now)) // timedelta(seconds=1)
@@ -53,6 +51,13 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     after = engine.state()
     messages = (*_failures(engine, commands), *([takes] if seconds and not waits else []))
     return Answer(messages, after, transitions, baseline)
+
+
+def _settle(engine: Engine, copying: Collection[str]) -> bool:
+    settled = rest.settle(engine, MAX_FORECAST_MS, MAX_TIMERS, copying)
+    while settled and _will_start_again(engine, copying):
+        settled = _retry(engine, copying)
+    return settled
 
 
 def _will_start_again(engine: Engine, copying: Collection[str]) -> bool:
@@ -83,7 +88,7 @@ def _without_commands(engine: Engine, copying: Collection[str]) -> tuple[State |
         return None, ()
     copy = checkpoint.fork(engine)
     seen = engine.journal.count
-    if not rest.settle(copy, MAX_FORECAST_MS, MAX_TIMERS, copying):
+    if not _settle(copy, copying):
         return None, ()
     return copy.state(), copy.journal.since(seen)[0]
 

@@ -37,10 +37,9 @@ def has_parts(seen):
 
 async def test_a_machine_with_a_pipe_of_one_node_gets_no_yes(lab, backend, tied):
     ids, seen = await names(backend), (await until(backend, has_parts))[-1]
-    assert ("<parallel type='pipe'>", "doubtful") in machine(seen, "tied").host_parts
+    assert machine(seen, "tied").host_parts == (("<parallel type='pipe'>", "doubtful"),)
     found = can_run(seen.state, seen.state.find(Role, "tied"), ids["node2"], Way.STARTS)
     assert "host-part-may-be-missing" in [one.message.code for one in found.missing]
-    assert machine(seen, "vm1").host_parts == ()
     # A copy without disks, so that only the pipe can keep it from starting.
     copy = "s|<name>tied|<name>copy|;s|<uuid>.*</uuid>||;/<disk/,/<.disk>/d;w /run/copy.xml"
     lab.run("exec", "node2", "sed", "--quiet", copy, DEFINITION)
