@@ -3,15 +3,19 @@
 from django import forms
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
+from clustermgr.maintenance.domain.patching.repetition import MAX_DAYS_LATER, Repetition, Weekday, WeekOfMonth
 from clustermgr.maintenance.domain.patching.run import Run
 from clustermgr.maintenance.domain.patching.schedule import MAX_NODE_MINUTES, MIN_NODE_MINUTES, PatchingRoutine
 from clustermgr.maintenance.words.schedules import WEEKDAYS, WEEKS
+from clusters.domain.state import State
 
 REPEATED = "schedule"
 """The choice of these fields as the start of a run."""
 SELECT = forms.Select({"class": "input"})
 TIME = forms.TimeInput({"class": "input", "type": "time"})
+
+
+IF_ALL_ARE_SELECTED = "include"
 
 
 class ScheduleForm(forms.Form):
@@ -26,6 +30,14 @@ class ScheduleForm(forms.Form):
         initial=WeekOfMonth.SECOND,
         widget=SELECT,
     )
+    days_later = forms.IntegerField(
+        label=lazy("Days later"),
+        required=False,
+        initial=0,
+        min_value=0,
+        max_value=MAX_DAYS_LATER,
+        widget=forms.TextInput({"class": "input", "inputmode": "numeric", "size": 4}),
+    )
     opens = forms.TimeField(label=lazy("Window opens"), initial="22:00", widget=TIME)
     closes = forms.TimeField(label=lazy("Window closes"), initial="06:00", widget=TIME)
     node_minutes = forms.IntegerField(
@@ -34,14 +46,22 @@ class ScheduleForm(forms.Form):
         max_value=MAX_NODE_MINUTES,
         widget=forms.TextInput({"class": "input", "inputmode": "numeric", "size": 4}),
     )
+    later_nodes = forms.ChoiceField(
+        label=lazy("Nodes that are added later"),
+        required=False,
+        choices=[(IF_ALL_ARE_SELECTED, lazy("Include if all are selected")), ("", lazy("Leave out"))],
+        initial=IF_ALL_ARE_SELECTED,
+        widget=SELECT,
+    )
 
-    def routine(self, run: Run) -> PatchingRoutine:
+    def routine(self, run: Run, state: State) -> PatchingRoutine:
         entered = self.cleaned_data
-        week = WeekOfMonth(entered["week"])
+        hours = f"{entered['opens']:%H:%M}", f"{entered['closes']:%H:%M}"
         repetition = Repetition(
-            week, Weekday(entered["weekday"]), f"{entered['opens']:%H:%M}", f"{entered['closes']:%H:%M}"
+            WeekOfMonth(entered["week"]), Weekday(entered["weekday"]), *hours, entered["days_later"] or 0
         )
-        return PatchingRoutine(run, repetition, entered["node_minutes"])
+        has_all = {work.node for work in run.nodes} >= {node.id for node in state.nodes()}
+        return PatchingRoutine(run, repetition, entered["node_minutes"], has_all and bool(entered["later_nodes"]))
 
     def error_text(self) -> str:
         return " ".join(f"{field.label}: {error}" for field in self for error in field.errors)

@@ -69,6 +69,7 @@ def run_lines(engine, *lines):
     """Carry out lines of a scenario."""
     progress = runner.Progress(VIRTUAL_MACHINES, VOCABULARY)
     progress.engine, progress.transcript, progress.setting_up = engine, Transcript(engine), False
+    progress.commands = len(engine.tasks)  # so that each command gets a new key
     for line in parse("\n".join(lines)).blocks[0].lines if lines else ():
         runner.run_line(progress, line)
 
@@ -131,7 +132,7 @@ def suffer(engine, outage):
     if outage.manner is not Manner.FAIL and _breaks_procedure(facts, outage.nodes):
         return later, True
     if outage.manner is Manner.DRAIN:
-        return later, any(later.facts.role_ids_on(node) for node in outage.nodes)
+        return later, any(later.facts.role(role).owner in outage.nodes for role in serving(later))
     lost = serving(engine) - serving(later)
     if outage.manner is Manner.FAIL:
         here = (role for role in facts.all(Role) if role.owner in outage.nodes)

@@ -4,13 +4,14 @@ from collections.abc import Collection, Iterator, Sequence
 
 from clusters.domain.commands import Command
 from clusters.domain.messages import say, to_parameter
+from clusters.domain.placement.apart import ApartGroup
 from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.requests.announced_stops import AnnouncedMachine
 from clusters.domain.state import State
 from clusters.domain.verdicts.verdict import YES, Verdict, join, remark
 from vms.domain.commands import AddMachine
 from vms.domain.conditions import OWNER_ONLY
-from vms.domain.items import HostOffer, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.items import GuestService, HostOffer, Power, UnclusteredMachine, VirtualMachine
 from vms.domain.needs import MachineNeeds, is_real
 from vms.domain.volumes import volumes_of
 
@@ -69,3 +70,7 @@ def verdict_on_additions(state: State, requested: Sequence[Command]) -> Verdict:
     added = (one.machine for one in state.all(UnclusteredMachine) if configs & {one.config, one.id, one.name})
     lacks = (lack for machine in added for lack in needs.of_machine(machine) if lack.nodes - {machine.owner})
     return join(remark(say("added-machine-may-not-fail-over", why=to_parameter([one.message]))) for one in lacks)
+
+
+def guest_clusters(state: State) -> Iterator[ApartGroup]:
+    return ((service.name, service.nodes) for service in state.all(GuestService))

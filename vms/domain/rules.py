@@ -4,7 +4,7 @@ from clusters.domain import codec
 from clusters.domain.actions import definition
 from clusters.domain.editing import disk_changes, weakening
 from clusters.domain.incidents import interruptions
-from clusters.domain.placement import other_machines, role_needs
+from clusters.domain.placement import apart, other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import margin, of_commands, relevance, votes
 from clusters.domain.versions import features
@@ -39,6 +39,7 @@ RULES = (
     relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
     relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
     of_commands.FURTHER_VERDICTS.plus(writes.verdict_on_space, hosted_machines.verdict_on_additions),
+    apart.GUEST_CLUSTERS.plus(hosted_machines.guest_clusters),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
     weakening.CHANGED_ITEMS.plus_new({SetMachine: changed_needs.changed_items}),
     disk_changes.USERS.plus(users_of),

@@ -79,6 +79,8 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
     RuleCode.NODE_ISOLATED: (lazy("Node isolated"), lazy("A node has lost contact with the others.")),
     RuleCode.NODE_QUARANTINED: (lazy("Node in quarantine"), lazy("A node left the cluster too often.")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("Node will be fenced"), lazy("Pacemaker is going to turn a node off.")),
+    RuleCode.NODE_OVERFILLED: (lazy("Node overfilled"), lazy("Its virtual machines have more memory than the node.")),
+    RuleCode.ROLES_TOGETHER: (lazy("Roles share a node"), lazy("They should run apart, and another node has room.")),
     RuleCode.ROLE_FAILED: (lazy("Role failed or not restarted"), lazy("A role is not running although it should.")),
     RuleCode.RUNNING_TWICE: (
         lazy("Virtual machine runs twice"),

@@ -9,8 +9,13 @@ from django.utils import timezone
 from pydantic import Field
 
 from clustermgr.maintenance.api.patching_start import NewPatchingRun, RunSettings, requested_run
-from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
-from clustermgr.maintenance.domain.patching.schedule import MAX_NODE_MINUTES, MIN_NODE_MINUTES, PatchingRoutine
+from clustermgr.maintenance.domain.patching.repetition import MAX_DAYS_LATER, Repetition, Weekday, WeekOfMonth
+from clustermgr.maintenance.domain.patching.schedule import (
+    MAX_NODE_MINUTES,
+    MIN_NODE_MINUTES,
+    PatchingRoutine,
+    nodes_of,
+)
 from clustermgr.maintenance.models import PatchingSchedule as Row
 from clustermgr.maintenance.presenters.patching.schedule import usual_node_minutes
 from clustermgr.maintenance.services import schedules
@@ -33,8 +38,12 @@ TIME_OF_DAY = r"^([01]?[0-9]|2[0-3]):[0-5][0-9]$"
 
 class NewPatchingSchedule(RunSettings):
     method: Literal["restart", "command"] = Field(description="What happens to a drained node, as for a single run.")
-    week: WeekOfMonth = Field(strict=False, description="second, with saturday: the second Saturday of each month.")
+    week: WeekOfMonth = Field(strict=False, description="second, with tuesday: the second Tuesday of each month.")
     weekday: Weekday = Field(strict=False)
+    days_later: int = Field(
+        0, ge=0, le=MAX_DAYS_LATER, description="4, with second and tuesday: the Saturday after Patch Tuesday."
+    )
+    include_later_nodes: bool = Field(False, description="Also patch nodes that are added later. Needs all nodes.")
     opens: str = Field(pattern=TIME_OF_DAY, description="Such as 22:00, in the cluster's time zone.")
     closes: str = Field(pattern=TIME_OF_DAY, description="On the next day, unless it is later than `opens`.")
     node_minutes: int | None = Field(
@@ -49,12 +58,15 @@ class PatchingSchedule(Output):
     cluster: str
     week: WeekOfMonth
     weekday: Weekday
+    days_later: int
     opens: str
     closes: str
     time_zone: str
     next_opens_at: datetime
     next_closes_at: datetime
     nodes: list[str]
+    include_later_nodes: bool
+    nodes_left_out: Annotated[list[str], Field(description="The nodes that the next run does not include.")]
     node_minutes: int
     method: Literal["restart", "command"]
     unattended: bool
@@ -90,8 +102,9 @@ def save_patching_schedule(request: ApiRequest, cluster: str, body: NewPatchingS
     settings = NewPatchingRun(**body.model_dump(include=set(NewPatchingRun.model_fields)))
     routine = PatchingRoutine(
         requested_run(found, snapshot, settings, now),
-        Repetition(body.week, body.weekday, body.opens.zfill(5), body.closes.zfill(5)),
+        Repetition(body.week, body.weekday, body.opens.zfill(5), body.closes.zfill(5), body.days_later),
         body.node_minutes or usual_node_minutes(found, snapshot.state),
+        body.include_later_nodes,
     )
     row = schedules.save(found, routine, request.caller.user, body.reason.strip(), now)
     return json_response(_describe(found, row), 201)
@@ -110,17 +123,21 @@ def _describe(cluster: Cluster, row: Row) -> PatchingSchedule:
     run = schedule.routine.run
     repetition = schedule.routine.repetition
     opens_at, closes_at = schedule.window(ZoneInfo(cluster.time_zone))
-    names = names_of(state_of(cluster))
+    state = state_of(cluster)
+    names, included = names_of(state), nodes_of(schedule, state)
     return {
         "cluster": cluster.slug,
         "week": repetition.week,
         "weekday": repetition.weekday,
+        "days_later": repetition.days_later,
         "opens": repetition.opens,
         "closes": repetition.closes,
         "time_zone": cluster.time_zone,
         "next_opens_at": opens_at,
         "next_closes_at": closes_at,
         "nodes": [work.node for work in run.nodes],
+        "include_later_nodes": schedule.routine.includes_later_nodes,
+        "nodes_left_out": [node.id for node in state.nodes() if node.id not in included],
         "node_minutes": schedule.routine.node_minutes,
         "method": "command" if run.runs_command else "restart",
         "unattended": run.unattended,

@@ -23,6 +23,8 @@ def schedule_call(state: State, routine: PatchingRoutine, reason: str) -> Call:
     fields = _settings(state, routine.run) | filled(
         week=repetition.week.value,
         weekday=repetition.weekday.value,
+        days_later=repetition.days_later or "",
+        include_later_nodes=routine.includes_later_nodes or "",
         opens=repetition.opens,
         closes=repetition.closes,
         node_minutes=routine.node_minutes,

@@ -34,6 +34,8 @@ def record_schedule(row: PatchingSchedule, routine: PatchingRoutine, user: User,
     times = [
         f"window: {when.week} {when.weekday} {when.opens}-{when.closes} {row.cluster.time_zone}",
         f"node_minutes: {routine.node_minutes}",
+        *([f"days_later: {when.days_later}"] if when.days_later else []),
+        *(["include_later_nodes: on"] if routine.includes_later_nodes else []),
     ]
     details = {"decision": decision, "reason": row.reason, **_plan(routine.run, names, times)}
     record(AuditEvent.SCHEDULE_CHANGED, user, f"patching schedule {row.pk}", row.cluster, **details)

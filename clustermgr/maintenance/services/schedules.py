@@ -8,12 +8,14 @@ from zoneinfo import ZoneInfo
 from django.db import transaction
 
 from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
-from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.schedule import (
     KIND,
     PatchingRoutine,
     Schedule,
+    against_later_nodes,
     against_routine,
+    nodes_of,
     schedule_problems,
 )
 from clustermgr.maintenance.models import PatchingSchedule
@@ -24,7 +26,6 @@ from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
 from clusters.domain.editing.patch_command import against_window
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.approvals import Topic
@@ -53,9 +54,8 @@ def current(cluster_id: int) -> PatchingSchedule | None:
 def refusal(cluster: Cluster, routine: PatchingRoutine) -> Message:
     """Return why `save` would refuse the schedule, or NOTHING."""
     state = snapshots.current(cluster.pk).state
-    return (
-        against_routine(routine) or patching.against_nodes(state, routine.run) or against_own_command(cluster, routine)
-    )
+    of_nodes = patching.against_nodes(state, routine.run) or against_later_nodes(routine, state)
+    return against_routine(routine) or of_nodes or against_own_command(cluster, routine)
 
 
 def against_own_command(cluster: Cluster, routine: PatchingRoutine) -> Message:
@@ -91,7 +91,7 @@ def confirm(row: PatchingSchedule, user: User, now: datetime) -> None:
     """Continue the schedule in the name of this user, from its next window. Raises the same as `save`."""
     routine = schedule_of(row).routine
     state = snapshots.current(row.cluster_id).state
-    nodes = tuple(work for work in routine.run.nodes if state.find(Node, work.node))
+    nodes = tuple(map(NodeWork, nodes_of(replace(schedule_of(row), order=()), state)))
     save(row.cluster, replace(routine, run=replace(routine.run, nodes=nodes)), user, row.reason, now)
 
 

@@ -91,7 +91,7 @@ def as_command(request: UserRequest, visit: Visit) -> list[Call]:
     form = ScheduleForm(request.POST)
     if not form.is_valid():
         raise NoCommand(form.error_text())
-    return [schedule_call(visit.state, form.routine(entered), reason)]
+    return [schedule_call(visit.state, form.routine(entered, visit.state), reason)]
 
 
 def _start(request: UserRequest, visit: Visit, form: ScheduleForm) -> HttpResponse:
@@ -99,7 +99,7 @@ def _start(request: UserRequest, visit: Visit, form: ScheduleForm) -> HttpRespon
     reason = request.POST.get("reason", "").strip()
     entered = _entered(request, visit)
     if form.is_bound:
-        schedules.save(visit.cluster, form.routine(entered), visit.user, reason, timezone.now())
+        schedules.save(visit.cluster, form.routine(entered, visit.state), visit.user, reason, timezone.now())
         return redirect("patching", visit.cluster.slug)
     row = runs.start(visit.cluster, entered, visit.user, reason, timezone.now())
     return redirect("patching-run", visit.cluster.slug, row.pk)

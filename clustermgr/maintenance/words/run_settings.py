@@ -23,3 +23,5 @@ def run_settings(run: Run) -> Iterator[str]:
 def routine_settings(routine: PatchingRoutine) -> Iterator[str]:
     yield from run_settings(routine.run)
     yield f"{_('Minutes for each node')}: {routine.node_minutes}"
+    if routine.includes_later_nodes:
+        yield _("Includes nodes that are added later")

@@ -3,6 +3,7 @@
 from django.utils.dates import WEEKDAYS as DAY_NAMES
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
+from django.utils.translation import ngettext
 
 from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
 from clusters.presenters.words.sentences import Sentences
@@ -24,6 +25,7 @@ SENTENCES = Sentences(
             "A scheduled run cannot wait for your confirmation. Let the console patch or restart the nodes."
         ),
         "schedule-window-too-short": lazy("The maintenance window is too short. One node needs %(count)s minutes."),
+        "schedule-needs-all-nodes": lazy("Only a schedule for all nodes can include nodes that are added later."),
         "schedule-changed": lazy("The schedule was changed or stopped meanwhile."),
         "schedule-window-missed": lazy("No run started in the maintenance window of %(day)s. %(why)s"),
         "schedule-clocks-changed": lazy("The change to or from daylight saving time made the window too short."),
@@ -57,5 +59,8 @@ SENTENCES = Sentences(
 def repetition_text(repetition: Repetition, zone: str) -> str:
     """Return a text such as "Every Saturday, from 22:00 to 04:00 (Europe/Amsterdam)"."""
     days = str(WEEKS[repetition.week][1]) % {"day": WEEKDAYS[repetition.weekday]}
+    if count := repetition.days_later:
+        later = ngettext("%(days)s plus %(count)s day", "%(days)s plus %(count)s days", count)
+        days = later % {"days": days, "count": count}
     text = _("%(days)s, from %(opens)s to %(closes)s (%(zone)s)")
     return text % {"days": days, "opens": repetition.opens, "closes": repetition.closes, "zone": zone}

@@ -13,6 +13,7 @@ from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
 from clusters.domain.messages import Message, say
+from clusters.domain.placement.apart import lasting_meetings
 from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.placement.replicas import has_old_copy
 from clusters.domain.state import State
@@ -27,7 +28,7 @@ from clusters.domain.states import (
     WitnessKind,
     WitnessState,
 )
-from clusters.domain.values.node_states import LOST
+from clusters.domain.values.node_states import IN_SERVICE, LOST
 from clusters.domain.values.replication import UNHEALTHY, ReplicationHealth
 from clusters.domain.values.role_statuses import CRITICAL, MISPLACED_STATUSES, RoleStatus, role_severity
 from clusters.domain.verdicts.recovery import UNCLEAN
@@ -67,6 +68,7 @@ def find_causes(state: State, thresholds: Thresholds) -> tuple[ObjectProblem, ..
     if state.cluster.has_quorum:
         problems += [problem for node in state.nodes() for problem in _node_problems(node)]
         problems += _witness_problems(state.find(Witness, "witness"))
+        problems += _placement_problems(state)
         problems += network_problems(state)
         problems += pool_problems(state)
         full = threshold(RuleCode.VOLUME_FULL, thresholds)
@@ -173,6 +175,15 @@ def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
     elif cluster.has_quorum and cluster.survives < wanted and len(state.all(Node)) > 1:
         summary = say("incident-small-margin" if cluster.survives > 0 else "incident-no-margin", count=cluster.survives)
         yield _problem(RuleCode.QUORUM, cluster, summary, IncidentLevel.WARNING)
+
+
+def _placement_problems(state: State) -> Iterator[ObjectProblem]:
+    for node in state.nodes():
+        if node.state in IN_SERVICE and node.memory_mb and (node.memory_used_mb or 0) > node.memory_mb:
+            summary = say("node-is-overfilled", needed_mb=node.memory_used_mb, memory_mb=node.memory_mb)
+            yield _problem(RuleCode.NODE_OVERFILLED, node, summary)
+    if meeting := next(lasting_meetings(state), None):
+        yield _problem(RuleCode.ROLES_TOGETHER, state.cluster, meeting)
 
 
 def _witness_problems(witness: Witness | None) -> Iterator[ObjectProblem]:

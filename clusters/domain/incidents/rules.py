@@ -18,6 +18,8 @@ class RuleCode(StrEnum):
     NODE_ISOLATED = "node-isolated"
     NODE_QUARANTINED = "node-quarantined"
     NODE_TO_BE_FENCED = "node-to-be-fenced"
+    NODE_OVERFILLED = "node-overfilled"
+    ROLES_TOGETHER = "roles-together"
     ROLE_FAILED = "role-failed"
     RUNNING_TWICE = "running-twice"
     REPLICATION = "replication"
@@ -70,6 +72,8 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NODE_ISOLATED, _W, only_after_min=4),
         Rule(RuleCode.NODE_QUARANTINED, _W, only_after_min=4),
         Rule(RuleCode.NODE_TO_BE_FENCED, _C),
+        Rule(RuleCode.NODE_OVERFILLED, _W, only_after_min=2),
+        Rule(RuleCode.ROLES_TOGETHER, _W, only_after_min=30),
         Rule(RuleCode.ROLE_FAILED, _C, only_after_min=2),
         Rule(RuleCode.RUNNING_TWICE, _C),
         Rule(RuleCode.REPLICATION, _C, only_after_min=5),
@@ -108,7 +112,7 @@ STATE_RULES = frozenset(RuleCode) - {
     RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
     RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.TEST_FORGOTTEN,
     RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
-    RuleCode.POOL_AT_RISK,
+    RuleCode.POOL_AT_RISK, RuleCode.NODE_OVERFILLED, RuleCode.ROLES_TOGETHER,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

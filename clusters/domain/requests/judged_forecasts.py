@@ -6,6 +6,7 @@ from dataclasses import replace
 from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, RoleEffect
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
@@ -35,9 +36,12 @@ def next_loss_after(state: State, predicted: State, commands: Sequence[Command])
 def judged(forecast: Forecast, state: State, commands: Sequence[Command]) -> Forecast:
     """Return the forecast with the verdict, and with what the cluster can still lose."""
     forecast = joined(forecast, with_plan(verdict_on(state, commands), forecast, state, commands))
-    targets = {outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
-    slow = (say("access-redirected-there", node=node) for node in sorted(targets & without_paths(state)))
-    forecast = replace(forecast, findings=(*forecast.findings[:1], *slow, *forecast.findings[1:]))
+    moved = {outcome.role: outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
+    slow = (
+        say("access-redirected-there", node=node) for node in sorted(without_paths(state).intersection(moved.values()))
+    )
+    remarks = *slow, *meetings(state, moved)
+    forecast = replace(forecast, findings=(*forecast.findings[:1], *remarks, *forecast.findings[1:]))
     if forecast.afterwards is None:
         return forecast
     node = next(filter(None, (drained_node(command) or switched_off_node(command) for command in commands)), "")

@@ -44,6 +44,7 @@ class _Findings:
     doubted: defaultdict[tuple[Limit, Message], list[Role]] = field(default_factory=lambda: defaultdict(list))
     preempted: list[Role] = field(default_factory=list)
     not_started: list[Role] = field(default_factory=list)
+    staying: list[Role] = field(default_factory=list)  # offline
 
 
 class Failover:
@@ -138,12 +139,11 @@ class Failover:
         return kept
 
     def _drain_offline_roles(self, nodes: Iterable[str], unwanted: Collection[str], findings: _Findings) -> None:
-        """On Windows, a role that is offline needs another owner, too. Otherwise the drain fails."""
+        """On Windows, a role that is offline needs another owner, too. Otherwise it stays, which is no loss."""
         limits = self.capacity.without_needs()
         for role in (updated(role, memory_mb=0) for node in nodes for role in self._offline.get(node, ())):
             if not choice.fits(role, limits, unwanted):
-                why = choice.why_nowhere(role, limits, unwanted)
-                findings.lost[limit_of(why), why].append(role)
+                findings.staying.append(role)
 
     def _leaving(self, node: str, manner: Manner, findings: _Findings) -> list[Role]:
         """Take the roles from the node, and return those that the cluster tries to place."""
@@ -304,6 +304,7 @@ def _remarks(findings: _Findings, lost: Collection[str]) -> Iterator[Message]:
     returning = {role.id: role for role in findings.preempted if role.id not in lost}.values()
     yield say("verdict-roles-preempted", roles=listed(returning)) if returning else NOTHING
     yield say("verdict-roles-not-started", roles=listed(findings.not_started)) if findings.not_started else NOTHING
+    yield say("verdict-offline-roles-stay", roles=listed(findings.staying)) if findings.staying else NOTHING
 
 
 def _ids(roles: Iterable[Role]) -> tuple[str, ...]:

@@ -39,7 +39,7 @@ def with_plan(verdict: Verdict, forecast: Forecast, state: State, commands: Sequ
     unseen = (outcome for outcome in forecast.outcomes if outcome.role not in known and outcome.effect in LOSSES)
     is_stopped = any(reason.limit is Limit.QUORUM for reason in verdict.reasons)
     planned = _planned_losses(forecast, unseen) if has_outage and not is_stopped else ()
-    return join((replace(verdict, missing=missing), *planned, *_wrong_targets(forecast, state)))
+    return join((replace(verdict, missing=missing), *planned, *wrong_targets(forecast, state)))
 
 
 def _planned_losses(forecast: Forecast, outcomes: Iterable[ForecastOutcome]) -> Iterator[Verdict]:
@@ -50,7 +50,7 @@ def _planned_losses(forecast: Forecast, outcomes: Iterable[ForecastOutcome]) -> 
         yield no(Limit.OWNERS, say("verdict-plan-loses-roles", roles=names), (outcome.role for outcome in lost))
 
 
-def _wrong_targets(forecast: Forecast, state: State) -> Iterator[Verdict]:
+def wrong_targets(forecast: Forecast, state: State) -> Iterator[Verdict]:
     """Yield the roles that the planner sends to a node which lacks something. Pacemaker knows no switches."""
     if not any(one.effect in (RoleEffect.MOVES, RoleEffect.STARTS) for one in forecast.outcomes):
         return

@@ -10,6 +10,7 @@ from clusters.domain.faults import FaultType
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import backups, choice
+from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.needs import Way
@@ -76,7 +77,12 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         *(_move(command, state, judge.failover.capacity) for command in moves),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
         *(_start(command, state, judge.failover.capacity) for command in starts),
+        Verdict(remarks=meetings(state, judge.failover.moved | _targets(moves))),
     ))  # fmt: skip
+
+
+def _targets(moves: Iterable[Command]) -> dict[str, str]:
+    return {command.subject.id: target for command in moves if (target := commands.target_in(command))}
 
 
 def _stopping_too(requested: Iterable[Command], state: State) -> Verdict:

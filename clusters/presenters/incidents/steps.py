@@ -78,6 +78,14 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Bring back the missing nodes and disks"),
         lazy("If the pool stays offline, bring it online in Failover Cluster Manager."),
     ),
+    RuleCode.NODE_OVERFILLED: (
+        lazy("Move virtual machines to other nodes"),
+        lazy("Otherwise the host may swap, or end a virtual machine."),
+    ),
+    RuleCode.ROLES_TOGETHER: (
+        lazy("Move one of the roles"),
+        lazy("Otherwise the failure of one node stops all of them."),
+    ),
     RuleCode.POOL_AT_RISK: (
         lazy("Check the free space and the faults of the pool"),
         lazy("Add disks or shrink volumes until the space of one disk for each node is free."),

@@ -32,6 +32,8 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NODE_QUARANTINED: (lazy("%(name)s is in quarantine"), lazy("%(name)s was in quarantine")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("%(name)s will be fenced"), lazy("%(name)s had to be fenced")),
     "incident-migration-failed": (lazy("The live migration of %(name)s failed"),) * 2,
+    RuleCode.NODE_OVERFILLED: (lazy("%(name)s is overfilled"), lazy("%(name)s was overfilled")),
+    RuleCode.ROLES_TOGETHER: (lazy("Roles of %(name)s share a node"), lazy("Roles of %(name)s shared a node")),
     RuleCode.ROLE_FAILED: (lazy("%(name)s is not running"), lazy("%(name)s was not running")),
     RuleCode.RUNNING_TWICE: (lazy("%(name)s is running on the wrong node"), lazy("%(name)s ran on the wrong node")),
     RuleCode.REPLICATION: (

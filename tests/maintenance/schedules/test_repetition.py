@@ -6,6 +6,9 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.schedule import PatchingRoutine, Schedule, against_later_nodes, nodes_of
+from tests.support.small_cluster import cluster
 
 AMSTERDAM = ZoneInfo("Europe/Amsterdam")
 
@@ -49,3 +52,17 @@ def test_a_window_keeps_to_the_local_clock_when_it_changes(day, local, utc):
 def test_the_day_is_that_of_the_cluster(hour, day):
     repetition = Repetition(WeekOfMonth.EVERY, Weekday.SATURDAY, "01:00", "05:00")
     assert repetition.next_day(datetime(2027, 1, 1, hour, tzinfo=UTC), ZoneInfo("Pacific/Auckland")).day == day
+
+
+def test_the_saturday_after_patch_tuesday():
+    repetition, day = Repetition(WeekOfMonth.SECOND, Weekday.TUESDAY, "22:00", "04:00", 4), date(2026, 12, 26)
+    assert [f"{(day := repetition.day_after(day)):%m-%d}" for _ in range(3)] == ["01-16", "02-13", "03-13"]
+    assert repetition.day_after(date(2027, 1, 14)) == date(2027, 1, 16)  # between the Tuesday and its window
+
+
+@pytest.mark.parametrize(("includes", "nodes"), [(True, ["N2", "N1", "N3"]), (False, ["N2", "N1"])])
+def test_only_a_schedule_that_says_so_includes_later_nodes(includes, nodes):
+    run = Run((NodeWork("N2"), NodeWork("N1")), datetime(2027, 1, 1, tzinfo=UTC))
+    routine = PatchingRoutine(run, Repetition(WeekOfMonth.EVERY, Weekday.SUNDAY, "22:00", "04:00"), 45, includes)
+    assert nodes_of(Schedule(routine, "2027-01-03"), cluster()) == nodes
+    assert bool(against_later_nodes(routine, cluster())) is includes  # a new one must name all present nodes

@@ -24,6 +24,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMO
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import GuestShutdowns
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import Shutdowns, destroy, is_going_off, turn_off
 from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
+from clustermgr.backends.pacemaker.libvirt.checks.drain_targets import against_planned_targets
 from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
@@ -321,6 +322,8 @@ class Libvirt:
 
     async def submit(self, key: str, command: Command) -> None:
         if reason := against_request(command, self._state, self._misplaced):
+            raise Refused(reason)
+        if reason := await against_planned_targets(key, command, self._state, self._cluster.view, self.ask):
             raise Refused(reason)
         sets_save = isinstance(command, SetOfflineAction) and command.action is OfflineAction.SAVE
         if sets_save and command.subject.id in self._cannot_save:

@@ -10,6 +10,7 @@ from clusters.domain.items import ActiveFault, Node
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
+from clusters.domain.requests.out_of_service import keeps_only_offline_roles
 from clusters.domain.states import DrainState, NodeState
 
 INSTALL_MS = 240_000
@@ -47,5 +48,6 @@ def _refusal(engine: Engine, node: str) -> Message:
         return say("no-such-object")
     if node not in engine.world.powered:
         return say("node-has-no-power", node=node)
-    is_drained = member.state is NodeState.PAUSED and member.drain is DrainState.DRAINED
+    is_empty = member.drain is DrainState.DRAINED or keeps_only_offline_roles(engine.facts, member)
+    is_drained = member.state is NodeState.PAUSED and is_empty
     return NOTHING if is_drained else say("patch-command-needs-drain", node=node)

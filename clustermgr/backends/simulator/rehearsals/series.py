@@ -58,7 +58,7 @@ def run_all(
     state = without_backups(state)  # the report is kept for longer than they run
     start = _copy(state, at, zone, machines)
     running = frozenset(role.id for role in start.facts.all(Role) if is_serving(role))
-    subjects = Subjects(running, groups_of(start.facts, machines, running))
+    subjects = Subjects(running, groups_of(start.facts, running))
     cases = cases_of(start.facts)
     judge = Judge(state)
     trials = []

@@ -6,6 +6,7 @@ from enum import StrEnum
 
 DAY = timedelta(days=1)
 WEEK = timedelta(days=7)
+MAX_DAYS_LATER = 27
 
 
 class Weekday(StrEnum):
@@ -34,12 +35,16 @@ NUMBERED = (WeekOfMonth.FIRST, WeekOfMonth.SECOND, WeekOfMonth.THIRD, WeekOfMont
 
 @dataclass(frozen=True, slots=True)
 class Repetition:
-    """`opens` and `closes` are local times such as "22:00". Unless it closes later, a window closes on the next day."""
+    """`opens` and `closes` are local times such as "22:00". Unless it closes later, a window closes on the next day.
+
+    It opens `days_later` days after the chosen day: four after the second Tuesday is the Saturday after Patch Tuesday.
+    """
 
     week: WeekOfMonth
     weekday: Weekday
     opens: str
     closes: str
+    days_later: int = 0
 
     @property
     def length(self) -> timedelta:
@@ -48,10 +53,11 @@ class Repetition:
 
     def day_after(self, day: date) -> date:
         """Return the first later day on which a window opens."""
+        day -= DAY * self.days_later
         day += DAY * ((list(Weekday).index(self.weekday) - day.weekday()) % 7 or 7)
         while not self._is_in_week(day):
             day += WEEK
-        return day
+        return day + DAY * self.days_later
 
     def next_day(self, now: datetime, zone: tzinfo) -> date:
         """Return the day of the first window that has not opened yet."""

@@ -12,6 +12,7 @@ from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.state import State
 
 KIND = "patching-schedule"
@@ -29,6 +30,7 @@ class PatchingRoutine:
     run: Run
     repetition: Repetition
     node_minutes: int
+    includes_later_nodes: bool = False
 
     @property
     def node_time(self) -> timedelta:
@@ -119,11 +121,25 @@ def _why_missed(schedule: Schedule, zone: tzinfo) -> Message:
     return say("schedule-clocks-changed") if is_short else say("schedule-not-controlled")
 
 
+def nodes_of(schedule: Schedule, state: State) -> list[str]:
+    """Return the nodes of the next run, in their order."""
+    routine = schedule.routine
+    order = schedule.order or [work.node for work in routine.run.nodes]
+    servers = (node for node in state.nodes() if routine.includes_later_nodes and not is_guest_node(node))
+    added = (node.id for node in servers if node.id not in order)
+    return [*(node for node in order if state.find(Node, node)), *added]
+
+
+def against_later_nodes(routine: PatchingRoutine, state: State) -> Message:
+    """Otherwise, a node that was left out on purpose would count as added."""
+    left_out = {node.id for node in state.nodes()} - {work.node for work in routine.run.nodes}
+    return say("schedule-needs-all-nodes") if routine.includes_later_nodes and left_out else NOTHING
+
+
 def next_run(schedule: Schedule, state: State, now: datetime, zone: tzinfo) -> Run:
     """Return the run for the open window, without nodes that have left the cluster."""
     routine = schedule.routine
-    order = schedule.order or [work.node for work in routine.run.nodes]
-    nodes = tuple(NodeWork(node) for node in order if state.find(Node, node))
+    nodes = tuple(map(NodeWork, nodes_of(schedule, state)))
     window = MaintenanceWindow(schedule.window(zone)[1], routine.node_minutes)
     return replace(routine.run, nodes=nodes, begins_at=now, window=window)
 

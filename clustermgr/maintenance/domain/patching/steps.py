@@ -36,7 +36,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
-from clusters.domain.requests.out_of_service import against_restart, is_emptied, refusal
+from clusters.domain.requests.out_of_service import against_restart, is_emptied, keeps_only_offline_roles, refusal
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -205,7 +205,7 @@ def _drain(run: Run, work: NodeWork, node: Node, state: State, result: RequestRe
     if result.message.code == repairs.DEGRADED.code:
         return repairs.refused(work.at(PatchingStage.WAITING, now), now)
     work = replace(work, refused_at=None)
-    if not result.succeeded:
+    if not (result.succeeded or keeps_only_offline_roles(state, node)):
         return ask(run, work, result.message, now)
     # After the run was stopped, nobody has to patch the node any more.
     if run.after_drain is PatchingStage.DRAINED and (run.stopping or not has_direct_storage(state)):

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from math import ceil
 from zoneinfo import ZoneInfo
 
-from clustermgr.maintenance.domain.patching.schedule import MAX_NODE_MINUTES
+from clustermgr.maintenance.domain.patching.schedule import MAX_NODE_MINUTES, nodes_of
 from clustermgr.maintenance.presenters.patching.earlier_runs import earlier_patching
 from clustermgr.maintenance.services import schedules
 from clustermgr.maintenance.words.run_settings import routine_settings
@@ -27,6 +27,7 @@ class ScheduleDetails:
     number: int
     repetition: str
     next_at: datetime
+    later_at: tuple[datetime, ...]
     owner: str
     reason: str
     nodes: tuple[str, ...]
@@ -42,11 +43,13 @@ def present_schedule(cluster: Cluster, state: State) -> ScheduleDetails | None:
         return None
     schedule = schedules.schedule_of(row)
     names = names_of(state)
-    nodes = schedule.order or [work.node for work in schedule.routine.run.nodes]
+    nodes = nodes_of(schedule, state)
+    zone, second = ZoneInfo(cluster.time_zone), schedule.for_next_window()
     return ScheduleDetails(
         number=row.pk,
         repetition=repetition_text(schedule.routine.repetition, cluster.time_zone),
-        next_at=schedule.window(ZoneInfo(cluster.time_zone))[0],
+        next_at=schedule.window(zone)[0],
+        later_at=(second.window(zone)[0], second.for_next_window().window(zone)[0]),
         owner=requester(row),
         reason=row.reason,
         nodes=tuple(names[node] for node in nodes if node in names),

@@ -2,6 +2,7 @@
 
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.sentences import Sentences
 
 NEEDS = {
@@ -40,6 +41,12 @@ OUTAGES = {
     "verdict-roles-stay-offline": lazy("%(roles)s would stay offline. %(why)s"),
     "verdict-roles-cannot-leave": lazy("%(roles)s cannot leave the node. %(why)s"),
     "verdict-roles-in-doubt": lazy("It is unknown whether another node can run %(roles)s. %(why)s"),
+    "roles-would-meet": lazy("%(roles)s would share %(node)s, although they should run apart (%(name)s)."),
+    "roles-meet": lazy(
+        "%(roles)s share %(node)s, although they should run apart (%(name)s). Move %(role)s to %(other)s."
+    ),
+    "node-is-overfilled": lazy("Its virtual machines have %(needed_mb)s, and the node has only %(memory_mb)s."),
+    "verdict-offline-roles-stay": lazy("%(roles)s cannot leave the node, but nothing stops, because they are offline."),
     "verdict-roles-preempted": lazy("%(roles)s would restart on another node, to make room for other roles."),
     "verdict-roles-not-started": lazy("%(roles)s would stay offline, because the priority is No Auto Start."),
     "verdict-volume-without-path": lazy("No remaining node has a path to %(disk)s. %(roles)s would stop."),
@@ -53,4 +60,4 @@ OUTAGES = {
     "verdict-other-machines-unknown": lazy("It is unknown whether %(node)s runs machines that are no roles."),
 }
 
-SENTENCES = Sentences(NEEDS | OUTAGES)
+SENTENCES = Sentences(NEEDS | OUTAGES, {("node-is-overfilled", name): memory for name in ("needed_mb", "memory_mb")})

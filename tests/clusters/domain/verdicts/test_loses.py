@@ -50,7 +50,7 @@ CASES = {
     "nothing is wrong": (cluster(), failure("N1"), "yes"),
     "one possible owner": (cluster(PINNED), failure("N1"), "no owners"),
     "one possible owner in a drain": (cluster(PINNED), drain("N1"), "no owners"),
-    "an offline role stops a drain, too": (cluster(PINNED, OFFLINE), drain("N1"), "no owners"),
+    "an offline role that cannot leave is no loss": (cluster(PINNED, OFFLINE), drain("N1"), "yes"),
     "but needs no room": (cluster(*FULL, OFFLINE), drain("N1"), "yes"),
     "no room": (cluster(*FULL), failure("N1"), "no memory"),
     "No Auto Start stays off": (cluster(*FULL, replace(WEB, priority=Priority.NO_AUTO_START)), failure("N1"), "yes"),
