@@ -69,8 +69,8 @@ def migrate_one_machine(admin):
     admin.begins_at(f"{AMSTERDAM}/roles/")
     admin.opens_menu_of("MON-01")
     admin.menu_item("Move").hover()
-    admin.menu_item("Live migration").hover()
-    admin.clicks_on("#node-menu [hx-get]")
+    admin.clicks_on(admin.menu_item("Live migration"))
+    admin.clicks_on("#dialog .node-choice:not(.off)")
     admin.confirms()
 
 

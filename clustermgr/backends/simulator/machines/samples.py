@@ -77,6 +77,8 @@ def amsterdam(origin: datetime) -> Engine:
         GuestService("SQL-AG-ORDERS", "SQL-AG-ORDERS", "SQL-GUEST01", ("SQL-PROD-01", "SQL-PROD-02"), "SQL-PROD-01")
     )
     engine.put(GuestService("MSMQ-ORDERS", "MSMQ-ORDERS", "APP-GUEST01", ("APP-PROD-01", "APP-PROD-02"), "APP-PROD-02"))
+    for name in ("APP-PROD-01", "APP-PROD-02"):
+        engine.put(replace(engine.facts.role(name), anti_affinity=("APP-GUEST01",)))
     engine.put(GroupSet("Databases", "Databases", tuple(f"SQL-PROD-{n:02}" for n in range(1, 5)), startup_delay_s=20))
     members = tuple(f"APP-PROD-{n:02}" for n in range(1, 9))
     engine.put(GroupSet("Applications", "Applications", members, ("Databases",)))
@@ -105,6 +107,8 @@ def utrecht(origin: datetime) -> Engine:
     volume = samples.UTRECHT.volumes[0][0]
     for owner, name in zip(samples.UTRECHT.nodes, GUEST_NODES, strict=True):
         _add(engine, Family(name, 1, 4, 2, 10, volume, guest_os="Windows Server 2008 R2"), name, owner)
+    for name in GUEST_NODES:
+        engine.put(replace(engine.facts.role(name), anti_affinity=("UTR-GUEST01",)))
     engine.put(GuestService("Orders", "Orders", "UTR-GUEST01", GUEST_NODES, GUEST_NODES[0]))
     return _complete(engine)
 

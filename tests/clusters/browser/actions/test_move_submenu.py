@@ -1,4 +1,4 @@
-"""The submenu with target nodes: with the mouse, the keyboard and on a touch screen."""
+"""The submenu of moves: with the mouse, the keyboard and on a touch screen."""
 
 from collections.abc import Callable
 
@@ -25,18 +25,14 @@ def test_the_submenu_can_be_used_with_arrow_keys(sign_in: Callable[..., Page]) -
         page.keyboard.press("ArrowDown")
     page.keyboard.press("ArrowRight")
     expect(page.locator("#menu-item-live-migrate")).to_be_focused()
-    page.keyboard.press("ArrowRight")
-    expect(page.locator("#to-best")).to_be_focused()
     assert not Axe().run(page).response["violations"]
     page.keyboard.press("ArrowLeft")
+    expect(page.locator("#menu-item-moves")).to_be_focused()
+    expect(page.locator("#submenu")).to_be_hidden()
+    page.keyboard.press("Enter")
     expect(page.locator("#menu-item-live-migrate")).to_be_focused()
-    expect(page.locator("#node-menu")).to_be_hidden()
     page.keyboard.press("Enter")
-    expect(page.locator("#to-best")).to_be_focused()
-    page.keyboard.press("ArrowDown")
-    node = page.locator("#to-0 span").first.inner_text().splitlines()[0]
-    page.keyboard.press("Enter")
-    expect(page.locator("#dialog .node-choice:has(:checked) .choice-title")).to_have_text(node)
+    expect(page.locator("#dialog [name=kind-of-move]:checked")).to_have_value("live-migrate")
     expect(page.locator("#menu")).to_be_hidden()
 
 
@@ -45,13 +41,11 @@ def test_the_submenu_can_be_used_on_a_touch_screen(sign_in: Callable[..., Page])
     page.goto("/clusters/amsterdam/roles/DC-PROD-02")
     page.locator("#main [data-acts]").first.click()
     page.locator("#menu-item-moves").click()
-    page.locator("#menu-item-live-migrate").click()
-    expect(page.locator("#to-best")).to_be_visible()
-    assert not Axe().run(page).response["violations"]
-    page.locator("#node-menu [data-back]").click()
     expect(page.locator("#menu-item-live-migrate")).to_be_visible()
+    assert not Axe().run(page).response["violations"]
+    page.locator("#submenu [data-back]").click()
+    page.locator("#menu-item-moves").click()
     page.locator("#menu-item-live-migrate").click()
-    page.locator("#to-0").click()
     expect(page.locator("#dialog .node-choice:has(:checked)")).to_be_visible()
 
 

@@ -96,10 +96,11 @@ def test_entries_stay_while_a_page_follows_the_cluster(
     expect(page.locator("#turns").locator(f'[data-name="{NODE}"]')).to_contain_text("Down")
     order = [line.get_attribute("data-name") for line in lines.all()]
     assert order == [names[1], names[0], *names[3:], names[2]]
-    assert [line.locator("[type=checkbox]").is_checked() for line in lines.all()] == [True] * 5 + [False]
+    checked = [line.locator("[type=checkbox]").is_checked() for line in lines.all()]
+    assert checked == [name not in (names[2], NODE) for name in order]  # a node that is down is not proposed
     expect(page.get_by_label("Run the patch command")).to_be_checked()
     expect(page.get_by_label("Reason")).to_have_value("December updates")
-    expect(page.locator("[data-counts]")).to_have_text("Start patching 5 nodes")
+    expect(page.locator("[data-counts]")).to_have_text("Start patching 4 nodes")
     expect(command).to_be_visible()
     page.get_by_label("Reason").fill("January updates")
     expect(command).to_contain_text("January updates")
