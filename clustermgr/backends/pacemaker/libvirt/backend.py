@@ -28,7 +28,6 @@ from clustermgr.backends.pacemaker.libvirt.checks.drain_targets import against_p
 from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
-from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_services
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS, EVENTS, HostQueries, is_relevant
 from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
@@ -164,7 +163,6 @@ class Libvirt:
         state = with_machines(state, self._machines, sizes, correct)
         resources = self._cluster.view.cib.definitions.values() if self._cluster.view else ()
         state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id, resources)
-        state = with_guest_services(offered_items.with_processors(state, self._offers))
         cluster_errors = {source.name: source.error for source in observation.sources if source.error}
         state = with_errors(state, cluster_errors, {node: error.message for node, error in errors.items()})
         self._state = state

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import PurePosixPath
 
+from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_services
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import CLOUD_IMAGE, FoundFile, Image
 from clustermgr.backends.pacemaker.libvirt.offers import Offers, VolumeContent
@@ -53,7 +54,7 @@ def with_offers(
     hosts: Mapping[str, Host],
     resources: Iterable[Definition],
 ) -> State:
-    """Return the state with the offers, and with the size and use of the shared volumes."""
+    """Return the state with the offers, the size and use of the shared volumes, processors and guest services."""
     volumes = ((disk, offers.volumes[disk.id]) for disk in state.all(Disk) if disk.id in offers.volumes)
     disks = (replace(disk, capacity_mb=volume.size_mb, used_mb=_rounded(volume)) for disk, volume in volumes)
     nodes = {node.name: node.id for node in state.all(Node)}
@@ -61,7 +62,8 @@ def with_offers(
     items: list[Item] = [_host_offer(offers, name, nodes) for name in offers.nodes if name in nodes]
     items += files.find(offers, [subject.domain for subject in subjects], running, resources)
     items += _unclustered(offers, subjects, hosts, nodes)
-    return state.with_changes([(Key(disk.kind, disk.id), disk) for disk in (*disks, *items)])
+    state = state.with_changes([(Key(disk.kind, disk.id), disk) for disk in (*disks, *items)])
+    return with_guest_services(_with_processors(state, offers))
 
 
 def with_hardware(
@@ -116,7 +118,7 @@ def _plugged_in(vm: VirtualMachine, running: Domain | None) -> list[tuple[str, s
     return [(name, tie) for name, tie in parts if tie == HostTie.NOT_LIVE or name.startswith("<hostdev")]
 
 
-def with_processors(state: State, offers: Offers) -> State:
+def _with_processors(state: State, offers: Offers) -> State:
     """Return the nodes with their processors, and the cluster with a hint if they differ and it has no other."""
     read = ((node, offers.nodes[node.name].capabilities) for node in state.nodes() if node.name in offers.nodes)
     nodes = [replace(node, hardware=capabilities.processor) for node, capabilities in read]
