@@ -58,15 +58,12 @@ class PatchingSchedule(Output):
     cluster: str
     week: WeekOfMonth
     weekday: Weekday
-    days_later: int
     opens: str
     closes: str
     time_zone: str
     next_opens_at: datetime
     next_closes_at: datetime
     nodes: list[str]
-    include_later_nodes: bool
-    nodes_left_out: Annotated[list[str], Field(description="The nodes that the next run does not include.")]
     node_minutes: int
     method: Literal["restart", "command"]
     unattended: bool
@@ -78,6 +75,9 @@ class PatchingSchedule(Output):
     reason: str
     obstacle: Annotated[MessageOut | None, Field(description="Why no run can start.")]
     shortfall: Annotated[MessageOut | None, Field(description="The last window was missed, or nodes were left out.")]
+    days_later: int
+    include_later_nodes: bool
+    nodes_left_out: Annotated[list[str], Field(description="The nodes that the next run does not include.")]
 
 
 @route("GET", ADDRESS, Scope.READ, response=PatchingSchedule, tag=TAG)
@@ -129,15 +129,12 @@ def _describe(cluster: Cluster, row: Row) -> PatchingSchedule:
         "cluster": cluster.slug,
         "week": repetition.week,
         "weekday": repetition.weekday,
-        "days_later": repetition.days_later,
         "opens": repetition.opens,
         "closes": repetition.closes,
         "time_zone": cluster.time_zone,
         "next_opens_at": opens_at,
         "next_closes_at": closes_at,
         "nodes": [work.node for work in run.nodes],
-        "include_later_nodes": schedule.routine.includes_later_nodes,
-        "nodes_left_out": [node.id for node in state.nodes() if node.id not in included],
         "node_minutes": schedule.routine.node_minutes,
         "method": "command" if run.runs_command else "restart",
         "unattended": run.unattended,
@@ -149,4 +146,7 @@ def _describe(cluster: Cluster, row: Row) -> PatchingSchedule:
         "reason": row.reason,
         "obstacle": message_or_null(schedule.obstacle or schedule.delay, names),
         "shortfall": message_or_null(schedule.shortfall, names),
+        "days_later": repetition.days_later,
+        "include_later_nodes": schedule.routine.includes_later_nodes,
+        "nodes_left_out": [node.id for node in state.nodes() if node.id not in included],
     }
