@@ -87,6 +87,7 @@ def present_housekeeping(survey: Survey, chosen: FindingFilter) -> Housekeeping:
         [
             _total(kind, of_kind, chosen, kind in survey.incomplete and not chosen.kept)
             for kind, of_kind in by_kind.items()
+            if of_kind or kind is not FindingKind.UNMERGED_DISK  # rare, and only on Windows
         ],
         [present_line(found) for found in shown],
         extent,

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.console_process import Visitor
+from tests.support.console_process import Console, Visitor
 from tests.walls.browser.test_wall import ADD_WALL, SCREEN
 
 pytestmark = pytest.mark.browser
@@ -19,6 +19,13 @@ WATCH = """selectors => {
   }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
 }"""
 """Notes each moment in which these elements differ, or the page names the copy. A reload loses the list."""
+
+
+@pytest.fixture
+def console(tmp_path):
+    """A new demo without incidents. In the shared one, other tests leave the machines of a guest cluster together."""
+    with Console(tmp_path, DJANGO_SETTINGS_MODULE="tests.support.browser.settings").prepare().serve() as serving:
+        yield serving
 
 
 def test_a_rehearsal_changes_neither_the_wall_nor_the_original(console, sign_in):
