@@ -69,7 +69,7 @@ def test_a_real_host_needs_an_amount_that_is_only_roughly_known(memory_mb, cache
     found = loses(state, failure("N1"))
     of_memory = [one for one in found.missing if one.limit == "memory"]
     assert ("no" if found.reasons else "unknown" if of_memory else "yes") == answer
-    assert (margin(state).certain > 0) is (answer == "yes") or cache_tb
+    assert (margin(state).certain > 0) is (answer == "yes")
 
 
 def test_the_roles_of_an_isolated_node_take_room():

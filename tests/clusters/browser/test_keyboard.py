@@ -26,7 +26,12 @@ def test_enter_confirms_the_chosen_target_node(sign_in: Callable[..., Page]) -> 
     row.press("Shift+F10")
     page.get_by_role("menuitem", name="Move", exact=True).press("ArrowRight")
     page.locator("#menu-item-live-migrate").press("Enter")
-    page.locator("#dialog .node-choice input:checked").focus()
+    target = page.locator("#dialog .node-choice input:checked")
+    expect(target).to_be_attached()
+    for _ in range(10):
+        if not target.evaluate("field => field === document.activeElement"):
+            page.keyboard.press("Shift+Tab")
+    expect(target).to_be_focused()
     with page.expect_response("**/do/live-migrate?*") as answer:
         page.keyboard.press("Enter")
     assert answer.value.status == 204
