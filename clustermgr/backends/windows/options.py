@@ -6,6 +6,7 @@
 
 "credential" is the name of the stored password. With an empty "endpoint", the module is sent into an ordinary session.
 A node without "fingerprint" needs a certificate from an authority that this computer trusts, or from "authority".
+"thumbprints" has the SHA-1 for each confirmed fingerprint. Pages show it, because Windows does; it decides nothing.
 With "delegation" ("kerberos" or "credssp"), nodes can reach other servers as the account.
 With "cluster_id", a node is not used if it is a member of another cluster.
 The console changes the cluster only with "acts": true.

@@ -85,7 +85,7 @@ class Host:
 
 
 def checked_machines(findings_by_name: Mapping[str, tuple[AccessFinding, ...]]) -> tuple[Machine, ...]:
-    """Return the results of the tests by host."""
+    """Return the results of the tests by host, as `manage.py addcluster` prints them."""
     return tuple(_machine(name, findings) for name, findings in findings_by_name.items())
 
 

@@ -25,6 +25,7 @@ TITLES = {
     "read-pools": lazy("Storage pools"),
     "read-pool-disks": lazy("Physical disks"),
     "pool-contents": lazy("Disks of storage pools"),
+    "scale-units": lazy("Storage maintenance mode"),
     "read-replication": lazy("Replicated machines"),
     "replication-details": lazy("Replication details"),
     "read-machines": lazy("All virtual machines"),

@@ -8,8 +8,9 @@ from typing import Any
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from clustermgr.connections.presenters import delegation, windows_findings
-from clustermgr.connections.presenters.windows_findings import WindowsProblem
+from clustermgr.connections.presenters import delegation
+from clustermgr.connections.presenters.findings import Problem, tally
+from clustermgr.connections.presenters.windows_findings import CHECKS
 from clusters.contract.access_checks import AccessFinding
 from clusters.contract.member_checks import HTTP, KERBEROS, Certificate, Member, Membership, NodeContact
 from clusters.domain.items import ClusterInfo
@@ -32,7 +33,7 @@ class MemberRow:
     state: StateMark
     connection: StateMark
     is_gap: bool = False
-    problem: WindowsProblem | None = None
+    problem: Problem | None = None
     certificate: Certificate | None = None
     is_changed: bool = False
 
@@ -50,7 +51,7 @@ def member_row(member: Member, node: Mapping[str, Any] | None, contact: NodeCont
         return MemberRow(member, state, StateMark("queued", "calm", _("Test it when it is up")))
     if contact.error:
         word = _("Name not known here") if contact.error.code == "windows-name-unknown" else _("No connection")
-        return MemberRow(member, state, StateMark("warn", "warn", word), True, windows_findings.problem(contact.error))
+        return MemberRow(member, state, StateMark("warn", "warn", word), True, CHECKS.problem(contact.error))
     certificate = contact.certificate
     confirmed = node.get("fingerprint", "")
     if certificate is None or certificate.is_trusted(confirmed):
@@ -63,6 +64,14 @@ def member_row(member: Member, node: Mapping[str, Any] | None, contact: NodeCont
 def grouped(digest: str) -> str:
     """Return a thumbprint in groups that are easy to compare."""
     return " ".join(wrap(digest.upper(), 4))
+
+
+def confirmed_certificate(node: Mapping[str, Any], options: Mapping[str, Any]) -> tuple[str, str]:
+    """Return caption and value: the thumbprint if the wizard has stored it, otherwise the SHA-256."""
+    fingerprint, thumbprints = node.get("fingerprint", ""), options.get("thumbprints")
+    if isinstance(thumbprints, Mapping) and thumbprints.get(fingerprint):
+        return _("Thumbprint"), grouped(str(thumbprints[fingerprint]))
+    return "SHA-256", grouped(fingerprint)
 
 
 def settings(options: Mapping[str, Any]) -> Facts:
@@ -97,7 +106,7 @@ def summary(
     """Return what the last step of the wizard shows."""
     cluster = [(_("Cluster"), description(found))] if found and found.answered_by else []
     nodes = (_("Nodes"), ", ".join(options.get("nodes", ())))
-    tests = (_("Tests"), windows_findings.tally(windows_findings.results(tested)))
+    tests = (_("Tests"), tally(CHECKS.results(tested)))
     return [*cluster, nodes, *settings(options), *_rights(tested), tests]
 
 

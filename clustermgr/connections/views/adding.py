@@ -14,7 +14,7 @@ from django.views.decorators.debug import sensitive_post_parameters, sensitive_v
 from django.views.decorators.http import require_http_methods
 
 from clustermgr.connections.forms import wizard as forms
-from clustermgr.connections.presenters import connection, windows_findings
+from clustermgr.connections.presenters import connection, findings, pacemaker_findings, windows_findings
 from clustermgr.connections.services import drafts, pairs, registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.views import windows_connection
@@ -96,7 +96,7 @@ def _show_form(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
             return redirect(address(at if form.stays else step_after(changed, at)))
     except (BackendError, UnreadableSecret) as problem:
         form.add_error(None, sentence(problem.message))
-        extra["remedy"] = windows_findings.problem(problem.message)
+        extra["remedy"] = windows_findings.CHECKS.problem(problem.message)
     except ValidationError as error:
         form.add_error(None, error)
     # The name was free when the user entered it, some steps ago.
@@ -181,9 +181,9 @@ def _tests(request: UserRequest, draft: WizardDraft, at: WizardStep) -> HttpResp
         except (BackendError, UnreadableSecret) as problem:
             error = sentence(problem.message)
     results = draft.findings()
-    context = {"machines": connection.checked_machines(results), "error": error, "passed": registration.passed(results)}
+    context = pacemaker_findings.CHECKS.page_context(results) | {"error": error, "passed": registration.passed(results)}
     context |= {"run": address(at), "next": address(step_after(draft, at))}
     context["left_out"] = ", ".join(forms.missing_nodes(draft))
     if request.htmx:
-        return render(request, "connections/_findings.html", context)
+        return render(request, findings.TEMPLATE, context)
     return render_step(request, draft, at, extra=context)

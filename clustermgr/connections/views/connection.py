@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from django_htmx.http import HttpResponseClientRedirect
 
 from clustermgr.connections.forms.wizard import PACEMAKER, WINDOWS
-from clustermgr.connections.presenters import connection
+from clustermgr.connections.presenters import connection, findings, pacemaker_findings
 from clustermgr.connections.services import drafts, registration
 from clustermgr.connections.services.node_script import node_script
 from clustermgr.connections.views import windows_connection
@@ -54,15 +54,15 @@ def test(request: UserRequest, slug: str) -> HttpResponse:
     record(AuditEvent.CHECK_REQUESTED, request.user, "connection", cluster)
     if cluster.backend == WINDOWS:
         found = windows_connection.test_results(cluster)
-        return render(request, windows_connection.FINDINGS, found) if request.htmx else _show(request, cluster, found)
-    context: dict[str, object] = {"run": reverse("connection-tests", args=[slug]), "machines": (), "error": ""}
+        return render(request, findings.TEMPLATE, found) if request.htmx else _show(request, cluster, found)
+    context: dict[str, object] = {"run": reverse("connection-tests", args=[slug]), "error": ""}
     try:
         results = async_to_sync(registration.tests)(cluster.backend, cluster.options, registration.secrets({}, cluster))
-        context |= {"machines": connection.checked_machines(results), "passed": registration.passed(results)}
+        context |= pacemaker_findings.CHECKS.page_context(results) | {"passed": registration.passed(results)}
     except BackendError as problem:
         context["error"] = sentence(problem.message)
     if request.htmx:
-        return render(request, "connections/_findings.html", context)
+        return render(request, findings.TEMPLATE, context)
     return _show(request, cluster, context)
 
 

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.presenters import windows_connection, windows_findings
+from clustermgr.connections.presenters.findings import TEMPLATE
 from clustermgr.connections.services import drafts, registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import authorities, entries, members
@@ -20,8 +21,6 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import UserRequest
-
-FINDINGS = "connections/windows/_findings.html"
 
 
 def draft_of(cluster: Cluster) -> WizardDraft:
@@ -45,11 +44,11 @@ def tests_step(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
         draft, error = _tested(draft)
         drafts.save(request.session, draft)
     context = {**_results(draft, error), "run": address(at), "next": address(step_after(draft, at))}
-    return render(request, FINDINGS, context) if request.htmx else render_step(request, draft, at, extra=context)
+    return render(request, TEMPLATE, context) if request.htmx else render_step(request, draft, at, extra=context)
 
 
 def test_results(cluster: Cluster) -> dict[str, object]:
-    """Test the stored connection, and return what FINDINGS shows."""
+    """Test the stored connection, and return what the results show."""
     return _results(*_tested(drafts.of_cluster(cluster)))
 
 
@@ -69,7 +68,7 @@ def details(cluster: Cluster) -> dict[str, object]:
             (
                 name,
                 entries.format_place({"host": name, **node}),
-                windows_connection.grouped(node.get("fingerprint", "")),
+                *windows_connection.confirmed_certificate(node, cluster.options),
             )
             for name, node in listed
             if node is not None
@@ -92,4 +91,4 @@ def _tested(draft: WizardDraft) -> tuple[WizardDraft, str]:
 
 def _results(draft: WizardDraft, error: str) -> dict[str, object]:
     findings = draft.findings()
-    return {"results": windows_findings.results(findings), "passed": registration.passed(findings), "error": error}
+    return windows_findings.CHECKS.page_context(findings) | {"passed": registration.passed(findings), "error": error}

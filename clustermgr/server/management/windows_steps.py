@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.forms.wizard import WINDOWS
 from clustermgr.connections.presenters import windows_connection, windows_findings
-from clustermgr.connections.presenters.windows_findings import WindowsProblem
+from clustermgr.connections.presenters.findings import Problem
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.registration import Registration
@@ -48,7 +48,7 @@ class WindowsSteps:
             findings = windows_probes.with_findings(draft).findings()
         except BackendError as error:
             raise CommandError(_explained(error.message)) from error
-        for result in windows_findings.results(findings):
+        for result in windows_findings.CHECKS.results(findings):
             self._out.write(f"{result.word:12} {result.title}{': ' if result.figure else ''}{result.figure}")
             for problem in (*result.problems, *result.more):
                 self._out.write(f"{'':12} {_text(problem)}")
@@ -137,9 +137,9 @@ def _explained(message: Message) -> str:
         "password-refused-before": _("After you have corrected the account, add --retry-password."),
         "check-https-missing": _("To use HTTP with encrypted messages instead, add --http."),
     }
-    return "\n".join(filter(None, (_text(windows_findings.problem(message)), hints.get(message.code))))
+    return "\n".join(filter(None, (_text(windows_findings.CHECKS.problem(message)), hints.get(message.code))))
 
 
-def _text(problem: WindowsProblem) -> str:
+def _text(problem: Problem) -> str:
     advice = _("Run this command in PowerShell on %(node)s, as an administrator:") % {"node": problem.node}
     return f"{problem.text} {advice} {problem.command}" if problem.command else problem.text

@@ -1,20 +1,24 @@
 """The connection tests: the first failure is named, and tests that depend on it are skipped."""
 
+import shlex
 from pathlib import Path
 from typing import Any
 
 import asyncssh
 import pytest
 from asgiref.sync import async_to_sync
+from django.template.loader import render_to_string
 
 from clustermgr.backends.pacemaker import checks
 from clustermgr.backends.pacemaker.libvirt.checks import access_check
 from clustermgr.backends.pacemaker.observing.queries import CIB, COROSYNC_CONF, MONITOR
+from clustermgr.connections.presenters import pacemaker_findings
 from clustermgr.connections.presenters.connection import CHECKS, checked_machines
 from clustermgr.connections.services import registration
 from clusters.contract.access_checks import JUMP, AccessFinding, AccessVerdict, HostKey
 from clusters.contract.ssh.keys import PrivateKey
 from clusters.contract.ssh.transport import Finished
+from clusters.domain.messages import say
 from clusters.presenters.words.sentences import CATALOGUE
 from tests.backends.pacemaker.recordings import text
 from tests.backends.pacemaker.ssh_node import USER, Node, pin
@@ -153,6 +157,28 @@ def test_every_result_has_a_text(node: Node) -> None:
     assert not [finding for finding in findings if finding.message and finding.message.code not in CATALOGUE]
     (shown,) = checked_machines({"node1": findings})
     assert all(row.title and row.text for row in shown.rows)
+
+
+def test_a_cause_has_one_line_for_all_nodes_and_a_command():
+    def findings(node, migration):
+        disks = say("check-volume-not-writable", folder="/srv/it's here", user="console", group="64055")
+        return (
+            AccessFinding("check-reach", AccessVerdict.WELL),
+            AccessFinding("check-account", AccessVerdict.WELL, say("account-in-haclient", user="console", node=node)),
+            AccessFinding("check-migration", migration),
+            AccessFinding("check-disks", AccessVerdict.WARNING, disks),
+        )
+
+    found = {"node1": findings("node1", AccessVerdict.WELL), "node2": findings("node2", AccessVerdict.SKIPPED)}
+    shown = pacemaker_findings.CHECKS.page_context(found) | {"passed": True}
+    disks, migration, _reach, account = shown["results"]
+    (cause,) = disks.problems
+    assert cause.text.startswith("node1, node2: The console cannot create virtual machines in /srv/it's here")
+    assert shlex.split(cause.command)[:5] == ["chown", "--", "console:64055", "/srv/it's here", "&&"]
+    assert (migration.word, len(account.problems)) == ("Partly tested", 1)
+    page = render_to_string("connections/_findings.html", shown)
+    assert "some could not run on every node" in page
+    assert "have passed" not in page
 
 
 def test_host_keys_are_read_without_signing_in(node: Node) -> None:

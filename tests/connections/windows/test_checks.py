@@ -6,7 +6,7 @@ import pytest
 
 from clustermgr.backends.windows.checks import report
 from clustermgr.backends.windows.checks.access import WindowsAccess
-from clustermgr.connections.presenters.windows_findings import results
+from clustermgr.connections.presenters.windows_findings import CHECKS
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
 from tests.winlab import ids
@@ -130,12 +130,12 @@ def test_nodes_with_the_same_problem_share_one_line_and_one_command():
         message = say("check-logs-right-missing", node=node, user="console")
         return (AccessFinding("check-logs", AccessVerdict.FAILED, message),)
 
-    ((problem,),) = (result.problems for result in results({node: lacks(node) for node in ("N1", "N2")}))
+    ((problem,),) = (result.problems for result in CHECKS.results({node: lacks(node) for node in ("N1", "N2")}))
     assert problem.text.startswith("N1, N2: ")
     assert (problem.node, problem.command) == ("N1, N2", "Add-LocalGroupMember -SID S-1-5-32-573 -Member 'console'")
 
 
 def test_a_node_that_was_not_tested_has_not_passed():
     verdicts = {"N1": AccessVerdict.WELL, "N2": AccessVerdict.SKIPPED}
-    (result,) = results({node: (AccessFinding("check-logs", verdict),) for node, verdict in verdicts.items()})
+    (result,) = CHECKS.results({node: (AccessFinding("check-logs", verdict),) for node, verdict in verdicts.items()})
     assert (result.word, result.figure) == ("Partly tested", "passed on 1 of 2 nodes")

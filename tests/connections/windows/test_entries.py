@@ -4,7 +4,7 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, pkcs7
 from django.core.exceptions import ValidationError
 
-from clustermgr.connections.presenters.windows_findings import problem
+from clustermgr.connections.presenters.windows_findings import CHECKS
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import members
 from clustermgr.connections.services.windows.authorities import authority_names, read_authority
@@ -105,5 +105,5 @@ def test_a_cluster_cannot_name_hosts_elsewhere():
 
 
 def test_an_account_stays_one_text_in_a_command():
-    command = problem(say("check-cluster-right-missing", node="N1", user="CORP\\o'neil’ $(x)")).command
+    command = CHECKS.problem(say("check-cluster-right-missing", node="N1", user="CORP\\o'neil’ $(x)")).command
     assert command == "Grant-ClusterAccess -User 'CORP\\o''neil’’ $(x)' -ReadOnly"

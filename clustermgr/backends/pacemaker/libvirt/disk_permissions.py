@@ -23,8 +23,13 @@ if [ -d "$2" ]; then chmod g+rwxs -- "$2" 2>/dev/null; else chmod g+rw -- "$2" 2
 
 async def share_with_qemu(path: str, host: Transport) -> bool:
     """Let QEMU's group use a file or folder of the console's account. Return whether that is possible."""
-    group = qemu_group((await hosts.run(host, (*hosts.VIRSH_READ, "capabilities"))).out)
+    group = await group_of_qemu(host)
     return bool(group) and (await hosts.run(host, ("sh", "-c", SHARE, "share", group, path))).code == 0
+
+
+async def group_of_qemu(host: Transport) -> str:
+    """Ask the host for the number of QEMU's group. Return "" if libvirt does not name one."""
+    return qemu_group((await hosts.run(host, (*hosts.VIRSH_READ, "capabilities"))).out)
 
 
 def qemu_group(capabilities: str) -> str:

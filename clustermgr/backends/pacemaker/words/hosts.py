@@ -21,6 +21,9 @@ DISK_CHECKS = {
         "The account may only read libvirt, so it cannot create virtual machines. Their disks were not tested."
     ),
     "check-disks-work": lazy("New virtual machines can have disks in %(folders)s."),
+    "check-volume-not-writable": lazy(
+        "The console cannot create virtual machines in %(folder)s, because %(user)s may not write there."
+    ),
     "check-disk-not-created": lazy("The account cannot create a disk in %(folder)s. %(why)s"),
     "check-disk-not-used": lazy(
         "QEMU cannot use a disk that the account creates in %(folder)s. The script for a node adds the account "

@@ -143,11 +143,14 @@ def unconfirmed(draft: WizardDraft) -> dict[str, Certificate]:
 def with_confirmed(draft: WizardDraft, thumbprints: Collection[str]) -> WizardDraft:
     """Return the draft in which the certificates with these thumbprints or fingerprints are trusted."""
     nodes = draft.nodes()
+    known = dict(draft.options.get("thumbprints") or {})
     for name, certificate in unconfirmed(draft).items():
         if certificate.thumbprint in thumbprints or certificate.fingerprint in thumbprints:
             pinned = {} if certificate.is_signed else {"fingerprint": certificate.fingerprint}
             nodes[name] = {**_without_fingerprint(nodes[name]), **pinned}
-    return draft if nodes == draft.nodes() else draft.with_options(nodes=nodes)
+            known[certificate.fingerprint] = certificate.thumbprint
+    in_use = {digest: known[digest] for node in nodes.values() if (digest := node.get("fingerprint")) in known}
+    return draft if nodes == draft.nodes() else draft.with_options(nodes=nodes, thumbprints=in_use or None)
 
 
 def _by_name(name: str, domain: str, usual_port: int) -> dict[str, Any]:

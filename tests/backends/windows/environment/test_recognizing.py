@@ -8,7 +8,7 @@ from clustermgr.backends.windows.checks.access import WindowsAccess
 from clustermgr.backends.windows.checks.environment import environment
 from clustermgr.backends.windows.endpoint.files import Endpoint, write_endpoint
 from clustermgr.backends.windows.state.editions import AZURE_LOCAL
-from clustermgr.connections.presenters.windows_findings import results
+from clustermgr.connections.presenters.windows_findings import CHECKS
 from clusters.api.reading.finding import Finder
 from clusters.contract.backend import Refused
 from clusters.domain.actions.registry import ACTIONS
@@ -39,7 +39,7 @@ async def test_the_tests_say_what_follows_from_the_environment():
     with Lab.sized(nodes=1, machines=1, german=True) as lab:
         lab.set(is_azure_local=True, is_in_workgroup=True)
         manage_with_vmm(lab)
-        shown = {row.title: row.problems[0].text for row in results(await findings(lab)) if row.problems}
+        shown = {row.title: row.problems[0].text for row in CHECKS.results(await findings(lab)) if row.problems}
     assert "Azure Local" in shown["Edition of Windows"]
     assert "de-DE" in shown["Language of Windows"]
     assert "LocalAccountTokenFilterPolicy" in shown["Domain or workgroup"]

@@ -25,7 +25,7 @@ def as_result(messages: Iterable[Message]) -> Message:
 
 
 def is_machine(name: str, uuid: str, other: Described) -> bool:
-    """Return whether a definition that is no role and does not run is one more of this machine, such as a backup."""
+    """Return whether an unused definition outside the cluster is one more of this machine, such as a backup."""
     identity = other.top.findtext("uuid", "").strip().lower()
     is_same = other.name == name and identity == uuid and bool(uuid)
     return is_same and not other.role and not other.is_running

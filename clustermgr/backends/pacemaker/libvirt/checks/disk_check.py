@@ -8,7 +8,7 @@ from uuid import uuid4
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, share_with_qemu
+from clustermgr.backends.pacemaker.libvirt.disk_permissions import group_of_qemu, keep_owner, share_with_qemu
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import disk_element
 from clustermgr.backends.pacemaker.observing.queries import query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -30,7 +30,7 @@ async def disks_are_usable(host: Transport) -> AccessFinding:
         if (await hosts.run(host, (*hosts.VIRSH, "uri"))).code != 0:
             return AccessFinding(DISK_CHECK, AccessVerdict.SKIPPED, say("check-disks-read-only"))
         for folder in folders:
-            if reason := await _try_disk(folder, host):
+            if reason := await _missing_right(folder, host) or await _try_disk(folder, host):
                 return AccessFinding(DISK_CHECK, AccessVerdict.WARNING, reason)
     except (TransportError, Unreachable) as error:
         return AccessFinding(DISK_CHECK, AccessVerdict.WARNING, error.message)
@@ -47,6 +47,14 @@ def shared_folders(view: View) -> list[str]:
 
 async def _is_mounted(folder: str, host: Transport) -> bool:
     return (await hosts.run(host, ("mountpoint", "--quiet", "--", folder))).code == 0
+
+
+async def _missing_right(folder: str, host: Transport) -> Message:
+    """Return the names for `chown` if the account may not write to the folder, or NOTHING."""
+    if (await hosts.run(host, ("test", "-w", folder))).code == 0 or not (group := await group_of_qemu(host)):
+        return NOTHING
+    user = (await hosts.run(host, ("id", "-u", "-n"))).out.strip()
+    return say("check-volume-not-writable", folder=folder, user=user, group=group)
 
 
 async def _try_disk(folder: str, host: Transport) -> Message:
