@@ -913,15 +913,25 @@ function Get-WsfcStorageFault {
     }
 }
 
+function Get-WsfcScaleUnit {
+    Import-Module Storage -ErrorAction Stop
+    Get-StorageFaultDomain -Type StorageScaleUnit -ErrorAction Stop
+}
+
 function Get-WsfcPool {
     # Pools, virtual disks and repairs. -Disks: physical disks and faults instead, which can take minutes on a node that has
     # just started. Health holds only while the nodes have the states in the table "members".
+    # -Units: the scale units instead, for the self-test. Storage maintenance mode finds them in the same way.
     [CmdletBinding()]
-    param([switch]$Disks)
+    param([switch]$Disks, [switch]$Units)
     $ErrorActionPreference = 'Stop'
     Write-WsfcBegin
     Write-WsfcClass members MSCluster_Node Id, State
     $blocks = [ordered]@{}
+    if ($Units) {
+        $blocks.units = { Get-WsfcScaleUnit | Write-WsfcTable -Table units -Columns FriendlyName }
+        return Write-WsfcAnswer $blocks
+    }
     if ($Disks) {
         $blocks.physical = {
             Get-WsfcPhysicalDisk | Write-WsfcTable -Table physical -Columns Id, ParentId, FriendlyName, SerialNumber, HealthStatus,

@@ -9,7 +9,7 @@ from tests.winlab.server.output import Error, Pause, net_object
 from tests.winlab.tables.columns import ROW, Rows, texts_of, time_text
 from tests.winlab.tables.gaps import VIRTUALIZATION, with_gaps
 from tests.winlab.tables.machines import machines_on, summaries
-from tests.winlab.tables.pools import disk_tables, pool_tables
+from tests.winlab.tables.pools import disk_tables, pool_tables, unit_tables
 from tests.winlab.tables.replication import replications
 from tests.winlab.versions import W2016
 from tests.winlab.win32 import text_of
@@ -82,7 +82,8 @@ def pool(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     with node.lab.present():
         if error := _refusal(node, "Cluster"):
             raise error
-        begin, results = _begin(node), (disk_tables if parameters.get("Disks") else pool_tables)(node.lab.view)
+        tables = unit_tables if parameters.get("Units") else disk_tables if parameters.get("Disks") else pool_tables
+        begin, results = _begin(node), tables(node.lab.view)
     yield from begin
     yield from _answer(node, with_gaps(node, results, is_local=False))
 

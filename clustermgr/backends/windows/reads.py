@@ -31,11 +31,18 @@ class Part(StrEnum):
     FILES = "Files"  # disks and installation media on the shared volumes. Only operators may read them
     POOLS = "Pools"  # with their virtual disks and repairs
     POOL_DISKS = "PoolDisks"  # their physical disks and faults
+    SCALE_UNITS = "ScaleUnits"  # what storage maintenance mode acts on. Only the self-test reads them
     REPLICATION = "Replication"  # of the machines of a node, or of one machine
 
 
 OF_POOLS = (Part.POOLS, Part.POOL_DISKS)
 """Only clusters with a pool are asked for these."""
+FIXED_STEPS: Mapping[Part, Step] = {
+    Part.HOST: ("Get-WsfcMachine", {}),
+    Part.POOLS: ("Get-WsfcPool", {}),
+    Part.POOL_DISKS: ("Get-WsfcPool", {"Disks": True}),
+    Part.SCALE_UNITS: ("Get-WsfcPool", {"Units": True}),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,21 +59,17 @@ class Read:
 
     @property
     def step(self) -> Step:
+        if self.part in FIXED_STEPS:
+            return FIXED_STEPS[self.part]
         match self.part:
             case Part.GROUPS:
                 return "Get-WsfcSnapshot", {"Group": self.groups}
-            case Part.HOST:
-                return "Get-WsfcMachine", {}
             case Part.MACHINE:
                 return "Get-WsfcMachine", {"Id": self.machine}
             case Part.MACHINE_FILES:
                 return "Get-WsfcMachine", {"Id": self.machine, "Files": True}
             case Part.FILES:
                 return "Get-WsfcFile", {"Folder": self.folders} if self.folders else {}
-            case Part.POOLS:
-                return "Get-WsfcPool", {}
-            case Part.POOL_DISKS:
-                return "Get-WsfcPool", {"Disks": True}
             case Part.REPLICATION:
                 return "Get-WsfcReplication", {"Id": self.machine} if self.machine else {}
             case Part.LOG:

@@ -20,6 +20,9 @@ $global:FailClass = ''
 
 $global:Refusing = @()
 function global:Get-StorageFaultDomain { [CmdletBinding()] param($Type) 'N1', 'n2.contoso.com', 'N22' | ForEach-Object { [pscustomobject]@{ FriendlyName = $_ } } }
+Test 'the scale units for the self-test' 'N1' {
+    (Get-WsfcPool -Units | ForEach-Object { ConvertFrom-Json $_ } | Where-Object { $_.table -eq 'units' }).rows[0][0]
+}
 foreach ($verb in 'Enable', 'Disable') {
     Set-Item "function:global:$verb-StorageMaintenanceMode" {
         [CmdletBinding()] param([Parameter(Mandatory = $true, ValueFromPipeline = $true)]$InputObject)

@@ -126,7 +126,7 @@ SWITCHES: dict[str, Switch] = {
     "pool-rights": _adding("empty", "pools", "spaces", "physical"),
     "pool-statuses": _distorting(*(rows_changed(table, _other_statuses) for table in ("pools", "spaces", "physical"))),
     "pool-links": _distorting(blank("pooled", "Id"), blank("physical", "Nodes")),
-    "storage-maintenance": _adding("failing", "Set-WsfcStorageMaintenance"),
+    "storage-maintenance": _adding("failing", "Set-WsfcStorageMaintenance", "units"),
     "disk-conversion": _adding("failing", "Convert-WsfcDisk"),
     "replica-times": _distorting(blank("replication", "LastReplicationTime", "TestTime")),
     "replica-actions": _adding("failing", "Set-WsfcReplication", "Start-WsfcTestFailover", "Stop-WsfcTestFailover"),

@@ -52,6 +52,7 @@ COLUMNS = {
     "access": "Name Node StateInfo FileSystemRedirectedIOReason BlockRedirectedIOReason",
     "available": "Id Name Number Size ConnectedNodes",
     "members": "Id State",
+    "units": "FriendlyName",
     "pools": "Id FriendlyName HealthStatus OperationalStatus Size AllocatedSize IsReadOnly",
     "spaces": "Id ParentId FriendlyName HealthStatus OperationalStatus DetachedReason Size FootprintOnPool"
     " ResiliencySettingName NumberOfDataCopies PhysicalDiskRedundancy FaultDomainAwareness",

@@ -43,6 +43,10 @@ def disk_tables(view: View) -> dict[str, Rows]:
     }
 
 
+def unit_tables(view: View) -> dict[str, Rows]:
+    return {"members": _members(view), "units": [ROW["units"](node.Name) for node in cluster.nodes(view)]}
+
+
 def _members(view: View) -> Rows:
     return [ROW["members"](node.Id, node.State) for node in cluster.nodes(view)]
 

@@ -59,9 +59,12 @@ class Expected:
 
 def shows_pools(snapshot: Tables) -> bool:
     """Return whether the part Cluster has a storage pool, or says that there must be one."""
-    is_enabled = any(row.get("Name") == "S2DEnabled" and row.get("Value") for row in rows_of(snapshot, "cluster"))
     resources = records_of(snapshot["resources"]) if "resources" in snapshot else []
-    return is_enabled or any(row.lookup("Type") == "storage pool" for row in resources)
+    return shows_direct_storage(snapshot) or any(row.lookup("Type") == "storage pool" for row in resources)
+
+
+def shows_direct_storage(snapshot: Tables) -> bool:
+    return any(row.get("Name") == "S2DEnabled" and row.get("Value") for row in rows_of(snapshot, "cluster"))
 
 
 def shows_replication(tables: Tables) -> bool:

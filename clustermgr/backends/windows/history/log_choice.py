@@ -54,7 +54,7 @@ def logs_of_episode(episode: Episode, role: Role) -> Iterator[Choice]:
 
 
 def logs_of_change(transition: Transition, item: Item, state: State) -> Iterator[Choice]:
-    """Yield the logs for the change of an object that is no role."""
+    """Yield the logs for the change of an object other than a role."""
     if transition.what == "has_quorum" and transition.after:
         nodes = sorted(state.nodes(), key=lambda node: node.state is NodeState.DOWN)[:NODES_WITHOUT_QUORUM]
         yield from ((node.id, log) for node in nodes for log in CLUSTER_LOGS)

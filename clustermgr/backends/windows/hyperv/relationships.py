@@ -63,7 +63,7 @@ class Relationships:
                 summary = _codes(summaries.get(machine, NO_RECORD))
                 self._read[machine] = Relationship(node, summary, replication, row.guid("TestVMId"))
                 if machine in before and before[machine].test_machine != row.guid("TestVMId"):
-                    self._facts.plan_on(node, Part.HOST)  # no event announces a test machine that is no role
+                    self._facts.plan_on(node, Part.HOST)  # no event announces a test machine outside the cluster
         return {machine for machine, found in self._read.items() if found.test_machine or before.get(machine) != found}
 
     def miss(self, read: Read) -> set[str]:

@@ -55,7 +55,7 @@ async def _plan(run: Run, command: CreateRole) -> tuple[str, tuple[Planned, ...]
     """Return the node and the resources. Raises Failed."""
     view = await run.read(CLUSTER)
     refuse(new_roles.refusal(view.state, command))
-    if row_named(view, "groups", command.new_role) is not NO_RECORD:  # also a group that is no role
+    if row_named(view, "groups", command.new_role) is not NO_RECORD:  # also a group that is not a role
         raise Failed(say("role-name-in-use", name=command.new_role))
     if command.disk:
         run.original(Disk, command.disk)

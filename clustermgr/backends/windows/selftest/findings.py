@@ -12,7 +12,7 @@ from clustermgr.backends.windows.selftest.machine_findings import (
     tpm_findings,
 )
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit
-from clustermgr.backends.windows.selftest.pool_findings import pool_findings
+from clustermgr.backends.windows.selftest.pool_findings import pool_findings, scale_unit_findings
 from clustermgr.backends.windows.selftest.read_findings import read_finding, rights_finding
 from clustermgr.backends.windows.selftest.replication_findings import replication_findings
 from clustermgr.backends.windows.tables import rows_of
@@ -45,6 +45,7 @@ def _of_cluster(measurements: Measurements) -> Iterator[AccessFinding]:
     yield machine_list_finding(measurements, main)
     yield migration_finding(measurements)
     yield from pool_findings(main)
+    yield from scale_unit_findings(measurements)
 
 
 def _logon(settings: Settings) -> Message:

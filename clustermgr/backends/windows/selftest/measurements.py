@@ -71,6 +71,7 @@ class Measurements:
     visits: list[Visit]
     main: Visit | None = None
     last: Call | None = None
+    scale_units: Call | None = None  # not recorded, because a copy of the cluster has no use for them
     migrations: list[Call] = field(default_factory=list)
     subscription: Subscription = field(default_factory=Subscription)
 

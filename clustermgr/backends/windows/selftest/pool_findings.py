@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 
 from clustermgr.backends.windows.reads import OF_POOLS
-from clustermgr.backends.windows.selftest.measurements import Visit
+from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.selftest.measurements import Call, Measurements, Visit
 from clustermgr.backends.windows.state.pools.identities import storage_id
 from clustermgr.backends.windows.state.pools.meanings import status_of
 from clustermgr.backends.windows.state.records import Record, records_of
-from clustermgr.backends.windows.tables import Tables
+from clustermgr.backends.windows.tables import Tables, incomplete_tables, rows_of
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.pools.states import StorageStatus
 
 
@@ -20,6 +21,24 @@ def pool_findings(visit: Visit) -> Iterator[AccessFinding]:
         problem = _problem({name: table for call in calls for name, table in call.tables.items()})
         verdict = AccessVerdict.WARNING if problem else AccessVerdict.WELL
         yield AccessFinding("pool-contents", verdict, problem or say("self-test-pools-linked"))
+
+
+def scale_unit_findings(measurements: Measurements) -> Iterator[AccessFinding]:
+    """Yield whether storage maintenance mode would find each node, so that a patching run is not the first to try."""
+    if call := measurements.scale_units:
+        problem = _scale_unit_problem(call, [str(row.get("Name")) for row in measurements.rows("nodes")])
+        verdict = AccessVerdict.WARNING if problem else AccessVerdict.WELL
+        yield AccessFinding("scale-units", verdict, problem or say("self-test-scale-units"))
+
+
+def _scale_unit_problem(call: Call, nodes: list[str]) -> Message:
+    if call.error:
+        return say("self-test-scale-units-not-asked", why=to_parameter((call.error.message,)))
+    if reason := incomplete_tables(call.tables).get("units"):
+        return say("self-test-scale-units-fail", reason=shortened(reason))
+    units = [str(row.get("FriendlyName")).partition(".")[0].casefold() for row in rows_of(call.tables, "units")]
+    missing = [node for node in nodes if units.count(node.casefold()) != 1]
+    return say("self-test-scale-units-missing", names=shortened(", ".join(missing))) if missing else NOTHING
 
 
 def _problem(tables: Tables) -> Message:

@@ -3,7 +3,7 @@
 import asyncio
 from itertools import islice
 
-from clustermgr.backends.windows.gaps.expected import shows_pools, shows_replication
+from clustermgr.backends.windows.gaps.expected import shows_direct_storage, shows_pools, shows_replication
 from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.errors import WrongPassword
@@ -63,6 +63,8 @@ class Procedure:
         await reader.read([*map(Read, CLUSTER_PARTS), Read(Part.GROUPS, groups=self._sample_roles())])
         if (first := reader.visit.call(Part.CLUSTER)) and shows_pools(first.tables):
             await reader.read(map(Read, OF_POOLS))
+        if first and shows_direct_storage(first.tables):
+            measurements.scale_units = await reader.measure(Read(Part.SCALE_UNITS))
         self._progress(AFTER_CLUSTER)
         await self._read_nodes()
         await self._listen(reader, listener)

@@ -233,6 +233,7 @@ ASSUMPTIONS = {
         lazy("Storage maintenance mode works remotely."),
         lazy("Patching stops before the restart."),
         lazy("Install the updates on the node itself."),
+        refuted_by=("self-test-scale-units-fail", "self-test-scale-units-missing"),
     ),
     "drain-in-2025": Assumption(
         lazy("As in 2022, a drain in 2025 starts storage maintenance mode."),

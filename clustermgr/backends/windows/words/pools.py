@@ -33,6 +33,17 @@ SENTENCES = Sentences(
         "self-test-pools-linked": lazy(
             "The physical disks name their nodes, and the virtual disks their cluster disks."
         ),
+        "self-test-scale-units": lazy("Storage maintenance mode can find the drives of each node."),
+        "self-test-scale-units-not-asked": lazy(
+            "The console could not ask for the scale units. If the endpoint is old, install it again. %(why)s"
+        ),
+        "self-test-scale-units-fail": lazy(
+            "Get-StorageFaultDomain fails, so a patching run cannot start storage maintenance mode: %(reason)s"
+        ),
+        "self-test-scale-units-missing": lazy(
+            "A patching run cannot start storage maintenance mode on %(names)s. Get-StorageFaultDomain must list "
+            "exactly one scale unit with the name of each node."
+        ),
         "self-test-pools-unlinked": lazy("A physical disk names no node, or no virtual disk names its cluster disk."),
         "self-test-pool-status-unknown": lazy("A pool or disk has a status that the console does not know."),
     }

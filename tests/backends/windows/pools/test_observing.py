@@ -73,3 +73,19 @@ async def test_the_self_test_notices_false_assumptions_about_reading(winlab, swi
     lab.run("fail drive N2-D1")
     disagree(lab, switch)
     assert codes(await measure(lab))[""]["pool-contents"] == code
+
+
+@pytest.mark.parametrize(
+    ("faults", "code"),
+    [
+        ({}, "self-test-scale-units"),
+        ({"failing": {"units"}}, "self-test-scale-units-fail"),
+        ({"empty": {"units"}}, "self-test-scale-units-missing"),
+        ({"missing_functions": {"Get-WsfcPool"}}, "self-test-scale-units-not-asked"),
+    ],
+)
+@pytest.mark.slow_variants
+async def test_the_self_test_looks_for_the_nodes_as_storage_maintenance_mode_does(winlab, faults, code):
+    lab = winlab(nodes=2, machines=1, pool="two-way-mirror")
+    lab.set(**faults)
+    assert codes(await measure(lab))[""]["scale-units"] == code

@@ -21,7 +21,8 @@ async def test_healthy_cluster_passes_and_is_only_read(winlab):
     measurements = await measure(lab)
     found = codes(measurements)
     assert not report(measurements).has_failed
-    assert {call.read.part for _node, call in measurements.calls()} == set(Part) - {Part.FILES, Part.REPLICATION}
+    not_recorded = {Part.FILES, Part.REPLICATION, Part.SCALE_UNITS}
+    assert {call.read.part for _node, call in measurements.calls()} == set(Part) - not_recorded
     only_with_replicas = {"read-replication", "replication-details"}
     assert found[""].keys() | found["N2"].keys() == TITLES.keys() - only_with_replicas
     assert {code for check, code in (found[""] | found["N2"]).items() if check.startswith(("read-", "log-"))} == {READ}

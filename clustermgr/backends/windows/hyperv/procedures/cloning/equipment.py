@@ -1,4 +1,4 @@
-"""Gives a clone the devices and settings that a new machine lacks. The clone is no role yet."""
+"""Gives a clone the devices and settings that a new machine lacks. The clone is still outside the cluster."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
