@@ -6,6 +6,7 @@ import sys
 
 import pytest
 from ccon.commands import commands_of
+from ccon.help.forms import USUAL_FORMS
 from ccon.help.overview import OTHER_TOPICS, TASKS
 from ccon.help.suggestions import command_advice
 from ccon.own_commands import OWN
@@ -36,7 +37,8 @@ def test_help_fits_on_one_screen(run, console, commands, monkeypatch):
     lines = run("help").out.splitlines()
     assert len(lines) < 24
     assert max(map(len, lines)) < 80
-    assert not [name for name in (*" ".join(TASKS.values()).split(), *OTHER_TOPICS) if (name,) not in commands]
+    named = (*", ".join(TASKS.values()).split(", "), *OTHER_TOPICS, *USUAL_FORMS, *USUAL_FORMS.values())
+    assert not [name for name in named if tuple(name.split()) not in commands]
 
 
 @pytest.mark.slow
@@ -44,6 +46,14 @@ def test_help_fits_on_one_screen(run, console, commands, monkeypatch):
 def test_all_commands_are_listed_on_request_and_in_a_pipe(run, console, commands, line):
     text = run(line).out
     assert not [command.words for command in commands.values() if f"\n  {' '.join(command.words)} " not in text]
+
+
+def test_of_two_forms_for_one_thing_the_help_leads_to_one(run, console):
+    topics, _heading, other_forms = run("help all").out.partition("Other forms that also work:")
+    assert "\n  alert-silences create " in topics
+    assert "\n  silences create " not in topics
+    assert "silences create See alert-silences." in " ".join(other_forms.split())
+    assert "The usual one is: ccon machines settings change" in run("set-machine --help").out
 
 
 def test_no_two_commands_have_the_same_line(commands):

@@ -6,17 +6,18 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ccon.commands import IN_CLUSTER, Command, Words
 from ccon.help.explaining import command_rows, section
+from ccon.help.forms import usual_form
 
 EVERYTHING = ("all", "list", "show")
 TASKS = {
-    "Begin": "login clusters me completion logout",
-    "Look": "nodes machines roles disks networks search",
-    "Find problems": "incidents events check validations logs",
-    "Maintain nodes": "pause-drain restart-node resume-fail-back patch",
-    "Start and stop": "start-role shut-down save turn-off stop-role",
-    "Move": "live-migrate quick-migrate move-role move-storage",
-    "Change machines": "create-machine set-machine create-checkpoint",
-    "Follow the work": "operations wait watch approvals",
+    "Begin": "login, clusters, me, completion, logout",
+    "Look": "nodes, machines, roles, disks, networks, search",
+    "Find problems": "incidents, events, check, validations, logs",
+    "Maintain nodes": "pause-drain, restart-node, resume-fail-back, patch",
+    "Start and stop": "start-role, shut-down, save, turn-off, stop-role",
+    "Move": "live-migrate, quick-migrate, move-role, move-storage",
+    "Change machines": "create-machine, machines settings change",
+    "Follow the work": "operations, wait, watch, approvals",
     "Send any request": "api",
 }
 TOPICS = {
@@ -48,7 +49,7 @@ def overview(commands: Commands) -> Iterator[str]:
     """Yield at most 23 lines of 80 characters."""
     yield from ("Usage: ccon [-c CLUSTER] COMMAND [ARGUMENT...] [OPTION...]", "", "Common commands, by task:")
     for task, names in TASKS.items():
-        if known := [name for name in names.split() if (name,) in commands]:
+        if known := [name for name in names.split(", ") if tuple(name.split()) in commands]:
             yield f"  {task:21} {', '.join(known)}"
     topics = sorted(TOPICS)
     yield from (
@@ -68,6 +69,10 @@ def overview(commands: Commands) -> Iterator[str]:
 def all_commands(commands: Commands) -> Iterator[str]:
     for topic in sorted(TOPICS, key=lambda topic: (topic == "simulation", topic)):
         yield from topic_of([topic], commands)
+    usual = {
+        " ".join(words): usual_form(words, commands) for words, command in commands.items() if words == command.words
+    }
+    yield from section("Other forms that also work", sorted((name, f"See {to}.") for name, to in usual.items() if to))
 
 
 def topic_of(words: Sequence[str], commands: Commands) -> Iterator[str]:
@@ -75,7 +80,8 @@ def topic_of(words: Sequence[str], commands: Commands) -> Iterator[str]:
     name = " ".join(words)
     listed = [command for known, command in commands.items() if known == command.words]
     if name in TOPICS:
-        yield from section(f"Commands of the topic {name}", command_rows(c for c in listed if _topic(c) == name))
+        of_topic = (c for c in listed if _topic(c) == name and not usual_form(c.words, commands))
+        yield from section(f"Commands of the topic {name}", command_rows(of_topic))
     elif tuple(words) not in commands:
         yield from section("Commands", command_rows(c for c in listed if c.words[: len(words)] == tuple(words)))
 
