@@ -207,7 +207,7 @@ class StoredFile(Named):
 
 @dataclass(frozen=True, slots=True)
 class UnclusteredMachine(Named):
-    """A machine on a node that is no role, and can be made highly available with `AddMachine`.
+    """A machine outside the cluster, which can be made highly available with `AddMachine`.
 
     `config` is the value for that command, or "" while the creation of the machine is incomplete. `machine` has what is
     known of it.

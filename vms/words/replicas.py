@@ -42,7 +42,8 @@ OF_REPLICAS = {
     "replica-is-not-deleted": lazy("This is a replica. Remove its replication in Failover Cluster Manager first."),
     "replica-outlives-primary": lazy("Its replica stays on the other server, and receives no more changes."),
     "test-machine-cannot-move": lazy(
-        "The test machine of %(role)s is not a role, so it cannot leave the node. Stop the test failover first."
+        "The test machine of %(role)s is outside the cluster, so it cannot leave the node. "
+        "Stop the test failover first."
     ),
     "test-stays-with-replica": lazy(
         "A test machine must stay on the node of its replica. Stop the test failover first."

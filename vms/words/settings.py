@@ -181,7 +181,7 @@ FIELDS = {
     "start_action": SettingText(
         START,
         lazy("When its host starts"),
-        lazy("Only while the virtual machine is not a role of the cluster: the cluster starts its roles itself."),
+        lazy("Only while the virtual machine is outside the cluster: the cluster starts its roles itself."),
         alone=lazy("Automatic start action"),
         word=lazy("automatic start action"),
         show=_one_of(hardware.START_ACTIONS),

@@ -57,7 +57,7 @@ class FailoverTest:
     """The test machine of a replica."""
 
     name: str
-    role: str = ""  # "" if it is no role of the cluster
+    role: str = ""  # "" if it is outside the cluster
     started_at: datetime | None = None
 
 

@@ -112,7 +112,7 @@ class HostedFilters(Paging):
 
 @route("GET", "clusters/{cluster}/hosted-machines", Scope.READ, response=HostedMachineList, tag="Objects")
 def list_hosted_machines(request: ApiRequest, cluster: str, query: Query[HostedFilters]) -> HttpResponse:
-    """List the machines of the nodes with their hardware and checkpoints, also those that are not roles."""
+    """List the machines of the nodes with their hardware and checkpoints, also those outside the cluster."""
     moment = moment_of(request.caller.cluster(cluster))
     refuse_unknown_parameters(request, query)
     state = moment.state

@@ -1,7 +1,7 @@
 """Remembers the clones that have never been on a network. Their guests may still have the addresses of the original.
 
 A clone is known by its name until its identity has been read. It then stays known under another name, and while it is
-no role.
+outside the cluster.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

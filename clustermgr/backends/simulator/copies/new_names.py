@@ -139,7 +139,7 @@ def _without_details(names: Replacements, item: Any, message: Message) -> Messag
 
 
 def _test_name(names: Replacements, test: FailoverTest, name: str) -> str:
-    """A test machine that is no role is found by its name."""
+    """A test machine outside the cluster is found by its name."""
     outside = (item.id for item in names.state.kinds.get("unclustered-vm", {}).values() if item.name == name)
     return role_id(names, test.role or next(outside, name))
 

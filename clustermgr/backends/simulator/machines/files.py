@@ -40,7 +40,7 @@ def named_path(state: State, text: str) -> str:
 
 
 def other_user(engine: Engine, machine: str, disk: VirtualDisk) -> VirtualMachine | None:
-    """Return another machine that has the file of this machine's disk, also one that is no role."""
+    """Return another machine that has the file of this machine's disk, also one outside the cluster."""
     facts = engine.facts
     path = windows_paths.compared(path_of(engine, machine, disk))
     for other in (*facts.all(VirtualMachine), *(outside.machine for outside in facts.all(UnclusteredMachine))):

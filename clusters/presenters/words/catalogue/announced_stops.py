@@ -31,7 +31,7 @@ ANNOUNCED_STOPS = {
         "nodes. Try again when the updates are installed."
     ),
     "other-machines-lose-disks": lazy(
-        "Virtual machines that are not roles also stop if they have files on the disks of the cluster."
+        "Virtual machines outside the cluster also stop if they have files on the disks of the cluster."
     ),
     "machines-still-use-disk": lazy(
         "The console does not continue, because virtual machines on %(node)s would lose their files: %(machines)s. "

@@ -26,7 +26,7 @@ function New-MachineTarget($Item) {
     $row = if ($Item.Kind -eq 'hosted-machine') { $Item.Data } else { $Item.Data.machine }
     if ($row.clustered) { return New-Reference vm $Item.Cluster $row.id $row.name }
     $remedy = 'Make it highly available with Add-ClusterVirtualMachineRole.'
-    throw New-Unsupported "$($row.name) is not a role of the cluster, so the console cannot change it." $remedy
+    throw New-Unsupported "$($row.name) is outside the cluster, so the console cannot change it." $remedy
 }
 
 function Get-CurrentMachine($Item) {

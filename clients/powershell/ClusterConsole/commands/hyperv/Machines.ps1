@@ -3,7 +3,7 @@
 function Get-ConVM {
     <#
     .SYNOPSIS
-    Returns the virtual machines of nodes, also those that are not roles.
+    Returns the virtual machines of nodes, also those outside the cluster.
     .DESCRIPTION
     As in Hyper-V, it looks on this computer unless you add -ComputerName. -Cluster looks on all nodes. If this computer
     is not a node, an exact name or id is searched in the selected clusters.

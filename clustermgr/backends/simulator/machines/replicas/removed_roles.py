@@ -1,4 +1,4 @@
-"""A replication belongs to the machine. It is kept while the machine is no role, and ends when that is deleted."""
+"""A replication belongs to the machine. It is kept outside the cluster, and ends when the machine is deleted."""
 
 import json
 from dataclasses import replace
