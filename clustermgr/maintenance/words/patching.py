@@ -18,6 +18,10 @@ PATCHING = {
     ),
     "patching-machine-keeps-running": lazy("%(name)s cannot leave the node, and was not shut down. %(why)s"),
     "patching-node-out-of-service": lazy("%(node)s is not in service."),
+    "patching-machine-unseen": lazy("The cluster does not report this virtual machine at present."),
+    "patching-machine-still-off": lazy(
+        "The run shuts down no further virtual machine until these are running again: %(machines)s."
+    ),
     "patching-machines-left-off": lazy("The run has shut down %(machines)s, and could not start them again."),
     "patching-pool-needs-empty-node": lazy(
         "A role can run only on %(node)s. The storage pool needs a complete drain, so add a possible owner."

@@ -7,8 +7,11 @@ import pytest
 from clustermgr.maintenance.domain.patching.restarting import left_off
 from clustermgr.maintenance.domain.patching.run import PatchingStage
 from clustermgr.maintenance.domain.patching.shutdown import NamedMachine
+from clustermgr.maintenance.domain.patching.steps import continue_run, continue_unseen
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine, tied_machines
 from clusters.domain import codec
+from clusters.domain.items import Node, Role
+from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from tests.maintenance.pools import patched_pool
 from vms.domain.items import VirtualMachine
@@ -90,9 +93,58 @@ def test_a_guest_without_the_shutdown_service_is_not_asked(patched):
 
 
 def test_the_machine_starts_again_after_a_failed_drain_of_the_last_node(patched):
+    patching = patched("fail migration-fails web\nsettle", nodes=["N1"])
+    patching.finish()
+    assert places(patching) == AS_BEFORE
+    assert not patching.engine.facts.find(Node, "N1").paused
+
+
+@pytest.mark.parametrize("at_once", [1, 2])
+@pytest.mark.parametrize("trouble", ["settle", "fail migration-fails web\nsettle", "no start"])
+def test_no_machine_is_shut_down_while_another_is_still_off(patched, trouble, at_once):
+    patching = patched(trouble.replace("no start", "settle"), nodes=("N1", "N2", "N3", "N4"), at_once=at_once)
+    if trouble == "no start":
+        patching.failing["start-role"] = say("deadline-passed")
+    while not (patching.run.has_ended or patching.run.paused):
+        patching.step()
+        assert "running" in (patching.engine.facts.role(name).status for name in ("gpu", "dc"))
+
+
+def test_a_machine_that_is_missing_from_one_observation_is_still_started(patched):
     patching = patched(nodes=["N1"])
-    patching.failing["pause-node"] = say("deadline-passed")
-    assert (patching.finish(), places(patching)) == ([], AS_BEFORE)
+    patching.until(lambda: patching.first.stage is PatchingStage.PATCHING)
+    seen = patching.seen
+    patching.seen = lambda: seen().with_changes([(Key(Role.kind, "gpu"), None)])
+    patching.step()
+    patching.seen = seen
+    assert (patching.finish(), places(patching)) == (["N1"], AS_BEFORE)
+
+
+def test_a_machine_that_the_run_could_not_ask_stays_off_if_a_person_shuts_it_down(patched):
+    patching = patched(nodes=["N1"])
+    engine = patching.engine
+    run = continue_run(patching.run, engine.state(), {}, engine.moment())
+    refused = replace(run.nodes[0].shutdowns[0], problem=say("deadline-passed"))
+    run = run.with_node(replace(run.nodes[0], shutdowns=(refused,)))
+    patching.do("run 4m")
+    patching.run = continue_run(run, engine.state(), {}, engine.moment())
+    patching.do("shut-down gpu\nsettle")
+    assert (patching.finish(), patching.commands, patching.first.stage) == ([], [], "skipped")
+
+
+@pytest.mark.parametrize("is_ended", [False, True])
+def test_only_ending_the_run_gives_up_a_machine_of_a_silent_cluster(patched, is_ended):
+    patching = patched(nodes=["N1"])
+    patching.until(lambda: patching.first.stage is PatchingStage.PATCHING)
+    patching.decide("stop")
+    patching.until(lambda: patching.first.stage is PatchingStage.DONE)
+    patching.run = continue_unseen(patching.run, patching.engine.state(), patching.results, patching.engine.moment())
+    assert not patching.run.has_ended
+    if is_ended:
+        patching.decide("end")
+        assert (patching.run.has_ended, [one.machine.name for one in left_off(patching.run)]) == (True, ["gpu"])
+    else:
+        assert (patching.finish(), places(patching), list(left_off(patching.run))) == (["N1"], AS_BEFORE, [])
 
 
 @pytest.mark.parametrize("stage", [PatchingStage.DRAINING, PatchingStage.PATCHING])

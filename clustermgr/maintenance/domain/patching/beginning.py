@@ -19,6 +19,7 @@ from clustermgr.maintenance.domain.patching.run import (
 from clustermgr.maintenance.domain.patching.shutdown import NamedMachine, Shutdown
 from clustermgr.maintenance.domain.patching.tied_machines import plan_for_node
 from clusters.domain.items import Node
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.out_of_service import is_emptied
@@ -49,6 +50,7 @@ def begin_next(run: Run, state: State, now: datetime) -> Run:
         if (
             reason := repairs.storage_wait(run, state, work.node, now)
             or against
+            or (_other_stopped_machines(run, work) if machines else NOTHING)
             or backups.drain_wait(state, work.node)
         ):
             run = run.with_node(replace(work, message=reason))
@@ -62,6 +64,13 @@ def begin_next(run: Run, state: State, now: datetime) -> Run:
         run = repairs.without_waits(run).with_node(replace(begun, shutdowns=shutdowns))
         in_work = in_work + 1
     return run
+
+
+def _other_stopped_machines(run: Run, work: NodeWork) -> Message:
+    """Return why no machine may be shut down now. It could be the twin of one that is still off."""
+    others = (one for other in run.nodes if other.node != work.node for one in other.shutdowns)
+    names = [one.machine.name for one in others if one.is_stopped]
+    return say("patching-machine-still-off", machines=", ".join(names)) if names else NOTHING
 
 
 def _allowed(run: Run) -> list[NamedMachine]:

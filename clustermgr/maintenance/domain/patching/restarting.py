@@ -12,7 +12,7 @@ from clustermgr.maintenance.domain.patching.requests import (
     shutdown_token,
 )
 from clustermgr.maintenance.domain.patching.run import ENDED, OUT_OF_SERVICE, NodeWork, PatchingStage, Run
-from clustermgr.maintenance.domain.patching.shutdown import Shutdown, ShutdownPhase
+from clustermgr.maintenance.domain.patching.shutdown import UNSEEN, Shutdown, ShutdownPhase
 from clustermgr.maintenance.domain.patching.tied_machines import not_shut_down
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say
@@ -40,13 +40,11 @@ def follow_shutdowns(run: Run, state: State, results: Results, now: datetime) ->
 
 def with_unreachable_machines(run: Run) -> Run:
     """Return the run of a cluster that does not respond. A user can then end it although a machine is off."""
+    gives_up = any(decided.decision == "end" for decided in run.decisions)
     for work in run.nodes:
         if run.stopping and work.stage in ENDED:
-            why = say("patching-node-out-of-service", node=work.node)
-            left = (
-                replace(one, phase=ShutdownPhase.OFF, problem=why) if one.is_open else one for one in work.shutdowns
-            )
-            run = run.with_node(replace(work, shutdowns=tuple(left)))
+            unseen = (replace(one, problem=UNSEEN) if one.is_open else one for one in work.shutdowns)
+            run = run.with_node(replace(work, shutdowns=tuple(one.given_up() if gives_up else one for one in unseen)))
     return run
 
 
@@ -60,12 +58,17 @@ def left_off(run: Run) -> Iterator[Shutdown]:
 def _skipped_if_refused(work: NodeWork, shutdowns: tuple[Shutdown, ...], now: datetime) -> NodeWork:
     """A guest is never turned off, so its node cannot be patched."""
     pairs = zip(work.shutdowns, shutdowns, strict=True)
-    refused = [new for old, new in pairs if new.phase is ShutdownPhase.NOT_STOPPED and old.phase is not new.phase]
+    refused = [new for old, new in pairs if old.phase is ShutdownPhase.STOPPING and _keeps_running(new)]
     work = replace(work, shutdowns=shutdowns)
     if not refused or work.stage is not PatchingStage.DRAINING:
         return work
     why = not_shut_down(refused[0].machine.name, refused[0].problem)
     return replace(work.at(PatchingStage.SKIPPED, now), message=why)
+
+
+def _keeps_running(shutdown: Shutdown) -> bool:
+    was_never_asked = shutdown.phase is ShutdownPhase.DROPPED and bool(shutdown.problem)
+    return was_never_asked or shutdown.phase is ShutdownPhase.NOT_STOPPED
 
 
 def _follow(
@@ -74,8 +77,27 @@ def _follow(
     role = state.find(Role, shutdown.machine.role)
     if not shutdown.may_be_off or (result and result.is_open):
         return shutdown
-    if role is None or identity_of(state, role.id) not in ("", shutdown.machine.identity):
+    if role is None:
+        return _missing(shutdown, result, now)
+    if identity_of(state, role.id) not in ("", shutdown.machine.identity):
         return shutdown.at(ShutdownPhase.DROPPED, now)
+    if shutdown.problem == UNSEEN:
+        shutdown = replace(shutdown, problem=NOTHING)
+    return _follow_role(run, work, shutdown, role, state, result, now)
+
+
+def _missing(shutdown: Shutdown, result: RequestResult | None, now: datetime) -> Shutdown:
+    """A role can be missing from one observation. If it returns, the run still starts it."""
+    if shutdown.phase is ShutdownPhase.STOPPING and result is None:
+        return shutdown.at(ShutdownPhase.DROPPED, now)
+    if shutdown.phase is ShutdownPhase.OFF:
+        return replace(shutdown, problem=UNSEEN)
+    return shutdown.at(ShutdownPhase.OFF, now, UNSEEN)
+
+
+def _follow_role(
+    run: Run, work: NodeWork, shutdown: Shutdown, role: Role, state: State, result: RequestResult | None, now: datetime
+) -> Shutdown:
     if result and result.message.code == NEVER_SENT:
         return shutdown.at(shutdown.phase, now)
     if shutdown.phase is ShutdownPhase.STOPPING:
@@ -99,7 +121,7 @@ def _stopping(work: NodeWork, shutdown: Shutdown, role: Role, result: RequestRes
         )
     if work.stage is not PatchingStage.DRAINING or role.state is RoleState.OFFLINE:
         return shutdown.at(ShutdownPhase.DROPPED, now)  # whoever has stopped it decides about its start
-    return shutdown.at(ShutdownPhase.NOT_STOPPED, now, shutdown.problem) if _is_refused(shutdown, now) else shutdown
+    return shutdown.at(ShutdownPhase.DROPPED, now, shutdown.problem) if _is_refused(shutdown, now) else shutdown
 
 
 def _not_stopped(shutdown: Shutdown, role: Role, now: datetime) -> Shutdown:

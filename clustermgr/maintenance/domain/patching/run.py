@@ -342,7 +342,8 @@ def end(run: Run, node: str, now: datetime) -> Run:
 
 def _ended_early(work: NodeWork, now: datetime) -> NodeWork:
     shutdowns = (
-        one.at(ShutdownPhase.DROPPED, now) if one.phase is ShutdownPhase.NOT_STOPPED else one for one in work.shutdowns
+        one.at(ShutdownPhase.DROPPED, now) if one.phase is ShutdownPhase.NOT_STOPPED else one.given_up()
+        for one in work.shutdowns
     )
     work = replace(work, shutdowns=tuple(shutdowns))
     mode = work.storage_mode

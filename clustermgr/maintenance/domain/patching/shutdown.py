@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING, Message, say
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,10 +24,12 @@ class ShutdownPhase(StrEnum):
     RUNNING = "running"
     NOT_STOPPED = "not-stopped"  # its guest may still shut down
     NOT_STARTED = "not-started"
-    DROPPED = "dropped"  # the run has not stopped it after all, or it is gone
+    DROPPED = "dropped"  # the run has not stopped it after all, or another machine has taken its name
 
 
 UNDER_WAY = frozenset({ShutdownPhase.STOPPING, ShutdownPhase.MOVING_BACK, ShutdownPhase.STARTING})
+UNSEEN = say("patching-machine-unseen")
+"""The problem of a machine that the cluster does not report at present."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +51,15 @@ class Shutdown:
     @property
     def may_be_off(self) -> bool:
         return self.phase not in (ShutdownPhase.RUNNING, ShutdownPhase.DROPPED)
+
+    @property
+    def is_stopped(self) -> bool:
+        """Return whether the run has stopped it or is doing so, and it does not run again yet."""
+        return self.may_be_off and self.phase is not ShutdownPhase.NOT_STOPPED
+
+    def given_up(self) -> "Shutdown":
+        """Return the shutdown for which the run no longer waits, if its machine cannot be seen."""
+        return replace(self, phase=ShutdownPhase.OFF) if self.problem == UNSEEN else self
 
     def at(self, phase: ShutdownPhase, now: datetime, problem: Message = NOTHING) -> "Shutdown":
         return replace(self, phase=phase, since=now, attempt=self.attempt + 1, problem=problem)

@@ -110,7 +110,8 @@ def _advance_nodes(run: Run, state: State, results: Results, now: datetime) -> R
     for number, work in enumerate(run.nodes):
         after = _continue(run, work, state, results, now)
         run = run.with_node(after)
-        if after.stage is PatchingStage.FAILED and run.has_ended:  # otherwise the last node would stay paused
+        # Otherwise the last node would stay paused, or a machine would stay off while the next node begins.
+        if after.stage is PatchingStage.FAILED and (run.has_ended or any(one.is_open for one in after.shutdowns)):
             run = run.with_node(_continue(run, after, state, results, now))
         if work.stage in IN_WORK and after.stage in ENDED and after.has_left:
             run = _paused_if_refusing(run, number, results)
