@@ -13,7 +13,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
-from clusters.domain.verdicts.failure_plans import with_failure_plan
+from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
 from clusters.domain.verdicts.links import Links
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.pools import Absence
@@ -54,6 +54,8 @@ class Judge:
         self.completeness = completeness(state)
         self.patching: dict[tuple[str, ...], Verdict] = {}  # what `patching_verdict` has found, until the next outage
         self._has_backups = bool(backups.in_backup(state))
+        has_plans = not started and any(map(plan_of, self.failover.capacity.nodes))
+        self._basis = basis_of(self.failover.capacity) if has_plans else ""
         self._at_present = votes.at_present(state)
         self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
 
@@ -95,7 +97,7 @@ class Judge:
         verdict = self.failover.suffer(outage)
         is_planned = is_first and outage.manner is Manner.FAIL and len(outage.nodes) == 1
         node = self.failover.capacity.by_id.get(outage.nodes[0]) if is_planned else None
-        return with_failure_plan(verdict, node) if node else verdict
+        return with_failure_plan(verdict, node, self._basis) if node else verdict
 
     def verdict_on_pools(self, outage: Outage) -> Verdict:
         """Return what the outage would do to Storage Spaces Direct, without suffering it."""
@@ -113,7 +115,7 @@ class Judge:
         return join(no(Limit.STORAGE, loss) for loss in backups.interruption(backups.holding_node(self.state, node)))
 
     def _rest_of_node(self, node: str, manner: Manner) -> Iterator[Verdict]:
-        """Yield what happens to the machines that are no roles. Without its Cluster service, a node has no volumes."""
+        """Yield what happens to machines outside the cluster. Without its Cluster service, a node has no volumes."""
         capacity = self.failover.capacity
         member = capacity.by_id.get(node)
         if member is None:

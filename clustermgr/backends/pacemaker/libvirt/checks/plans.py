@@ -19,9 +19,10 @@ from clusters.domain.forecast import compare
 from clusters.domain.items import Role, key_of
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.observing.move_methods import methods_of
+from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.failure_plans import as_remark, needs_plan
+from clusters.domain.verdicts.failure_plans import as_remark, basis_of, needs_plan
 from clusters.domain.verdicts.forecasts import with_plan, wrong_targets
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.of_commands import verdict_on
@@ -55,18 +56,15 @@ class Plans:
         roles = state.all(Role)
         if view is None or len(nodes) > MAX_NODES_TRIED or any(role.target for role in roles):
             return state
-        situation = (
-            view.cib.version[:2],
-            tuple((node.id, node.state, node.paused, node.memory_mb) for node in nodes),
-            frozenset((role.id, role.state, role.owner, role.memory_mb, role.failed_nodes) for role in roles),
-        )
+        basis = basis_of(Capacity(state))
+        situation = view.cib.version[:2], basis, frozenset((role.id, role.failed_nodes) for role in roles)
         if situation != self._planned_for:
-            await self._task.begin(lambda: self._plan_failures(state, situation))
+            await self._task.begin(lambda: self._plan_failures(state, situation, basis))
         remarks = self._remarks if situation == self._planned_for else {}
         planned = (replace(node, remarks=(*node.remarks, remarks[node.id])) for node in nodes if node.id in remarks)
         return state.with_changes((key_of(node), node) for node in planned) if remarks else state
 
-    async def _plan_failures(self, state: State, situation: Hashable) -> None:
+    async def _plan_failures(self, state: State, situation: Hashable, basis: str) -> None:
         remarks = {}
         with suppress(Refused, Unreachable):  # the next observation tries again
             for node, verdict in (await asyncio.to_thread(_doubtful_failures, state)).items():
@@ -74,7 +72,7 @@ class Plans:
                 answer = await self._ask(Question("forecast", command))
                 if answer.state is not None:
                     plan = compare(state, answer.state, methods_of(answer.transitions))
-                    remarks[node] = as_remark(with_plan(verdict, plan, state, [command]))
+                    remarks[node] = as_remark(with_plan(verdict, plan, state, [command]), basis)
             self._planned_for, self._remarks = situation, remarks
 
     async def close(self) -> None:
