@@ -250,7 +250,7 @@ def test_the_session_contains_no_private_key(wizard: WizardClient, node: Node) -
 def test_results_are_shown_in_words(wizard: WizardClient, node: Node) -> None:
     wizard.to_tests(node)
     text = wizard.answer("tests").content.decode()
-    assert "The account can read the cluster." in text
+    assert "<b>Read permission</b>" in text
     assert "All required tests have passed." in text
 
 

@@ -7,6 +7,7 @@ from django.views.debug import ExceptionReporter
 
 from clustermgr.backends.windows.checks import access
 from clustermgr.backends.windows.options import parse_options
+from clustermgr.connections.presenters.windows_connection import grouped
 from clusters.credentials import of_clusters as credentials
 from clusters.models import Cluster
 from tests.connections.windows.wizard import fields, next_step, text, thumbprint
@@ -28,14 +29,19 @@ def file_of(authority):
 
 
 @pytest.mark.slow
-def test_a_cluster_is_added_with_confirmed_certificates_and_without_installation(wizard, windows):
+def test_a_cluster_is_added_with_confirmed_certificates_and_without_installation(wizard, windows, superuser):
     wizard.to_tests()
     cluster = finish(wizard)
     nodes = {
         name: {"host": node.full_name.lower(), "port": 5986, "fingerprint": node.certificate.fingerprint}
         for name, node in windows.nodes.items()
     }
-    assert cluster.options == windows.options(endpoint="", nodes=nodes, cluster_id=windows.view.cluster_id)
+    shown = {node.certificate.fingerprint: node.certificate.thumbprint.lower() for node in windows.nodes.values()}
+    expected = windows.options(endpoint="", nodes=nodes, cluster_id=windows.view.cluster_id, thumbprints=shown)
+    assert cluster.options == expected
+    assert grouped(windows.nodes["N2"].certificate.thumbprint) in text(
+        superuser.get(f"/clusters/{cluster.slug}/connection/")
+    )
     assert (cluster.backend, credentials.decrypt(cluster, "password")) == ("windows", windows.password)
     assert windows.total("refused_logons") == 0
 
@@ -113,7 +119,7 @@ def test_members_that_are_down_or_left_out_are_warnings(wizard, windows):
     wizard.access()
     assert next_step(wizard.members(N2="")) == "tests"
     page = wizard.run_tests()
-    assert all(words in page for words in (PASSED, "N2 has no address", "N3 is down"))
+    assert all(words in page for words in ("No test has failed, but some", "N2 has no address", "N3 is down"))
 
 
 @pytest.mark.slow
