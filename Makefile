@@ -47,7 +47,7 @@ full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, rea
 libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne and Twisted, the releases before, and on the plain way
 	$(BIN)/python .ci/libraries
 
-pictures: .venv/.development $(NOVNC) ## take the pictures of the README and the tour again; needs Chromium
+pictures: .venv/.development $(NOVNC) ## take the pictures of the README and the manual again; needs Chromium
 	$(BIN)/python -m tests.pictures
 
 recorder: .venv/.development ## write Export-ClusterRecording.ps1 again, after a change of the module or the self-test

@@ -1,13 +1,14 @@
-"""Starts a console with the demo and a browser, and follows the tour."""
+"""Starts a console with the demo and a browser, begins the wizards, and follows the tour."""
 
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.pictures.tour import follow_tour
+from tests.pictures.wizards import LAB_NAMES, begin_wizards
 from tests.support.chromium import CLICK_AT_ONCE, PATIENCE_MILLISECONDS, started_chromium
 from tests.support.console_process import Console, Visitor
 
-with TemporaryDirectory() as folder, Console(Path(folder)) as console, started_chromium() as browser:
+with TemporaryDirectory() as folder, Console(Path(folder), **LAB_NAMES) as console, started_chromium() as browser:
     console.manage("migrate", "--verbosity", "0")
     console.manage("collectstatic", "--no-input", "--verbosity", "0")
     console.manage("firststart", "--rehearse", "--full-demo")
@@ -23,4 +24,5 @@ with TemporaryDirectory() as folder, Console(Path(folder)) as console, started_c
     context.add_init_script(CLICK_AT_ONCE)
     cookies = Visitor(console, "admin", console.password).cookies
     context.add_cookies([{"name": name, "value": value, "url": console.address} for name, value in cookies.items()])
+    begin_wizards(context.new_page(), console)
     follow_tour(context.new_page())
