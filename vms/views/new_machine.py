@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from clusters.domain.actions.definition import Tier
 from clusters.domain.items import Node
+from clusters.domain.messages import say
 from clusters.domain.requests.form_tokens import form_token
 from clusters.ledger import notify
 from clusters.operations import services
@@ -19,6 +20,7 @@ from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.as_command import commands_context
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.visit import Visit
+from vms.domain import sizing
 from vms.forms.machine_summary import NewMachine, present_new_machine
 from vms.forms.new_machine import NewMachineForm
 from vms.presenters.unfinished_machines import unfinished_machines
@@ -76,6 +78,7 @@ def _show(request: UserRequest, visit: Visit, form: NewMachineForm, status: int 
         "new": new,
         **_commands(request, visit, new),
         "unfinished": unfinished_machines(visit.cluster.slug, visit.state) if form.is_windows else (),
+        "without_volume": "" if sizing.shared_volumes(visit.state) else sentence(say("no-shared-volume")),
         "token": request.POST.get("token", "")[:40] or uuid4().hex,
         "may_create": visit.tier >= Tier.OPERATOR,
     }

@@ -93,7 +93,9 @@ REFUSALS = {
         "%(name)s is not a valid name for a role. Rename the virtual machine. Use only letters, digits, - . and _."
     ),
     "name-used-in-cluster": lazy("The name %(name)s is already used in the cluster. Rename the virtual machine."),
-    "no-shared-volume": lazy("The cluster has no Cluster Shared Volume that is online."),
+    "no-shared-volume": lazy(
+        "The cluster has no Cluster Shared Volume that is online. On Pacemaker, that is a cloned Filesystem resource."
+    ),
     "volume-too-small": lazy("%(disk)s has only %(free_mb)s free, and %(needed_mb)s are needed."),
     "machine-is-a-role": lazy("This virtual machine is already in the cluster as %(role)s."),
     "file-not-everywhere": lazy(

@@ -57,4 +57,12 @@ cibadmin --query --xpath "//clone//primitive[@type='Filesystem']//nvpair[@name='
     as_account test -w "$folder" ||
         echo "To create machines in $folder, run once: chown $account:$qemu '$folder' && chmod 2775 '$folder'"
 done
+[ -z "$qemu" ] || as_account virsh --connect qemu:///system uri >/dev/null 2>&1 ||
+    echo "libvirt lets $account only read. To manage machines, give the group libvirt access in libvirtd.conf."
+# Only root can test this, because Pacemaker's agent connects as root.
+other=$(crm_node --list </dev/null 2>/dev/null | cut -d ' ' -f 2 | grep -vxF "$(crm_node --name </dev/null 2>/dev/null)" |
+    head -n 1)
+[ -z "$qemu" ] || [ -z "$other" ] ||
+    timeout 15 virsh --readonly --connect "qemu+ssh://$other/system?no_tty=1" uri </dev/null >/dev/null 2>&1 ||
+    echo "root cannot reach libvirt on $other over SSH. Live migrations need that, or TLS: see the console's manual."
 echo "$(uname -n) is ready for the console."

@@ -105,8 +105,8 @@ FINDINGS = {
     "check-migration-works": lazy("Live migrations can connect to %(nodes)s."),
     "check-migration-fails": lazy("Live migrations cannot connect to %(nodes)s. %(cause)s"),
     "check-migration-not-allowed": lazy(
-        "The account may not run virsh as root on %(node)s, so live migrations were not tested. The section Live "
-        "migrations in docs/connect/pacemaker.md says how to allow or do the test."
+        "The account may not run virsh as root on %(node)s, so live migrations were not tested. The script for a node "
+        "tests them over SSH. In Help, see Live migrations under Pacemaker clusters."
     ),
     "migration-transport-unknown": lazy("%(transport)s is no transport for live migrations. Choose ssh, tls or tcp."),
     "tests-too-slow": lazy("The machines did not respond within %(seconds)s. Check the network, then test again."),

@@ -16,6 +16,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import RoleState
 from clusters.domain.times import pauses
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.ledger.readings.stored import recent
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -58,7 +59,7 @@ def readings_address(slug: str, key: Key, item: Role | Node | None = None) -> st
 
 def is_stopped(item: Role | Node | None) -> bool:
     """Return whether this is a role that is not running."""
-    return isinstance(item, Role) and item.state in RESTS
+    return isinstance(item, Role) and item.state in RESTS and item.status != RoleStatus.MOVE_BLOCKED
 
 
 def is_old(at: datetime, now: datetime) -> bool:

@@ -39,7 +39,9 @@ def test_a_real_cluster_is_added_with_read_only_access_and_removed(
     page.click("button.primary")
     script = page.locator("#node-script").text_content()
     for node in [*options["nodes"], "node1"]:
-        assert f"{node} is ready" in lab.run("exec", node, "sh", "-c", script)
+        printed = lab.run("exec", node, "sh", "-c", script)
+        assert f"{node} is ready" in printed
+        assert "libvirt" not in printed  # the account may use it, and root reaches it on the next node
     keys = lab.run("exec", "node1", "cat", "/var/lib/wizard/.ssh/authorized_keys")
     assert keys.strip() == page.locator("#public-key").text_content()
     page.click("button.primary")

@@ -22,7 +22,8 @@ auth_tcp = "none"
 auth_unix_ro = "none"
 auth_unix_rw = "none"
 unix_sock_ro_perms = "0777"
-unix_sock_rw_perms = "0700"
+unix_sock_rw_perms = "0770"
+unix_sock_group = "libvirt"
 keepalive_interval = 5
 keepalive_count = 3
 host_uuid = "{uuid}"
@@ -58,7 +59,7 @@ logging {{
     to_syslog: no
 }}
 """
-SSHD = """HostKey /etc/ssh/lab_host_key
+SSHD = """HostKey /etc/ssh/ssh_host_ed25519_key
 PermitRootLogin prohibit-password
 PasswordAuthentication no
 KbdInteractiveAuthentication no
@@ -83,12 +84,13 @@ def files(host: str) -> dict[str, File]:
         "/etc/libvirt/qemu.conf": QEMU,
         "/etc/corosync/corosync.conf": COROSYNC.format(nodes="".join(map(_node, HOSTS))),
         "/etc/ssh/sshd_config": SSHD,
+        "/etc/ssh/ssh_host_ed25519_key.pub": (STATE / f"ssh/{host}.pub").read_text(),
         "/etc/ssh/lab_users": (STATE / "ssh/id.pub").read_text(),
         "/etc/ssh/ssh_known_hosts": (STATE / "ssh/known_hosts").read_text(),
         **dict.fromkeys((f"/root/{name}" for name in (".bashrc", ".profile", ".bash_profile")), ""),
     }
     keys = {
-        "/etc/ssh/lab_host_key": ((STATE / f"ssh/{host}").read_text(), 0o600),
+        "/etc/ssh/ssh_host_ed25519_key": ((STATE / f"ssh/{host}").read_text(), 0o600),
         "/root/.ssh/id_ed25519": ((STATE / "ssh/id").read_text(), 0o600),  # for live migrations to other nodes
     }
     programs = {path: (source.read_text(), 0o755) for path, source in PROGRAMS.items()}

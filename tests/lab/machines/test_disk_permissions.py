@@ -32,15 +32,13 @@ pytestmark = pytest.mark.lab
 
 ACCOUNT = "diskuser"
 PREPARE = """
-cp --no-clobber /etc/libvirt/qemu.conf /etc/libvirt/libvirtd.conf /root
+cp --no-clobber /etc/libvirt/qemu.conf /root
 sed -i '/^user =/d; /^group =/d; /^dynamic_ownership =/d' /etc/libvirt/qemu.conf
-sed -i 's/^unix_sock_rw_perms.*/unix_sock_rw_perms = "0770"/' /etc/libvirt/libvirtd.conf
-echo 'unix_sock_group = "libvirt"' >>/etc/libvirt/libvirtd.conf
 systemctl restart libvirtd
 """
 RESTORE = """
-cp /root/qemu.conf /root/libvirtd.conf /etc/libvirt
-rm /root/qemu.conf /root/libvirtd.conf
+cp /root/qemu.conf /etc/libvirt
+rm /root/qemu.conf
 systemctl restart libvirtd
 """
 # As on an NFS export with root_squash, nobody may give a file to another account.

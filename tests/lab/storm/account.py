@@ -13,16 +13,14 @@ QEMU_GROUP = "libvirt-qemu"
 PREPARE = """set -e
 chgrp haclient /run/init.sock
 chmod g+w /run/init.sock
-cp --no-clobber /etc/libvirt/qemu.conf /etc/libvirt/libvirtd.conf /root || true
+cp --no-clobber /etc/libvirt/qemu.conf /root || true
 sed -i '/^user =/d; /^group =/d; /^dynamic_ownership =/d' /etc/libvirt/qemu.conf
-sed -i 's/^unix_sock_rw_perms.*/unix_sock_rw_perms = "0770"/' /etc/libvirt/libvirtd.conf
-echo 'unix_sock_group = "libvirt"' >>/etc/libvirt/libvirtd.conf
 systemctl restart libvirtd
 """
 RESTORE = """
 chmod g-w /run/init.sock
-cp /root/qemu.conf /root/libvirtd.conf /etc/libvirt
-rm /root/qemu.conf /root/libvirtd.conf
+cp /root/qemu.conf /etc/libvirt
+rm /root/qemu.conf
 systemctl restart libvirtd
 """
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from clusters.domain.items import key_of
+from clusters.domain.items import Disk, key_of
 from clusters.operations import services
 from tests.clusters.pages.details.test_windows_pages import shown
 from tests.support import sample_windows
@@ -64,3 +64,10 @@ def test_a_deletion_says_that_unread_disks_are_deleted_too():
     key = key_of(STATE.find(VirtualMachine, IDS[UNREAD_MACHINE]))
     codes = [effect.code for effect in deletion_effects(STATE, key)]
     assert codes == ["machine-is-deleted", "deletes-unread-disks", "shared-disks-stay"]
+
+
+def test_a_missing_volume_is_named_before_the_form_is_filled_in(alice, cluster):
+    assert "no Cluster Shared Volume" not in shown(alice, "machines/new/")
+    without = STATE.with_changes((key_of(disk), None) for disk in STATE.all(Disk))
+    sample_windows.store(cluster, without, with_incident=False)
+    assert "The cluster has no Cluster Shared Volume that is online." in shown(alice, "machines/new/")

@@ -32,8 +32,9 @@ CAUSES: dict[str, Promise] = {
         "migrate_options=--unsafe for the resource."
     ),
     "cause-storage-not-shared": lazy(
-        "libvirt does not see the disks on storage that the nodes share. Move them to a shared volume. Set "
-        "migrate_options=--unsafe only if all nodes certainly use the same files: otherwise the guest loses its data."
+        "libvirt does not recognize the disks as shared storage. Move them to a shared volume. If all nodes certainly "
+        "use the same files, set the resource's parameter migrate_options to --unsafe with crm_resource. With other "
+        "files, the guest would lose its data."
     ),
     "cause-libvirt": lazy("libvirt does not respond on the node. Start it there."),
     "cause-network": lazy("The other node cannot be reached for the migration. Check its network and firewall."),

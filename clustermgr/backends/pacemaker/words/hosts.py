@@ -18,7 +18,7 @@ STEPS = {
 DISK_CHECKS = {
     "check-no-volumes": lazy("No shared volume is mounted on this node."),
     "check-disks-read-only": lazy(
-        "The account may only read libvirt, so it cannot create virtual machines. Their disks were not tested."
+        "The account may only read libvirt, so the console could not try a disk. Add the account to the group libvirt."
     ),
     "check-disks-work": lazy("New virtual machines can have disks in %(folders)s."),
     "check-volume-not-writable": lazy(

@@ -149,3 +149,10 @@ def test_a_machine_that_was_turned_off_shows_no_use(recorder: SampleReadings, bo
     # Another address: an open page then loads the readings again.
     page = bob.get("/clusters/ams/roles/", {"sel": SQL.id}).content.decode()
     assert f'data-readings="{ADDRESS}?stopped"' in page
+
+
+def test_a_machine_whose_move_is_blocked_still_shows_its_use(recorder):
+    recorder.record_one(NOON)
+    role = state_of(recorder.cluster).find(Role, SQL.id)
+    store(recorder.cluster, instead=(replace(role, state=RoleState.FAILED, status="move-blocked"),))
+    assert recorder.present().curves[0].value.endswith("%")

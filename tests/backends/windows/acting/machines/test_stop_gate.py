@@ -96,6 +96,17 @@ async def test_a_node_without_hyperv_is_empty_only_in_a_cluster_without_machines
 
 
 @pytest.mark.slow
+async def test_a_guest_cluster_without_hyperv_is_read_and_drained(monkeypatch):
+    no_namespace = Error("Invalid namespace", f"HRESULT 0x8004100e,{errors.CIM}CimCmdlets.GetCimClassCommand")
+    monkeypatch.setattr(reads.errors, "wmi_failed", lambda german: no_namespace)
+    lab = Lab.scenario("cluster nodes=2 witness=share\nrole files on=N1\n----\nok")
+    lab.set(failing={"machines", "Get-WsfcMachine"})
+    async with controlled(lab) as console:
+        assert (await console.carry_out(PauseNode(console.id(Node, "N1")))).phase is Phase.SUCCEEDED
+        assert lab.engine.facts.role("files").owner == "N2"
+
+
+@pytest.mark.slow
 async def test_a_dead_node_can_be_evicted():
     async with console_after("fail power N2\nrun 10m") as console:
         assert (await console.carry_out(EvictNode(console.ids["N2"]))).phase is Phase.SUCCEEDED
