@@ -47,10 +47,22 @@ def test_a_new_incident_is_counted_until_it_is_seen(
     expect(page.locator("[data-live-word]")).to_have_text("Live")
     expect(notice).not_to_have_class("new")
     expect(other.locator("[data-bell-count]")).to_be_visible()
+    _follow_links_of_the_problem(page)
     page.locator("[data-bell]").click()
     notice.get_by_role("button").click()
     expect(notice).to_have_count(0)
     expect(other.locator(WITNESS)).to_have_count(0)
+
+
+def _follow_links_of_the_problem(page: Page) -> None:
+    """Follow its link on the start page, and that in the notifications."""
+    page.goto("/")
+    link = page.locator("#main li[data-cause] a").first
+    with page.expect_navigation(url=f"**{link.get_attribute('href')}"):
+        link.click()
+    page.locator("[data-bell]").click()
+    with page.expect_navigation(url="**/incidents/**"):
+        page.locator(WITNESS).get_by_role("link").click()
 
 
 def _read_notifications(page: Page) -> None:

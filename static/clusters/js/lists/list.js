@@ -300,7 +300,7 @@
   document.addEventListener('click', (event) => {
     const tab = event.target.closest('[role="tab"][data-tab]');
     const period = event.target.closest('[data-period]');
-    const cause = event.target.closest('[data-cause]');
+    const cause = event.target.closest('button[data-cause]');
     if (!tab && !period && !cause) return;
     event.preventDefault();
     const changes = tab
