@@ -268,7 +268,7 @@ TARGETS = {
     drain_one_node: 3,
     end_a_drain_that_does_not_finish: 2,
     find_why_a_machine_moved: 2,
-    migrate_one_machine: 3,
+    migrate_one_machine: 4,  # the node is chosen in the dialog, beside the three kinds of move
     move_many_machines: 5,
     see_why_a_migration_waits: 1,
     plan_more_machines: 3,

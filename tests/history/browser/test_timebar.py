@@ -59,7 +59,8 @@ def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_
     assert press(page, "ArrowLeft") < failed
     expect(row).not_to_contain_text("Down")
     own_time = datetime.fromisoformat(shown(page)).astimezone(ZoneInfo(BROWSER_ZONE))
-    expect(page.locator("#browser-time:visible")).to_contain_text(f"{own_time:%H:%M:%S}. This page: Europe/Amsterdam.")
+    expect(page.locator("#past-band b")).to_contain_text(f"{own_time:%H:%M:%S}")
+    expect(page.locator("#browser-time")).to_be_hidden()
     assert press(page, "PageDown") == failed
     expect(slider).to_have_attribute("aria-valuetext", re.compile(f"{NODE} is down"))
     page.keyboard.press("+")

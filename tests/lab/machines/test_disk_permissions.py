@@ -45,16 +45,21 @@ systemctl restart libvirtd
 LIKE_NFS = ("bindfs", "--chown-deny", "-o", "nonempty", f"{FOLDER}/first", f"{FOLDER}/first")
 
 
+def prepare_node(lab, node):
+    """Give QEMU Debian's account, then run the script for a node and the commands that it prints."""
+    lab.run("exec", node, "sh", "-c", PREPARE)
+    printed = lab.run("exec", node, "sh", "-c", node_script(ACCOUNT, ""))
+    for command in re.findall("run once: (.*)", printed):
+        lab.run("exec", node, "sh", "-c", command)
+
+
 @pytest.fixture(params=["owners can change", "owners cannot change"])
 def volume(request: pytest.FixtureRequest, lab: Lab) -> Iterator[str]:
     """A shared volume that belongs to the console's account."""
     lab.run("add-volume", "first")
     is_fixed = request.param == "owners cannot change"
     for node in NODES:
-        lab.run("exec", node, "sh", "-c", PREPARE)
-        printed = lab.run("exec", node, "sh", "-c", node_script(ACCOUNT, ""))
-        for command in re.findall("run once: (.*)", printed):
-            lab.run("exec", node, "sh", "-c", command)
+        prepare_node(lab, node)
         if is_fixed:
             lab.run("exec", node, *LIKE_NFS)
     yield "first"

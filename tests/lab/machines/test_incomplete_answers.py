@@ -11,7 +11,7 @@ from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING
 from clusters.domain.values.unused_files import UNUSED_FILES
 from clusters.presenters.words.sentences import sentence
-from tests.lab.machines.test_disk_permissions import ACCOUNT, PREPARE, RESTORE
+from tests.lab.machines.test_disk_permissions import ACCOUNT, RESTORE, prepare_node
 from tests.lab.machines.test_foreign_machines import do, observed
 from tests.lab.machines.test_life_of_a_machine import FOLDER, NODES, TEMPLATE
 from tests.lab.machines.test_machine_actions import is_clean
@@ -49,8 +49,7 @@ def limited(lab, closing):
     """A backend with an account that is not root, and a volume with the folder that only root may read on ext4."""
     lab.run("add-volume", "first")
     for node in NODES:
-        lab.add_account(node, ACCOUNT, "--gid", "haclient", "--groups", "kvm,libvirt")
-        lab.run("exec", node, "sh", "-c", PREPARE)
+        prepare_node(lab, node)
     lab.run("exec", "node1", "sh", "-ec", LAY_OUT)
     backend = Libvirt(Pacemaker(transports({**lab.options(), "user": ACCOUNT}), "lab"))
     closing(backend)
