@@ -37,7 +37,7 @@ def test_help_fits_on_one_screen(run, console, commands, monkeypatch):
     lines = run("help").out.splitlines()
     assert len(lines) < 24
     assert max(map(len, lines)) < 80
-    named = (*", ".join(TASKS.values()).split(", "), *OTHER_TOPICS, *USUAL_FORMS, *USUAL_FORMS.values())
+    named = (*" ".join(TASKS.values()).split(), *OTHER_TOPICS, *USUAL_FORMS, *USUAL_FORMS.values())
     assert not [name for name in named if tuple(name.split()) not in commands]
 
 

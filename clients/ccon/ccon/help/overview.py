@@ -10,14 +10,14 @@ from ccon.help.forms import usual_form
 
 EVERYTHING = ("all", "list", "show")
 TASKS = {
-    "Begin": "login, clusters, me, completion, logout",
-    "Look": "nodes, machines, roles, disks, networks, search",
-    "Find problems": "incidents, events, check, validations, logs",
-    "Maintain nodes": "pause-drain, restart-node, resume-fail-back, patch",
-    "Start and stop": "start-role, shut-down, save, turn-off, stop-role",
-    "Move": "live-migrate, quick-migrate, move-role, move-storage",
-    "Change machines": "create-machine, machines settings change",
-    "Follow the work": "operations, wait, watch, approvals",
+    "Begin": "login clusters me completion logout",
+    "Look": "nodes machines roles disks networks search",
+    "Find problems": "incidents events check validations logs",
+    "Maintain nodes": "pause-drain restart-node resume-fail-back patch",
+    "Start and stop": "start-role shut-down save turn-off stop-role",
+    "Move": "live-migrate quick-migrate move-role move-storage",
+    "Change machines": "create-machine set-machine",
+    "Follow the work": "operations wait watch approvals",
     "Send any request": "api",
 }
 TOPICS = {
@@ -49,7 +49,7 @@ def overview(commands: Commands) -> Iterator[str]:
     """Yield at most 23 lines of 80 characters."""
     yield from ("Usage: ccon [-c CLUSTER] COMMAND [ARGUMENT...] [OPTION...]", "", "Common commands, by task:")
     for task, names in TASKS.items():
-        if known := [name for name in names.split(", ") if tuple(name.split()) in commands]:
+        if known := [usual_form((name,), commands) or name for name in names.split() if (name,) in commands]:
             yield f"  {task:21} {', '.join(known)}"
     topics = sorted(TOPICS)
     yield from (
