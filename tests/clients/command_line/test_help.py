@@ -49,7 +49,7 @@ def test_all_commands_are_listed_on_request_and_in_a_pipe(run, console, commands
 
 
 def test_of_two_forms_for_one_thing_the_help_leads_to_one(run, console):
-    topics, _heading, other_forms = run("help all").out.partition("Other forms that also work:")
+    topics, _heading, other_forms = run("help all").out.partition("Commands that have a more usual form:")
     assert "\n  alert-silences create " in topics
     assert "\n  silences create " not in topics
     assert "silences create See alert-silences." in " ".join(other_forms.split())

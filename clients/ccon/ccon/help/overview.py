@@ -72,7 +72,9 @@ def all_commands(commands: Commands) -> Iterator[str]:
     usual = {
         " ".join(words): usual_form(words, commands) for words, command in commands.items() if words == command.words
     }
-    yield from section("Other forms that also work", sorted((name, f"See {to}.") for name, to in usual.items() if to))
+    yield from section(
+        "Commands that have a more usual form", sorted((name, f"See {to}.") for name, to in usual.items() if to)
+    )
 
 
 def topic_of(words: Sequence[str], commands: Commands) -> Iterator[str]:

@@ -41,7 +41,7 @@ function Get-CoreGroupRow($Cluster) {
         $own = if ($info.has_quorum) { 'online' } else { 'offline' }
         $witness = Get-Row "$($Cluster.Address())/witnesses" | Where-Object { $_.type -ne 'none' }
         $row = New-CoreGroupRow core (@($own, $witness.state) -ne $null) $info.current_host $info.current_host_name
-        $row + @{ name_state = $own; address = $info.address }
+        $row + @{ name_state = $own }
     }
     $disks = @(Get-AvailableDiskRow $Cluster)
     if ($real.type -notcontains 'available-storage' -and $disks.Count) {
@@ -75,10 +75,6 @@ function Get-AddedResourceRow($Cluster) {
     if ($holders.core.stands_for) {
         $row = @{ id = 'Cluster Name'; name = 'Cluster Name'; state = $holders.core.name_state }
         $known + (New-CoreResourceRow name network-name $row $holders.core)
-        if ($holders.core.address) {
-            $row = @{ id = 'Cluster IP Address'; name = 'Cluster IP Address'; state = $holders.core.name_state }
-            $known + (New-CoreResourceRow address ip-address $row $holders.core) + @{ setting = $holders.core.address }
-        }
     }
     foreach ($row in Get-Row "$($Cluster.Address())/disks") {
         $holder = $DiskHolders[$row.use]
