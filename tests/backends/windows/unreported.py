@@ -132,7 +132,7 @@ UNREPORTED = {
     "virtual-disk.outdated_on": WITHOUT_SOURCE,
     **dict.fromkeys(("host-offer", "node.cpus", "node.hardware", "node.memory_mb"), UNREAD_NODE),
     **dict.fromkeys(("vm.boot_order", "vm.checkpoints.has_memory", "vm.disks.size_mb"), UNREAD_MACHINE),
-    **dict.fromkeys(("vm.disks.used_mb", "vm.dvd", "vm.secure_boot"), UNREAD_MACHINE),
+    **dict.fromkeys(("vm.disks.used_mb", "vm.secure_boot"), UNREAD_MACHINE),
     **dict.fromkeys(("cluster.survives", "cluster.votes_present", "witness.checked_at", "witness.state"), DISK_WITNESS),
     "access.reason": Allowed(
         "Windows gives reasons only for redirected access",
