@@ -17,7 +17,7 @@ def test_the_accessible_description_of_a_dialog_is_its_effect(sign_in: Callable[
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/MON-02")
     choose(page, "save")
-    effects = page.locator("#dialog .effects li")
+    effects = page.locator("#dialog-effects li")  # the forecast has a list too, which arrives later
     effects.first.wait_for()
     expect(page.locator("#dialog")).to_have_accessible_description(" ".join(effects.all_inner_texts()))
 
