@@ -28,7 +28,7 @@ def test_the_example_of_the_manual_creates_shows_and_stops_a_schedule(served, eq
     manual = (ROOT / "docs/programs/powershell.md").read_text(encoding="utf-8")
     example = re.search(r"\$api = [^`]+", manual)[0].replace("/ams/", "/ps-module/")
     (script := tmp_path / "schedule.ps1").write_text(f"$ErrorActionPreference = 'Stop'\n{example}")
-    assert powershell(script, environment(served.url, served.token)).count("saturday") == 2
+    assert powershell(script, environment(served.url, served.token)).count("tuesday") == 2
     with pytest.raises(HTTPError, match="404") as missing:
         call(served, "clusters/ps-module/patching-schedule")
     missing.value.close()

@@ -35,7 +35,9 @@ foreach ($hidden in 'Import-WsfcCode', 'Write-WsfcScreen', 'Write-WsfcReport', "
 # ---- Without an endpoint: the loader, and then each read to its end, with the cluster of ../module -------------------
 
 $modules = $env:PSModulePath
-$env:PSModulePath = ''  # the module uses the functions of ../module/stubs.ps1
+[void][System.IO.Directory]::CreateDirectory("$folder/only-storage/Storage")
+[System.IO.File]::Copy("$folder/Storage/Storage.psm1", "$folder/only-storage/Storage/Storage.psm1")
+$env:PSModulePath = "$folder/only-storage"  # for everything else, the module uses the functions of ../module/stubs.ps1
 $plain = [runspacefactory]::CreateRunspace()
 $plain.Open()
 function Invoke-Script([string]$Text) { (Invoke-Call $plain @{ command = $Text; parameters = @{} } -Script).Errors }
