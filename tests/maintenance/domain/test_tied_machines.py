@@ -120,6 +120,18 @@ def test_a_machine_that_is_missing_from_one_observation_is_still_started(patched
     assert (patching.finish(), places(patching)) == (["N1"], AS_BEFORE)
 
 
+def test_a_slow_guest_is_still_watched_after_it_was_missing_from_one_observation(patched):
+    patching = patched("fail guest-deaf gpu", nodes=["N1"])
+    patching.until(lambda: patching.first.stage is PatchingStage.SKIPPED)
+    seen = patching.seen
+    patching.seen = lambda: seen().with_changes([(Key(Role.kind, "gpu"), None)])
+    patching.step()
+    patching.seen = seen
+    patching.step()
+    patching.do("turn-off gpu")
+    assert (patching.finish(), places(patching)) == ([], AS_BEFORE)
+
+
 def test_a_machine_that_the_run_could_not_ask_stays_off_if_a_person_shuts_it_down(patched):
     patching = patched(nodes=["N1"])
     engine = patching.engine

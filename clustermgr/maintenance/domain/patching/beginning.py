@@ -67,7 +67,7 @@ def begin_next(run: Run, state: State, now: datetime) -> Run:
 
 
 def _other_stopped_machines(run: Run, work: NodeWork) -> Message:
-    """Return why no machine may be shut down now. It could be the twin of one that is still off."""
+    """Return why no machine may be shut down now. It may provide the same service as one that is still off."""
     others = (one for other in run.nodes if other.node != work.node for one in other.shutdowns)
     names = [one.machine.name for one in others if one.is_stopped]
     return say("patching-machine-still-off", machines=", ".join(names)) if names else NOTHING

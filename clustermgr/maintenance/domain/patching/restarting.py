@@ -90,6 +90,10 @@ def _missing(shutdown: Shutdown, result: RequestResult | None, now: datetime) ->
     """A role can be missing from one observation. If it returns, the run still starts it."""
     if shutdown.phase is ShutdownPhase.STOPPING and result is None:
         return shutdown.at(ShutdownPhase.DROPPED, now)
+    if shutdown.phase is ShutdownPhase.STOPPING and result and not result.succeeded:
+        return shutdown.at(ShutdownPhase.NOT_STOPPED, now, result.message)
+    if shutdown.phase is ShutdownPhase.NOT_STOPPED and now - shutdown.since < SLOW_GUEST:
+        return shutdown
     if shutdown.phase is ShutdownPhase.OFF:
         return replace(shutdown, problem=UNSEEN)
     return shutdown.at(ShutdownPhase.OFF, now, UNSEEN)
