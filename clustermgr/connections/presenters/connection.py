@@ -60,9 +60,6 @@ class Machine:
     """A host with the results of its tests."""
 
     name: str
-    verdict: str
-    shape: str
-    tone: str
     rows: tuple[HostRow, ...]
 
 
@@ -86,7 +83,7 @@ class Host:
 
 def checked_machines(findings_by_name: Mapping[str, tuple[AccessFinding, ...]]) -> tuple[Machine, ...]:
     """Return the results of the tests by host, as `manage.py addcluster` prints them."""
-    return tuple(_machine(name, findings) for name, findings in findings_by_name.items())
+    return tuple(Machine(host_name(name), tuple(map(_row, findings))) for name, findings in findings_by_name.items())
 
 
 def hosts(
@@ -182,15 +179,6 @@ def removal_refusal(count: int, enabled: bool) -> str:
         count,
     )
     return (enabled_text if enabled else disabled_text) % {"count": count} if count else ""
-
-
-def _machine(name: str, findings: tuple[AccessFinding, ...]) -> Machine:
-    worst = max((finding.verdict for finding in findings), key=_SEVERITY.index)
-    shape, tone, word = MARKS[worst]
-    return Machine(host_name(name), str(word), shape, tone, tuple(_row(finding) for finding in findings))
-
-
-_SEVERITY = (AccessVerdict.SKIPPED, AccessVerdict.WELL, AccessVerdict.WARNING, AccessVerdict.FAILED)
 
 
 def _row(finding: AccessFinding) -> HostRow:

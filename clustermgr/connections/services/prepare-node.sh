@@ -60,9 +60,12 @@ done
 [ -z "$qemu" ] || as_account virsh --connect qemu:///system uri >/dev/null 2>&1 ||
     echo "libvirt lets $account only read. To manage machines, give the group libvirt access in libvirtd.conf."
 # Only root can test this, because Pacemaker's agent connects as root.
-other=$(crm_node --list </dev/null 2>/dev/null | cut -d ' ' -f 2 | grep -vxF "$(crm_node --name </dev/null 2>/dev/null)" |
-    head -n 1)
-[ -z "$qemu" ] || [ -z "$other" ] ||
+own=$(crm_node --name </dev/null 2>/dev/null) || own=
+others=$(crm_node --list </dev/null 2>/dev/null | cut -d ' ' -f 2 | grep -vxF "$own" | head -n 4)
+[ -n "$qemu" ] || others=
+[ -n "$others" ] || echo "Live migrations were not tested. Run this script again when the node is in its cluster."
+for other in $others; do
     timeout 15 virsh --readonly --connect "qemu+ssh://$other/system?no_tty=1" uri </dev/null >/dev/null 2>&1 ||
-    echo "root cannot reach libvirt on $other over SSH. Live migrations need that, or TLS: see the console's manual."
+        echo "root cannot reach libvirt on $other over SSH. Live migrations need that, or TLS: see the console's manual."
+done
 echo "$(uname -n) is ready for the console."

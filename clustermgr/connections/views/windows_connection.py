@@ -48,7 +48,7 @@ def tests_step(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
 
 
 def test_results(cluster: Cluster) -> dict[str, object]:
-    """Test the stored connection, and return what the results show."""
+    """Test the stored connection, and return the context of the list of results."""
     return _results(*_tested(drafts.of_cluster(cluster)))
 
 

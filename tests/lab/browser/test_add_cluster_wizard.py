@@ -41,7 +41,8 @@ def test_a_real_cluster_is_added_with_read_only_access_and_removed(
     for node in [*options["nodes"], "node1"]:
         printed = lab.run("exec", node, "sh", "-c", script)
         assert f"{node} is ready" in printed
-        assert "libvirt" not in printed  # the account may use it, and root reaches it on the next node
+        assert "libvirt" not in printed  # the account may use it, and root reaches it on the other nodes
+        assert "not tested" not in printed
     keys = lab.run("exec", "node1", "cat", "/var/lib/wizard/.ssh/authorized_keys")
     assert keys.strip() == page.locator("#public-key").text_content()
     page.click("button.primary")
