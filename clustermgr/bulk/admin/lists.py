@@ -13,7 +13,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.bulk.admin import filters, pages, selecting, sheets
+from clustermgr.bulk.admin import filters, selecting, sheets
 from clustermgr.bulk.admin.cards import BulkList
 from clustermgr.bulk.presenters import texts
 from clusters.admin.observed import ObservedAdmin
@@ -78,7 +78,7 @@ class EditedList(BulkList, ObservedAdmin):
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         if request.method == "POST" and "edit" in request.POST:
-            return pages.confirm(request, request.POST["edit"])
+            return sheets.upload(self.kind, request)
         links = {name: reverse(f"admin:{self.sheet_names}_{name}") for name in ("export", "import")}
         return super().changelist_view(request, {"links": links, "is_nav_sidebar_enabled": False})
 

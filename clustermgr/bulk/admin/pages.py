@@ -1,6 +1,6 @@
 """The lasting address of a bulk edit: its preview, and after the confirmation its result."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -20,6 +20,7 @@ from clustermgr.bulk.presenters.consequences import Consequences
 from clustermgr.bulk.presenters.parts import Part, address, summary
 from clustermgr.bulk.presenters.preview import Preview
 from clustermgr.bulk.presenters.result import Result, recent_edits
+from clustermgr.bulk.presenters.settings_sheet import RELEASED
 from clustermgr.bulk.services import edits
 from clustermgr.bulk.services.edits import Plan
 from clustermgr.bulk.services.sending import Sender
@@ -41,10 +42,16 @@ def parts_or_404(request: HttpRequest, key: str) -> list[Part]:
     return list(map(Part, rows))
 
 
-def page(request: HttpRequest, key: str) -> HttpResponse:
+def is_released_import(kind: str, request: HttpRequest) -> bool:
+    """Return whether the confirmation of a file has the meaning of 1.3.0, which had no import of roles."""
+    return kind == "vm" and BUTTON not in request.POST
+
+
+def page(request: HttpRequest, key: str, hidden: Mapping[str, str] | None = None) -> HttpResponse:
+    """Show the preview or the result. `hidden` are further fields of the confirmation."""
     parts = parts_or_404(request, key)
     if parts[0].row.confirmed_at is None:
-        return _preview(request, parts, _consequences(request, parts))
+        return _preview(request, parts, _consequences(request, parts), hidden=hidden)
     result = Result(parts, request.user)
     content = {"result": result, "key": key, "recent": recent_edits(request.user, RECENT)}
     return frame.render(request, result.row.kind, "result", result.title, content)
@@ -64,12 +71,17 @@ def _consequences(request: HttpRequest, parts: Sequence[Part]) -> list[Consequen
 
 
 def _preview(
-    request: HttpRequest, parts: Sequence[Part], consequences: Sequence[Consequences], error: str = ""
+    request: HttpRequest,
+    parts: Sequence[Part],
+    consequences: Sequence[Consequences],
+    error: str = "",
+    hidden: Mapping[str, str] | None = None,
 ) -> HttpResponse:
     preview, row = Preview(parts, consequences), parts[0].row
     content = {
         "preview": preview,
         "key": row.key,
+        "hidden": hidden or {},
         "has_form": bool(row.wishes) and row.origin in (Origin.FORM, Origin.RELEASED_FORM),
         "error": error,
         "errors": bool(error),
@@ -88,13 +100,21 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
     consequences = _consequences(request, parts)
     is_released = BUTTON not in request.POST and row.origin in (Origin.RELEASED_FORM, Origin.FILE)
     _note_refusals(request, parts)
+    if row.origin == Origin.FILE and is_released_import(row.kind, request) and _changes_newer_settings(parts):
+        return _preview(request, parts, consequences, _("Check the preview, and confirm it again."))
     if error := _missing(request, Preview(parts, consequences), row, is_released):
         return _preview(request, parts, consequences, error)
     reason = request.POST.get(REASON, "").strip() or (_("CSV file") if row.origin == Origin.FILE else "")
     edits.confirm([part.row for part in parts], reason, {one.part.row.pk: one.accepted for one in consequences})
     for sent in edits.parts_of(request.user, key) if is_released else ():  # programs expect the operations to exist
-        Sender(sent).send_all()
+        if sent.confirmed_at:  # a simultaneous request can have replaced the preview
+            Sender(sent).send_all()
     return redirect(address(key))
+
+
+def _changes_newer_settings(parts: Sequence[Part]) -> bool:
+    lines = [line for part in parts for line in part.lines]
+    return any(change.setting not in RELEASED for line in lines for change in line.changes)
 
 
 def _missing(request: HttpRequest, preview: Preview, row: BulkEdit, is_released: bool) -> str:

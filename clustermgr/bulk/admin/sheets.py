@@ -2,6 +2,8 @@
 
 from copy import copy
 from typing import Any, cast
+from urllib.parse import quote_plus
+from uuid import uuid4
 
 from django import forms
 from django.contrib.admin import ModelAdmin
@@ -17,6 +19,7 @@ from clustermgr.bulk.admin import frame, pages
 from clustermgr.bulk.admin.selecting import released_keys
 from clustermgr.bulk.domain.lines import Origin
 from clustermgr.bulk.domain.planning import Selected
+from clustermgr.bulk.forms.released_sheet import ReleasedSheet
 from clustermgr.bulk.forms.settings_sheet import SettingsSheet
 from clustermgr.bulk.forms.table import decoded
 from clustermgr.bulk.presenters.parts import LISTS
@@ -29,6 +32,8 @@ from clusters.presenters.words.copies import marked_name
 
 FILTERS = frozenset({"q", "tag", "node", "priority", "volume", "edit"})
 """Besides those with the name of a field."""
+MAX_HIDDEN_BYTES = 2 * 1024**2
+"""With a longer text, the confirmation would exceed the size limit of a request."""
 
 
 class FileForm(forms.Form):
@@ -59,8 +64,8 @@ def export(page: "ModelAdmin[Any]", kind: str, request: HttpRequest) -> HttpResp
 
 
 def upload(kind: str, request: HttpRequest) -> HttpResponse:
-    """Ask for the file, and show its preview."""
-    if "edit" in request.POST:
+    """Ask for the file, show its preview, or confirm an edit."""
+    if "edit" in request.POST and not _reads_file_again(kind, request):
         return pages.confirm(request, request.POST["edit"])
     clusters = {str(cluster.pk): cluster for cluster in _clusters(request)}
     form = FileForm(request.POST or None, request.FILES or None, label_suffix="")
@@ -69,25 +74,55 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
         *((number, marked_name(cluster)) for number, cluster in clusters.items()),
     ]
     remarks: list[str] = []
+    hidden: dict[str, str] = {}
     if form.is_valid():
         file = form.cleaned_data["file"]
         only = set(filter(None, request.POST.get("lines", "").split(",")))
+        reader = ReleasedSheet if _is_agreed(request) and pages.is_released_import(kind, request) else SettingsSheet
         try:
             text = decoded(file.read()) if file else form.cleaned_data["text"]
-            read = SettingsSheet(text, list(clusters.values()), clusters.get(form.cleaned_data["cluster"]), only)
+            hidden = _released_fields(kind, request, text)
+            read = reader(text, list(clusters.values()), clusters.get(form.cleaned_data["cluster"]), only)
         except ValidationError as error:
             form.add_error("file", error)
         else:
             if read.selection:
                 key, batch = released_keys(request, text, sorted(only))
+                key = request.POST.get("edit", key)
                 source = file.name if file else ""
                 plan = edits.Plan(
                     kind=kind, origin=Origin.FILE, source=source, remarks=read.remarks, key=key, batch=batch
                 )
-                edits.preview(request.user, plan, read.selection)
-                return pages.confirm(request, key) if "agreed" in request.POST else pages.page(request, key)
+                edits.replace_preview(request.user, plan, read.selection)
+                return pages.confirm(request, key) if _is_agreed(request) else pages.page(request, key, hidden)
             remarks = read.remarks
-    return frame.render(request, kind, "import", _("Import settings"), {"form": form, "remarks": remarks})
+    content = {"form": form, "remarks": remarks, "hidden": hidden}
+    return frame.render(request, kind, "import", _("Import settings"), content)
+
+
+def _reads_file_again(kind: str, request: HttpRequest) -> bool:
+    """Return whether a program for 1.3.0 confirms a preview, for which all columns were read."""
+    if "text" not in request.POST or not pages.is_released_import(kind, request):
+        return False
+    row = pages.parts_or_404(request, request.POST["edit"])[0].row
+    return row.origin == Origin.FILE and row.confirmed_at is None
+
+
+def _is_agreed(request: HttpRequest) -> bool:
+    if "file" in request.FILES and request.POST.get("text"):
+        return False  # the hidden fields belong to an earlier file
+    return "agreed" in request.POST
+
+
+def _released_fields(kind: str, request: HttpRequest, text: str) -> dict[str, str]:
+    """Return the hidden fields with which a program for 1.3.0 confirms its upload."""
+    if kind != "vm" or len(quote_plus(text)) > MAX_HIDDEN_BYTES:
+        return {}
+    fields = {"token": request.POST.get("token") or uuid4().hex, "agreed": "1", "text": text}
+    for name in ("cluster", "lines"):
+        if value := request.POST.get(name):
+            fields[name] = value
+    return fields
 
 
 def _clusters(request: HttpRequest) -> list[Cluster]:

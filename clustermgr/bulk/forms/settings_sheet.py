@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
@@ -11,7 +11,7 @@ from clustermgr.bulk.domain.planning import Selected
 from clustermgr.bulk.domain.shared_settings import SHARED, PresentValues
 from clustermgr.bulk.domain.wishes import How, Wish
 from clustermgr.bulk.forms.changes import objects_of
-from clustermgr.bulk.forms.table import Table, read_table
+from clustermgr.bulk.forms.table import Table, read_table, unmarked
 from clustermgr.bulk.forms.typed_values import compared, in_all_languages, typed_value
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import short
@@ -30,6 +30,9 @@ from vms.domain.items import VirtualMachine
 NAME = "name"
 CLUSTER = "cluster"
 
+RolesByName = dict[str, list[tuple[str, str]]]
+"""By compared name: the id and the name of each role."""
+
 
 class WrongLine(ValueError):
     """Its text says why the line is refused."""
@@ -44,10 +47,12 @@ class SettingsSheet:
     def __init__(
         self, text: str, clusters: Sequence[Cluster], default: Cluster | None = None, only: Collection[str] = ()
     ) -> None:
-        table = read_table(text, _count_headings)
+        known = self._known_headings()
+        table = read_table(text, partial(_count_headings, known))
+        self._table = table
         self._clusters = clusters
         self._default = default
-        self._columns = _columns(table)
+        self._columns = _columns(known, table)
         self._is_list_of_roles = not _list_headings().keys().isdisjoint(map(compared, table.headings))
         self._cells = cache(lambda cluster: Cells(PresentValues(snapshots.current(cluster.pk).state)))
         self._roles = cache(self._roles_by_name)
@@ -62,11 +67,14 @@ class SettingsSheet:
                 remark = _("Line %(number)s (%(name)s) is refused. %(why)s")
                 self.remarks.append(remark % {"number": number, "name": name or texts.NONE, "why": wrong})
 
+    def _known_headings(self) -> Mapping[str, str]:
+        return _headings()
+
     def _read(self, number: int, row: Sequence[str]) -> None:
         if any(row[len(self._columns) :]):
             raise WrongLine(_("It has more cells than headings. Put quotation marks around a text with a separator."))
         cells = {column: cell for column, cell in zip(self._columns, row, strict=False) if column}
-        cluster, role, name = self._find(cells.pop(NAME, ""), cells.pop(CLUSTER, ""))
+        cluster, role, name = self._find(unmarked(cells.pop(NAME, "")), unmarked(cells.pop(CLUSTER, "")))
         if (first := self._first_lines.setdefault((cluster.pk, role), number)) != number:
             error = _("This virtual machine is already in line %(number)s. Keep one line for each virtual machine.")
             raise WrongLine(error % {"number": first})
@@ -81,12 +89,10 @@ class SettingsSheet:
 
     def _wish(self, cells: Cells, role: str, setting: str, cell: str) -> Wish | None:
         """Return None for a cell that the console has written like this. Raises WrongValue."""
-        if cell == cells.text(setting, role) or compared(cell) in _placeholders():
+        cell = unmarked(cell)
+        if self._is_as_exported(cells, role, setting, cell) or compared(cell) in _placeholders():
             return None
         present = cells.values.of(setting, role)
-        found = cells.values.role(role)
-        if setting == "memory_mb" and self._is_list_of_roles and found and cell == values.memory(found.memory_mb):
-            return None  # that list has rounded figures
         kind = SHARED[setting].kind
         if not cell or (cell in (texts.NONE, "-") and setting != "notes"):
             is_number_needed = isinstance(kind, Number) and not kind.may_be_empty and setting in RELEASED
@@ -94,9 +100,13 @@ class SettingsSheet:
             return Wish(setting, How.CLEAR) if removes and isinstance(present, str) else None
         if objects := objects_of(setting, cells.values.state):
             return Wish(setting, How.SET, _one_of(objects, cell))
-        if setting == "tags":  # in this file, a semicolon separates them too
-            cell = cell.replace(";", ",")
-        return Wish(setting, How.SET, typed_value(setting, cell, cells.nodes))
+        return Wish(setting, How.SET, cell_value(setting, cell, cells.nodes))
+
+    def _is_as_exported(self, cells: Cells, role: str, setting: str, cell: str) -> bool:
+        found = cells.values.role(role)
+        if setting == "memory_mb" and self._is_list_of_roles and found and cell == values.memory(found.memory_mb):
+            return True  # that list has rounded figures
+        return cell == cells.text(setting, role)
 
     def _find(self, name: str, cluster_name: str) -> tuple[Cluster, str, str]:
         """Return the cluster of the role, its id and its name. Raises WrongLine."""
@@ -116,15 +126,26 @@ class SettingsSheet:
             raise WrongLine(_("The cluster has several virtual machines with this name. Select them in the list."))
         return found[0]
 
-    def _roles_by_name(self, cluster: Cluster) -> Mapping[str, Sequence[tuple[str, str]]]:
+    def _roles_by_name(self, cluster: Cluster) -> RolesByName:
         """On Windows, a machine and its role can have different names. Each file has the one or the other."""
-        state = self._cells(cluster).values.state
-        machines, roles = defaultdict(list), defaultdict(list)
-        for machine in state.all(VirtualMachine):
-            machines[compared(machine.name)].append((machine.role, machine.name))
-        for role in state.all(Role):
+        machines = self._machines_by_name(cluster)
+        roles: RolesByName = defaultdict(list)
+        for role in self._cells(cluster).values.state.all(Role):
             roles[compared(role.name)].append((role.id, role.name))
         return machines | roles if self._is_list_of_roles else roles | machines
+
+    def _machines_by_name(self, cluster: Cluster) -> RolesByName:
+        machines: RolesByName = defaultdict(list)
+        for machine in self._cells(cluster).values.state.all(VirtualMachine):
+            machines[compared(machine.name)].append((machine.role, machine.name))
+        return machines
+
+
+def cell_value(setting: str, cell: str, nodes: Mapping[str, str]) -> str:
+    """Return the value as commands contain it. Raises WrongValue."""
+    if setting == "tags":  # in a file, a semicolon separates them too
+        cell = cell.replace(";", ",")
+    return typed_value(setting, cell, nodes)
 
 
 def _one_of(objects: Mapping[str, str], cell: str) -> str:
@@ -158,14 +179,14 @@ def _placeholders() -> Collection[str]:
     return in_all_languages(lambda: [("", _("unknown")), ("", _("unchanged"))])
 
 
-def _count_headings(cells: list[str]) -> int:
-    known = [_headings()[text] for text in map(compared, cells) if text in _headings()]
-    return len(known) if NAME in known else 0
+def _count_headings(known: Mapping[str, str], cells: list[str]) -> int:
+    found = [known[text] for text in map(compared, cells) if text in known]
+    return len(found) if NAME in found else 0
 
 
-def _columns(table: Table) -> list[str]:
+def _columns(known: Mapping[str, str], table: Table) -> list[str]:
     """Return what each column contains: the name, the cluster, a setting, or "". Raises ValidationError."""
-    columns = [_headings().get(compared(cell), "") for cell in table.headings]
+    columns = [known.get(compared(cell), "") for cell in table.headings]
     if SHARED.keys().isdisjoint(columns):
         names = ", ".join(map(texts.label, RELEASED))
         raise ValidationError(_("No column has settings. Use these headings: %(names)s.") % {"names": names})

@@ -78,6 +78,11 @@ def read_table(text: str, count_headings: Callable[[list[str]], int]) -> Table:
     return Table([row for row in rows if row[0] < -place], dict(rows)[-place], body)
 
 
+def unmarked(cell: str) -> str:
+    """Return the cell without the apostrophes that mark formulas as text."""
+    return MARKED_FORMULA.sub(r"\1", cell) if "'" in cell else cell
+
+
 def _rows(lines: list[str], separator: str, *, is_checked: bool) -> Iterator[Row]:
     reader = csv.reader(lines, delimiter=separator)
     first = 0
@@ -86,7 +91,7 @@ def _rows(lines: list[str], separator: str, *, is_checked: bool) -> Iterator[Row
         if is_checked and (len(own) > 1 or first == len(lines)):
             _require_closed_quotes(own, separator, number)
         if any(cell.strip() for cell in cells):
-            yield number, [MARKED_FORMULA.sub(r"\1", cell.strip()) if "'" in cell else cell.strip() for cell in cells]
+            yield number, [cell.strip() for cell in cells]
 
 
 def _require_closed_quotes(lines: list[str], separator: str, number: int) -> None:

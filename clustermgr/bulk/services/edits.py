@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import uuid4
@@ -57,6 +57,23 @@ class Plan:
 
 def preview(user: User, plan: Plan, selection: Selection) -> list[BulkEdit]:
     """Store what each role would get. Nothing is sent to a cluster. If the edit exists, it stays as it is."""
+    parts = _planned_parts(user, plan, selection)
+    _store(parts)
+    return parts
+
+
+def replace_preview(user: User, plan: Plan, selection: Selection) -> None:
+    """Store the preview instead of an earlier one with its key, whose source it keeps. A confirmed edit stays."""
+    earlier = BulkEdit.objects.filter(key=plan.key)
+    source = plan.source or earlier.values_list("source", flat=True).first() or ""
+    parts = _planned_parts(user, replace(plan, source=source), selection)
+    with transaction.atomic():
+        earlier.filter(confirmed_at=None, requested_by=user.pk).delete()
+        if not earlier.exists():
+            _store(parts)
+
+
+def _planned_parts(user: User, plan: Plan, selection: Selection) -> list[BulkEdit]:
     now, audience = timezone.now(), permissions.audience(user)
     parts = []
     for cluster, selected in selection.items():
@@ -70,10 +87,13 @@ def preview(user: User, plan: Plan, selection: Selection) -> list[BulkEdit]:
             created_at=now, idle_since=now, **outcome_fields([first_outcome(line) for line in lines]),
         )  # fmt: skip
         parts.append(part)
-    with transaction.atomic():
-        BulkEdit.objects.filter(confirmed_at=None, created_at__lt=now - PREVIEWS_KEPT).delete()
-        BulkEdit.objects.bulk_create(parts, ignore_conflicts=True)
     return parts
+
+
+@transaction.atomic
+def _store(parts: Sequence[BulkEdit]) -> None:
+    BulkEdit.objects.filter(confirmed_at=None, created_at__lt=timezone.now() - PREVIEWS_KEPT).delete()
+    BulkEdit.objects.bulk_create(parts, ignore_conflicts=True)
 
 
 def visible(user: User) -> QuerySet[BulkEdit]:
