@@ -10,7 +10,7 @@ from clusters.admin.readonly import ReadOnly
 class ObservedAdmin(ReadOnly):
     """The base of all pages for observed objects. `seq` is the number of the last change."""
 
-    search_fields: ClassVar[tuple[str, ...]] = ("name", "key")
+    search_fields: ClassVar[tuple[str, ...]] = ("name", "=key")
     ordering = ("cluster", "name")
 
 

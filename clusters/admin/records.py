@@ -25,7 +25,7 @@ class OperationAdmin(ReadOnly):
         *"requested_by_name token_name requested_at ended_at reason".split(),
     )
     list_filter = ("status", "action", "cluster", "requested_at")
-    search_fields = ("subject_name", "subject", "requested_by_name", "token_name", "reason", "batch", "key")
+    search_fields = ("subject_name", "=subject", "requested_by_name", "token_name", "reason", "=batch", "=key")
     date_hierarchy = "requested_at"
     actions = ("cancel",)  # requests a cancellation like the console's pages do
 
@@ -48,7 +48,7 @@ class IncidentAdmin(ReadOnly):
 
     list_display = tuple("id cluster summary name level began_at ended_at acknowledged_by_name note".split())
     list_filter = ("level", "cluster", "began_at")
-    search_fields = ("name", "key", "acknowledged_by_name", "note")
+    search_fields = ("name", "=key", "acknowledged_by_name", "note")
     exclude = ("roles",)
 
 

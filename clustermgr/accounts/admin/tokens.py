@@ -40,7 +40,7 @@ class ApiTokenAdmin(KeptRecords):
     list_display = ("name", "owner", "scope", "last_used_at", "last_address", "expires_at", "ended_at")
     fields = ("key", *list_display)
     list_filter = ("expires_at", "last_used_at")
-    search_fields = ("name", "key", "owner__username", "last_address")
+    search_fields = ("name", "=key", "owner__username", "last_address")
     list_select_related = ("owner",)
     actions = ("end",)
 

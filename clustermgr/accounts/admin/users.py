@@ -153,7 +153,7 @@ class WrongTriesAdmin(ConsoleRecords):
 
     list_display = ("kind", "tries", "last_at")
     list_filter = ("kind",)
-    search_fields = ("digest",)
+    search_fields = ("=digest",)
     ordering = ("-last_at",)
 
 

@@ -117,7 +117,7 @@ class VirtualMachineAdmin(EditedList):
         ("power", filters.Folded), filters.ByVolume,
     )  # fmt: skip
     # Not by disk: an action for all results would include machines with another name.
-    search_fields = ("name", "key", "uuid")
+    search_fields = ("name", "=key", "=uuid")
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
         roles = Role.objects.filter(cluster=OuterRef("cluster"), key=OuterRef("key"))

@@ -15,6 +15,14 @@ def test_a_pasted_list_of_names_is_found(office, text):
     assert listed(office, q=text) == ["1", "3"]
 
 
+@pytest.mark.parametrize("field", ["uuid", "key"])
+def test_a_hidden_identifier_is_found_only_as_a_whole(office, field):
+    identifier = "5f1adc07-0000-4000-8000-0000000000db"
+    VirtualMachine.objects.filter(name="VM-0002").update(**{field: identifier})
+    assert listed(office, q="DC") == []
+    assert listed(office, q=identifier.upper()) == ["2"]
+
+
 def test_names_of_a_list_that_no_machine_has_are_named(office):
     assert "Not found: VM-0009" in office.client.get(MACHINES, {"q": "VM-0001,VM-0009"}).text
 

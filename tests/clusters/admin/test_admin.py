@@ -109,6 +109,19 @@ def test_every_observed_table_can_be_searched_and_filtered() -> None:
     ]
 
 
+def test_a_search_matches_hidden_identifiers_only_as_a_whole() -> None:
+    """Otherwise an action for all results includes rows that do not show the search text."""
+    hidden = {
+        f"{model.__name__}.{field}"
+        for model, page in admin.site._registry.items()
+        for field in page.search_fields
+        if not field.startswith("=") and field.partition("__")[0] not in page.list_display
+    }
+    prose = {"Cluster.description", "AlertMessage.text"}
+    in_first_column = {"Group.name", "Silence.node"}
+    assert hidden == prose | in_first_column
+
+
 def test_the_start_page_begins_with_bulk_edits_and_folds_other_tables_away(root: Client) -> None:
     used, _, other = root.get("/admin/").content.decode().partition('<details id="internals">')
     assert re.findall(r'<form action="(/admin/\w+/\w+/)"', used) == [
