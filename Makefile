@@ -5,6 +5,7 @@ HOST ?= 127.0.0.1
 PORT ?= 8000
 VERB ?= up
 PART :=
+STEP :=
 OPTIONS :=
 PARTS = $(sort $(shell find tests -name 'test_*.py' | cut -d / -f 2) $(patsubst tests/%/__init__.py,%,$(wildcard tests/backends/*/__init__.py)))
 BIN := .venv/bin
@@ -32,6 +33,7 @@ lint: .venv/.development ## lint, format, types, migrations
 	$(BIN)/ruff format --check .
 	$(BIN)/python .ci/templates --check
 	$(BIN)/oxfmt --check static
+	$(BIN)/oxlint --deny-warnings --no-error-on-unmatched-pattern
 	$(BIN)/mypy
 	$(BIN)/python manage.py makemigrations --check --dry-run
 
@@ -41,8 +43,8 @@ check: lint ## the same, and the tests of layers, style, documents and PowerShel
 bench: .venv/.development ## measure: every benchmark prints its figures as JSON
 	@for bench in benchmarks/bench_*.py; do $(BIN)/python $$bench --json || exit 1; done
 
-full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root)
-	@.ci/full
+full: .venv/.sign-in ## everything that takes long: storms, kills, browsers, real servers, PowerShell, the lab (root); STEP=kill runs one step
+	@.ci/full $(STEP)
 
 libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne and Twisted, the releases before, and on the plain way
 	$(BIN)/python .ci/libraries

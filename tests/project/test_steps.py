@@ -3,26 +3,32 @@
 import re
 import subprocess
 import sys
-from itertools import product
 
 import pytest
 
+from steps.step import Selection
+from steps.table import RELEASES_WITH_CLIENTS, SUITES
+from tests.released.clients.checkouts import COMMITS
 from tests.support.levels import CI, COLLECTED, FULL, QUICK, level_of
 from tests.support.source_code import ROOT
 
-STEPS_OF = {QUICK: "Makefile", CI: ".ci/run", FULL: ".ci/full"}
-
-
-def chosen_by(file):
-    steps = re.findall(r"--level=([a-z,]+) --needs=([a-z,]+)\)?$", (ROOT / file).read_text("utf-8"), re.MULTILINE)
-    return {pair for levels, needs in steps for pair in product(levels.split(","), needs.split(","))}
-
 
 def test_each_collected_test_belongs_to_a_step(pytestconfig):
-    """`make test` collects all tests. A step counts only if no path follows its choice."""
+    """`make test` collects all tests."""
+    quick = re.search(r"--level=(\w+) --needs=(\w+)\)$", (ROOT / "Makefile").read_text("utf-8"), re.MULTILINE)
+    selections = {level: [step.tests for step in steps if step.tests] for level, steps in SUITES.items()}
+    selections[QUICK] = [Selection(*quick.groups())]
     collected = pytestconfig.stash[COLLECTED]
     assert collected
-    assert not {test: step for step, test in collected.items() if step not in chosen_by(STEPS_OF[step[0]])}
+    assert not [
+        test
+        for test, (level, need) in collected.items()
+        if not any(selection.contains(test, level, need) for selection in selections[level])
+    ]
+
+
+def test_the_clients_of_each_release_have_a_step():
+    assert RELEASES_WITH_CLIENTS == COMMITS
 
 
 @pytest.mark.parametrize(

@@ -2,19 +2,23 @@
 
 import pytest
 
+from steps.step import Selection
+
 QUICK, CI, FULL = LEVELS = ("quick", "ci", "full")
 NOTHING = "nothing"
 NEEDS = ("container", "processes", "soak", "lab", "servers", "browser", "powershell", "clients", "kill")
 """Markers. If a test has several, the first one counts."""
 ONLY_IN_FULL = ("thorough", "container", "processes", "soak", "lab")
-COLLECTED = pytest.StashKey[dict[tuple[str, str], str]]()
-"""One test for each pair of level and need that was collected."""
+COLLECTED = pytest.StashKey[dict[str, tuple[str, str]]]()
+"""The level and need of each collected test."""
 
 
 def pytest_addoption(parser):
     parser.addoption("--level", type=_among(LEVELS), help=f"run the tests of these levels: {','.join(LEVELS)}")
     needs = (NOTHING, *NEEDS)
     parser.addoption("--needs", type=_among(needs), help=f"run the tests that need one of these: {','.join(needs)}")
+    parser.addoption("--matching", default="", help="run the tests whose id matches this regular expression")
+    parser.addoption("--excluding", default="", help="leave out the tests whose id matches this regular expression")
 
 
 def level_of(markers, is_first_case):
@@ -35,10 +39,10 @@ def need_of(markers):
 def pytest_collection_modifyitems(config, items):
     """Decide before `-k` and `-m` do, so that the first case of a test is always the same one."""
     steps = dict(_with_steps(items))
-    config.stash[COLLECTED] = {step: item.nodeid for item, step in steps.items()}
+    config.stash[COLLECTED] = {item.nodeid: step for item, step in steps.items()}
     yield
-    levels, needs = _chosen(config)
-    wanted = {item for item in items if steps[item][0] in levels and steps[item][1] in needs}
+    selection = _chosen(config)
+    wanted = {item for item in items if selection.contains(item.nodeid, *steps[item])}
     config.hook.pytest_deselected(items=[item for item in items if item not in wanted])
     items[:] = [item for item in items if item in wanted]
 
@@ -54,7 +58,12 @@ def _with_steps(items):
 def _chosen(config):
     """Without options, these are the tests that need nothing and do not take long. `-m` chooses among all tests."""
     levels, needs = (LEVELS, (NOTHING, *NEEDS)) if config.getoption("markexpr") else ((QUICK, CI), (NOTHING,))
-    return config.getoption("level") or levels, config.getoption("needs") or needs
+    return Selection(
+        level=",".join(config.getoption("level") or levels),
+        needs=",".join(config.getoption("needs") or needs),
+        matching=config.getoption("matching"),
+        excluding=config.getoption("excluding"),
+    )
 
 
 def _among(words):

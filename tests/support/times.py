@@ -1,6 +1,6 @@
 """With --times FILE, a run appends a line for each test: seconds, seconds of the processor, and the test.
 
-`python -m tests.support.times FILE` lists the slowest test files. A file that takes much longer than its processor time
+`python -m tests.support.times FILE…` lists the slowest files. A file that takes much longer than its processor time
 waits, or lets a program work that is still running, such as Chromium.
 """
 
@@ -16,7 +16,9 @@ SLOWEST = 20
 
 
 def pytest_addoption(parser):
-    parser.addoption("--times", type=Path, help="append the time of each test to this file")
+    parser.addoption(
+        "--times", type=lambda name: Path(name).resolve(), help="append the time of each test to this file"
+    )
 
 
 @pytest.hookimpl(wrapper=True)
@@ -50,4 +52,5 @@ def _processor_seconds():
 
 
 if __name__ == "__main__":
-    print(*slowest_files(Path(sys.argv[1]).read_text(encoding="utf-8").splitlines()), sep="\n")
+    recorded = "".join(Path(name).read_text(encoding="utf-8") for name in sys.argv[1:])
+    print(*slowest_files(recorded.splitlines()), sep="\n")

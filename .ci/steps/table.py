@@ -1,0 +1,66 @@
+"""All steps, in the order in which they run. Split a step of `make full` that takes more than 40 minutes."""
+
+from dataclasses import replace
+
+from steps.step import Selection, Step
+
+PYTEST = ".venv/bin/pytest -q {options}"
+PARALLEL = f"{PYTEST} -n auto --dist worksteal"
+POWERSHELL = f".ci/powershell {PYTEST}"
+SERVERS = f".ci/servers {PYTEST}"
+QUICK_START = ".venv/bin/python .ci/quickstart.py"
+
+CLIENTS = "powershell,clients"
+RELEASES_WITH_CLIENTS = ("a0be2a18", "80b4ba48", "6792e27e")
+RELEASED_CLIENTS = f"^tests/released/clients/.*({'|'.join(RELEASES_WITH_CLIENTS)})"
+STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
+PAGES = rf"{STORAGE}|^tests/(\w+/(pages|api)|clusters/admin|accounts/(factors|openid))/"
+LAB_PARTS = "^tests/lab/(machines/|browser/|test_storm)"
+
+CI = (
+    Step("packages", ".ci/packages"),
+    Step("lab-packages", ".ci/packages lab"),
+    Step("install", "make install PYTHON=/usr/bin/python3"),  # Debian's, which most users have
+    Step("quick", ".ci/unprivileged make test 'OPTIONS={options}'"),
+    Step("slow", PARALLEL, Selection("ci", "nothing")),
+    Step("sign-in", "make .venv/.sign-in"),  # after these tests, which must pass without it
+    Step("browsers", PARALLEL, Selection("ci", "browser")),
+    # The longest steps come first, so that all processors have work until the end.
+    Step("lab", PYTEST, Selection("ci", "lab"), is_concurrent=True),
+    Step("clients", POWERSHELL, Selection("ci", CLIENTS), is_concurrent=True),
+    Step("servers", SERVERS, Selection("ci", "servers"), is_concurrent=True),
+    Step("kill", PYTEST, Selection("ci", "kill"), is_concurrent=True),
+    Step("postgresql", SERVERS, Selection("quick", "nothing", STORAGE), is_concurrent=True),
+    Step("lint", "make lint", is_concurrent=True),
+    Step("quick-start", ".ci/unprivileged python3 .ci/quickstart.py", is_concurrent=True),
+    Step("wheel", f"{QUICK_START} wheel", is_concurrent=True),
+)
+
+REPEATED = [step for step in CI if step.name in ("slow", "browsers", "lab", "servers")]
+FULL = (
+    Step("openid", ".ci/openid"),
+    *(replace(step, name=f"ci-{step.name}", is_concurrent=False) for step in REPEATED),
+    Step("simulation", PARALLEL, Selection("full", "nothing", "^tests/simulation/")),
+    Step("variants", PARALLEL, Selection("full", "nothing", excluding="^tests/simulation/")),
+    Step("kill", f"env KILLS=50 {PYTEST}", Selection("ci,full", "kill")),
+    Step("clients", f"env EXAMPLES=30 {POWERSHELL}", Selection("ci,full", CLIENTS, excluding=RELEASED_CLIENTS)),
+    *(
+        Step(f"clients-{commit}", POWERSHELL, Selection("full", CLIENTS, f"^tests/released/clients/.*{commit}"))
+        for commit in RELEASES_WITH_CLIENTS
+    ),
+    Step("servers", SERVERS, Selection("full", "servers")),
+    Step("postgresql", f".ci/servers {PARALLEL}", Selection("quick,ci", "nothing", PAGES)),
+    Step("installed-from-git", f"{QUICK_START} git"),
+    Step("installed-clients", f".ci/powershell {QUICK_START} clients"),
+    Step("browsers", PARALLEL, Selection("full", "browser")),
+    Step("lab-machines", PYTEST, Selection("full", "lab", "^tests/lab/machines/")),
+    Step("lab-browser", PYTEST, Selection("full", "lab", "^tests/lab/browser/")),
+    Step("lab-storms", PYTEST, Selection("full", "lab", "^tests/lab/test_storm")),
+    Step("lab-cluster", PYTEST, Selection("full", "lab", "^tests/lab/", excluding=LAB_PARTS)),
+    Step("lab-contract", PYTEST, Selection("full", "lab", excluding="^tests/lab/")),
+    Step("processes", f"{PYTEST} -s", Selection("full", "processes")),
+    Step("container", f"{PYTEST} -rfEs", Selection("full", "container"), allows_skips=False),
+    Step("soak", f"{PYTEST} -s", Selection("full", "soak"), defaults_alone={"SOAK_MINUTES": "30"}),
+)
+
+SUITES = {"ci": CI, "full": FULL}
