@@ -2,6 +2,7 @@
 
 import asyncio
 import socket
+import sys
 from collections.abc import Callable
 from functools import partial
 from typing import Any
@@ -138,10 +139,10 @@ def is_connected() -> bool:
     return any(getattr(reader, "protocol", None) for reader in reactor.getReaders())
 
 
-def socket_of(port: Any) -> socket.socket:
-    """Return the socket on which a port listens."""
-    listening: socket.socket = port.socket
-    return listening
+def refuse_connections(port: Any) -> None:
+    """Refuse new connections at once. Twisted closes the socket only in a later turn of the event loop."""
+    if sys.platform == "linux":  # other systems cannot shut down a listening socket
+        port.socket.shutdown(socket.SHUT_RD)
 
 
 def accept_waiting_connections(port: Any) -> None:

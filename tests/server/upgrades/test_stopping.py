@@ -11,7 +11,7 @@ import pytest
 
 from clustermgr.server.web_server import stopping
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="only Linux has the packet filter")
+pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="only Linux can shut down a listening socket")
 
 WAIT_SECONDS = 10
 
