@@ -16,6 +16,8 @@ CHANGING = frozenset(
 
 def main() -> None:
     """Run the command that the arguments name."""
+    if sys.platform == "win32":
+        sys.exit("The console does not run on Windows itself: start it in WSL, or use its container.")
     collect_seldom()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
