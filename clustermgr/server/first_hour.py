@@ -6,6 +6,7 @@ Everything that they record has happened in the simulated cluster at the time th
 """
 
 import asyncio
+import math
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -120,7 +121,7 @@ async def _renew_leases(clusters: Collection[int]) -> None:
 
 async def _simulate(cluster: Cluster, term: int, clock: _Clock, last_hour: datetime) -> None:
     # Only `close` writes a checkpoint: one each minute would take a quarter of the time.
-    backend = create_simulator(cluster, clock.seconds, checkpoint_s=2 * DAY.total_seconds())
+    backend = create_simulator(cluster, clock.seconds, checkpoint_s=2 * DAY.total_seconds(), max_step_s=math.inf)
     # With the clock of the simulation as stopwatch, the graphs have no gaps on a slow computer.
     controller = Controller(cluster.pk, backend, term, clock=clock.moment, stopwatch=clock.seconds)
     evaluator = Evaluator(cluster.pk, term)

@@ -51,8 +51,9 @@ class ObservedCluster:
         self.cluster = services.add_cluster(slug, slug.upper(), "simulator")
         self.path = f"/clusters/{slug}/"
         began = self.wall
-        monkeypatch.setattr("clustermgr.backends.simulator.backend.MAX_STEP_SECONDS", 3600)
-        backend = Simulator(lambda: engine, VIRTUAL_MACHINES, NoStore(), lambda: (self.wall - began).total_seconds())
+        backend = Simulator(
+            lambda: engine, VIRTUAL_MACHINES, NoStore(), lambda: (self.wall - began).total_seconds(), max_step_s=3600
+        )
         observe = backend.observe
 
         async def observe_or_fail(cursor: str) -> Observation:

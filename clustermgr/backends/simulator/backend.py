@@ -81,7 +81,7 @@ class Partner(Protocol):
 class Simulator:
     """One simulated cluster. `build` creates it in its first state; `clock` is the wall clock in seconds, `zone` the
     time zone of the hours that administrators set (P13). Checkpoints are `checkpoint_s` apart. `complete` adds to
-    each observed state what the engine does not simulate."""
+    each observed state what the engine does not simulate. One observation adds at most `max_step_s`."""
 
     def __init__(
         self,
@@ -93,6 +93,7 @@ class Simulator:
         checkpoint_s: float = CHECKPOINT_SECONDS,
         complete: Callable[[State], State] = lambda state: state,
         partner: Partner | None = None,
+        max_step_s: float = MAX_STEP_SECONDS,
     ) -> None:
         self._build = build
         self._tables = tables
@@ -102,6 +103,7 @@ class Simulator:
         self._checkpoint_s = checkpoint_s
         self._complete = complete
         self._partner = partner
+        self._max_step_s = max_step_s
         self._has_unsaved_news = False
         self._engine: Engine | None = None
         self._recovery: asyncio.Task[Engine] | None = None
@@ -243,7 +245,7 @@ class Simulator:
     def _passed_ms(self, engine: Engine) -> int:
         """Return the cluster time since the last observation, and keep the fraction of a millisecond."""
         now = self._clock()
-        passed = min(now - self._observed_at, MAX_STEP_SECONDS)
+        passed = min(now - self._observed_at, self._max_step_s)
         self._observed_at = now
         self._fraction_ms += passed * 1000 * engine.facts.cluster.speed
         whole = int(self._fraction_ms)

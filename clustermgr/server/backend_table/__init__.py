@@ -11,7 +11,7 @@ from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from clustermgr.backends.simulator.backend import CHECKPOINT_SECONDS, Input, Saved, Simulator
+from clustermgr.backends.simulator.backend import CHECKPOINT_SECONDS, MAX_STEP_SECONDS, Input, Saved, Simulator
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
@@ -59,7 +59,10 @@ def _windows(cluster: Cluster, secrets: Secrets) -> Backend:
 
 
 def create_simulator(
-    cluster: Cluster, clock: Callable[[], float] = time.monotonic, checkpoint_s: float = CHECKPOINT_SECONDS
+    cluster: Cluster,
+    clock: Callable[[], float] = time.monotonic,
+    checkpoint_s: float = CHECKPOINT_SECONDS,
+    max_step_s: float = MAX_STEP_SECONDS,
 ) -> Simulator:
     """Return a simulated cluster that uses the given clock, in seconds.
 
@@ -70,7 +73,9 @@ def create_simulator(
     if cluster.is_copy:
         stored = CopyStorage(cluster, SimulatorStorage(SimulatorStore(cluster.pk)))
         zone = ZoneInfo(cluster.time_zone)
-        return Simulator(stored.build, VIRTUAL_MACHINES, stored, clock, zone, checkpoint_s, GuestAddresses())
+        return Simulator(
+            stored.build, VIRTUAL_MACHINES, stored, clock, zone, checkpoint_s, GuestAddresses(), max_step_s=max_step_s
+        )
     start = simulated_clusters.start_time(cluster.options)
     name = simulated_clusters.sample(cluster.options, SAMPLES)
     partner = None
@@ -87,7 +92,7 @@ def create_simulator(
     if idle := cluster.options.get("idle_machine"):  # only `loaddemo` sets it
         build = partial(samples.with_idle_machine, build, idle)
     storage = SimulatorStorage(SimulatorStore(cluster.pk))
-    return Simulator(build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses(), partner)
+    return Simulator(build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses(), partner, max_step_s)
 
 
 class SimulatorStorage:

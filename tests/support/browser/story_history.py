@@ -8,7 +8,6 @@ from unittest.mock import patch
 
 from django.utils import timezone
 
-from clustermgr.backends.simulator import backend
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.server import first_hour
 from clusters.domain.commands import SetResource
@@ -31,8 +30,5 @@ def add(webhook):
     )
     limit = first_hour.Request(timedelta(hours=16), SetResource(f"{MACHINE}.vm", (("possible_owners", NODE),)), REASON)
     requests = {"amsterdam": (limit,)}
-    with (
-        patch.multiple(first_hour, REQUESTS=requests, IDLE_STEP=STEP, REQUESTER="operator"),
-        patch.object(backend, "MAX_STEP_SECONDS", STEP.total_seconds()),
-    ):
+    with patch.multiple(first_hour, REQUESTS=requests, IDLE_STEP=STEP, REQUESTER="operator"):
         first_hour.simulate({cluster: first_hour.acquire_lease(cluster)}, began, first_hour.HOUR)
