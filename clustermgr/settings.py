@@ -118,10 +118,8 @@ TEMPLATES = [
         "DIRS": [FILES_DIR / "templates"],
         "OPTIONS": {
             "loaders": [
-                (
-                    "django.template.loaders.cached.Loader",
-                    ["clustermgr.server.template_lines.Loader", "django.template.loaders.app_directories.Loader"],
-                )
+                ("clustermgr.server.template_internals.Loader", ["django.template.loaders.filesystem.Loader"]),
+                ("django.template.loaders.cached.Loader", ["django.template.loaders.app_directories.Loader"]),
             ],
             "context_processors": [
                 "django.template.context_processors.request",

@@ -1,4 +1,4 @@
-"""Loads templates, and removes the line breaks that only make their source readable.
+"""Removes the line breaks that only make the source of a template readable.
 
 A line break between two tags disappears with the spaces around it. Any other line break becomes one space, as in HTML.
 Tags of Django count as tags, values such as `{{ name }}` as text. Where a space is wanted between two elements, they
@@ -6,9 +6,6 @@ stay on one line.
 """
 
 import re
-
-from django.template.base import Origin
-from django.template.loaders import filesystem
 
 _LINE_BREAK = re.compile(r"[ \t]*\n\s*")
 
@@ -32,11 +29,3 @@ def ends_in_tag(text: str) -> bool:
 def starts_with_tag(text: str) -> bool:
     """Whether the text begins with a tag or a comment."""
     return text.startswith(("<", "{%", "{#"))
-
-
-class Loader(filesystem.Loader):
-    """Finds templates where Django's own loader does, and joins their lines."""
-
-    def get_contents(self, origin: Origin) -> str:
-        """Return the joined template."""
-        return join_lines(str(super().get_contents(origin)))
