@@ -6,11 +6,12 @@ from collections.abc import Iterator
 import pytest
 from django.db import close_old_connections, connection
 from django.utils import translation
-from hypothesis import HealthCheck, settings
+from hypothesis import HealthCheck, given, settings, strategies
 from pytest_django import DjangoDbBlocker
 
 pytest_plugins = [
     "tests.support.levels",
+    "tests.support.resuming",
     "tests.support.skips",
     "tests.support.times",
     "tests.support.chromium",
@@ -27,15 +28,23 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--seed", type=int, help="run only this one of the seeded storms (tests/simulation/test_storm.py)")
 
 
-def pytest_configure() -> None:
-    """Look for garbage less often: tests create many objects, and each search examines the young ones again."""
-    gc.set_threshold(20_000, 20, 20)
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Iterator[None]:
+    """Keep the garbage collector from examining the collected tests and modules, which all stay."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        _first_use_of_hypothesis()
+        gc.freeze()
+        gc.set_threshold(20_000, 20, 20)  # tests create many objects, and each collection examines the young ones
+        gc.enable()
 
 
-def pytest_collection_finish() -> None:
-    """Keep Python from examining all tests and modules again whenever it looks for garbage."""
-    gc.collect()
-    gc.freeze()
+@settings(database=None)
+@given(strategies.none())
+def _first_use_of_hypothesis(_value: None) -> None:
+    """Hypothesis asks who refers to its random generator, and warns if that object is frozen and cannot be found."""
 
 
 @pytest.fixture(scope="session")

@@ -1,6 +1,7 @@
 """Reads the source of the project for tests that check its rules."""
 
 import ast
+import gc
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
@@ -44,7 +45,9 @@ def _read(path: Path) -> Module:
     parts = path.relative_to(ROOT).with_suffix("").parts
     name = ".".join(parts[:-1] if parts[-1] == "__init__" else parts)
     text = path.read_text(encoding="utf-8")
-    return Module(path, name, text, ast.parse(text, str(path)))
+    tree = ast.parse(text, str(path))
+    gc.freeze()  # the trees stay, and would slow down every garbage collection
+    return Module(path, name, text, tree)
 
 
 @cache

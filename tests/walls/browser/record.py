@@ -9,6 +9,9 @@ from pathlib import Path
 
 import django
 
+from clustermgr.server.garbage_collection import collect_seldom
+
 if __name__ == "__main__":
+    collect_seldom()
     django.setup()  # before the models are imported
     import_module("tests.walls.browser.situations").record(Path(sys.argv[1]), sys.argv[2:])

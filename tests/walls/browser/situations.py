@@ -171,6 +171,7 @@ SITUATIONS = {
 
 def record(folder, names):
     setup_test_environment()
+    connection.settings_dict["TEST"]["MIGRATE"] = False
     connection.creation.create_test_db(verbosity=0, autoclobber=True, serialize=False)
     for name in names or SITUATIONS:
         produce, settings = SITUATIONS[name]
