@@ -97,7 +97,7 @@ def test_a_failed_migration_shows_in_menus_and_opens_no_incident(console):
     assert_no_trace(console)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 def test_the_console_restarts_during_each_operation(console):
     console.post(consent="on")
     while not console.test.has_ended:
@@ -112,7 +112,7 @@ def test_the_console_restarts_during_each_operation(console):
     assert_no_trace(console)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 def test_a_guest_that_never_shuts_down_is_no_failure(console):
     create(console)
     console.lab.run(f"fail guest-deaf {console.test.machine}")
@@ -120,7 +120,7 @@ def test_a_guest_that_never_shuts_down_is_no_failure(console):
     assert_no_trace(console)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 @pytest.mark.parametrize("refused", ["New-VHD", "New-VM", "Add-ClusterVirtualMachineRole", "Priority"])
 def test_a_failed_creation_leaves_nothing(console, refused):
     console.lab.commands.refused = {refused: 5}
@@ -129,7 +129,7 @@ def test_a_failed_creation_leaves_nothing(console, refused):
     assert_no_trace(console)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 @pytest.mark.parametrize("has_arrived", [True, False])
 def test_a_lost_answer_about_the_new_role_leaves_nothing(console, monkeypatch, has_arrived):
     async def without_answer(*arguments):
@@ -143,7 +143,7 @@ def test_a_lost_answer_about_the_new_role_leaves_nothing(console, monkeypatch, h
     assert_no_trace(console)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 def test_a_failed_deletion_names_what_is_left(console):
     console.lab.commands.refused = {"Remove-VM": 5}
     create(console)
@@ -153,7 +153,7 @@ def test_a_failed_deletion_names_what_is_left(console):
     assert Incident.objects.filter(name=test.machine).exists()
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 def test_another_machine_of_the_same_name_stays(console, impatient):
     console.post(consent="on")
     console.until(Operation.objects.exists)
@@ -167,7 +167,7 @@ def test_another_machine_of_the_same_name_stays(console, impatient):
     assert "has the name of a test machine" in console.page()
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 def test_whoever_cancels_removes_the_machine_of_a_disabled_user(console):
     create(console)
     User.objects.update(is_active=False)

@@ -58,7 +58,8 @@ async def test_the_second_node_waits_for_the_repair(version, method):
     await patch(version, NODES[:2], method, "")
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("trouble", ["none", "pulled drive", "kills"])
 @pytest.mark.parametrize("method", ["runs_command", "restarts"])
 @pytest.mark.parametrize("version", VERSIONS)

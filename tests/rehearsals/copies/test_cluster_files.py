@@ -85,7 +85,7 @@ def test_the_page_shows_the_line_and_names_a_scenario_after_its_file(db, in_proc
     assert "Copy from the file trial.txt" in browser.get("/clusters/trial/").text
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 def test_a_file_that_takes_too_long_is_refused(db, monkeypatch):
     monkeypatch.setattr(setup_files, "MAX_PROCESSOR_SECONDS", 3)
     lines = "".join(f"vm m{number} on=N1\n" for number in range(1_000_000))

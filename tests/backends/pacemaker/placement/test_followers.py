@@ -70,7 +70,8 @@ def test_the_leader_is_offered_no_node_where_a_running_follower_would_stop(tmp_p
     assert left(cib, tmp_path)["b"] == "1"
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("seed", range(100))
 def test_pacemaker_starts_no_role_on_a_node_that_the_console_excludes(seed, tmp_path):
     chance, roles = random.Random(seed), "abcd"

@@ -93,7 +93,7 @@ async def test_each_step_is_reported_and_an_update_has_no_result_while_it_is_ins
     }  # fmt: skip
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 async def test_an_update_that_failed_before_a_restart_is_tried_again():
     async with drained("none") as console:
         console.task.rounds = [Round(["A"], fails=["B"], restarts=True), Round(["B"])]
@@ -144,7 +144,7 @@ async def test_a_cancelled_operation_ends_its_round_and_begins_no_other():
     assert outcomes(task)[CUMULATIVE] == (UpdateOutcome.INSTALLED, "")
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 async def test_a_task_that_a_power_failure_has_ended_is_no_success():
     async with drained("install") as console:
         key = await console.begin(console.command)
@@ -188,7 +188,7 @@ async def test_the_task_starts_only_on_a_drained_node(before, code):
     assert (task.phase, task.message.code, starts(console)) == (Phase.FAILED, code, 0)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
 async def test_the_result_of_an_earlier_run_does_not_count():
     async with drained("none") as console:
         assert (await console.carry_out(console.command, STEP_SECONDS)).phase is Phase.SUCCEEDED

@@ -160,7 +160,8 @@ def test_there_is_no_forecast_of_a_drain_until_memory_is_read():
     assert reason() is None
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_the_simulator_continues_from_every_state_of_a_scenario(path):
     lab = lab_of(path, "2025")

@@ -39,7 +39,8 @@ def compare(name, *, german=False, **faults):
     return Comparison(lab)
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_a_change_has_the_cause_of_the_simulator_or_none(name):
     comparison = compare(name)

@@ -233,7 +233,8 @@ def test_numbers_are_those_of_windows(numbers, enum, other_names):
     assert numbers == {key: known[names.get(key, key).replace("-", "").lower()] for key in numbers}
 
 
-@pytest.mark.thorough
+@pytest.mark.slow
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_every_scenario_gives_valid_tables_after_each_line(path):
     lab = Lab.scenario(path.read_text(encoding="utf-8"))
