@@ -9,6 +9,7 @@ class Release(IntEnum):
     V1_2 = 102
     V1_3 = 103
     V1_4 = 104
+    V1_5 = 105
 
     @property
     def number(self) -> str:
