@@ -42,6 +42,7 @@ PROGRAMS = {
     "resource.d/heartbeat/VirtualDomain": INNER,
     "lib/heartbeat/ocf-shellfuncs": LIBRARY,
     "bin/virsh": VIRSH,
+    "bin/cibadmin": "#!/bin/sh\nexit 105\n",
     "bin/df": '#!/bin/sh\nprintf "Type\\n$DISK\\n"\n',
 }
 
@@ -73,6 +74,7 @@ def attempt(
         "PATH": f"{folder}/bin:{os.environ['PATH']}",
         "OCF_ROOT": str(folder),
         "HERE": str(folder),
+        "HA_RSCTMP": str(folder),
         "DISK": disk,
         "SAVING": saving,
         "ABORT": abort,
