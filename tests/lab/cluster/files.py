@@ -1,11 +1,12 @@
 """The files on the disk of a host before its services start: path -> (content, mode)."""
 
 import hashlib
+import re
 import uuid
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from tests.lab.cluster.plan import HERE, HOSTS, NETS, ROOT, STATE, address, number
+from tests.lab.cluster.plan import HERE, HOSTS, NETS, ROOT, STATE, address, number, run
 
 File = tuple[str, int]
 AGENT = "/usr/lib/ocf/resource.d/console/VirtualMachine"
@@ -117,8 +118,8 @@ def pairs(identity: str, values: Mapping[str, str]) -> str:
 
 
 def operations(resource: str, wanted: Iterable[tuple[str, ...]]) -> str:
-    """Return the operations of a resource from (name, interval, timeout) and, if it is not the default, on-fail."""
-    words = ("name", "interval", "timeout", "on-fail")
+    """Return the operations of a resource from (name, interval, timeout)."""
+    words = ("name", "interval", "timeout")
     return "".join(
         f'<op id="{resource}-{operation[0]}" '
         + " ".join(f'{word}="{value}"' for word, value in zip(words, operation, strict=False))
@@ -137,9 +138,10 @@ def first_cib() -> str:
         "dc-deadtime": "4s",
         "cluster-name": "lab",
     }
+    schema = re.findall(r'validate-with="([^"]+)"', run("cibadmin", "--empty"))[0]  # that of a new cluster
     fencing = {"pcmk_host_list": " ".join(HOSTS), "pcmk_host_check": "static-list"}
     return (
-        '<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">'
+        f'<cib crm_feature_set="3.16.1" validate-with="{schema}" epoch="1" num_updates="0" admin_epoch="0">'
         f'<configuration><crm_config><cluster_property_set id="options">{pairs("options", options)}'
         '</cluster_property_set></crm_config><nodes/><resources><primitive id="fence-lab" class="stonith" '
         f'type="fence_lab"><instance_attributes id="fence-lab-ia">{pairs("fence-lab-ia", fencing)}'

@@ -4,6 +4,7 @@
 """
 
 import gzip
+import lzma
 import shutil
 import subprocess
 from pathlib import Path
@@ -56,11 +57,13 @@ def _fetch(kernel: Path) -> None:
     package = next(line.split()[-1] for line in depends.splitlines() if "Depends: linux-image-" in line)
     run("apt-get", "-o", "APT::Sandbox::User=root", "download", package, cwd=work)
     run("dpkg-deb", "-x", next(work.glob("*.deb")), work / "root")
-    tree = next((work / "root/lib/modules").iterdir()) / "kernel"
+    tree = next(work.glob("root/**/lib/modules/*/kernel"))
     (CACHE / "modules").mkdir(exist_ok=True)
     for module in MODULES:
         if (file := tree / f"{module}.ko").exists():  # the others are part of this kernel
             shutil.copy(file, CACHE / "modules")
+        elif (packed := tree / f"{module}.ko.xz").exists():
+            (CACHE / "modules" / file.name).write_bytes(lzma.decompress(packed.read_bytes()))
     shutil.move(next((work / "root/boot").glob("vmlinuz-*")), kernel)
     shutil.rmtree(work)
 

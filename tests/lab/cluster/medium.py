@@ -32,7 +32,7 @@ def build() -> str:
     run("mmd", "-i", image, "::EFI", "::EFI/BOOT")
     for source, target in {
         "root/usr/lib/shim/shimx64.efi.signed": "EFI/BOOT/BOOTX64.EFI",
-        "root/usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed": "EFI/BOOT/grubx64.efi",
+        "root/usr/lib/grub/x86_64-efi-signed/gcdx64.efi.signed": "EFI/BOOT/grubx64.efi",
     }.items():
         run("mcopy", "-i", image, work / source, f"::{target}")
     iso = PyCdlib()

@@ -140,7 +140,7 @@ async def test_pacemaker_accepts_a_paused_machine_as_running(lab: Lab, backend: 
     await backend.observe("")
     await done(backend, "pause", PauseMachine(third))
     check = lab.run("exec", "node3", "crm_resource", "--resource", third, "--force-check", exit_codes=(0,))
-    assert "ok" in check
+    assert "returned 0" in check
     seen = await backend.observe("")
     vm = seen.state.find(VirtualMachine, third)
     assert vm
