@@ -15,7 +15,7 @@ RELEASES_WITH_CLIENTS = ("a0be2a18", "80b4ba48", "6792e27e")
 RELEASED_CLIENTS = f"^tests/released/clients/.*({'|'.join(RELEASES_WITH_CLIENTS)})"
 STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
 PAGES = rf"{STORAGE}|^tests/(\w+/(pages|api)|clusters/admin|accounts/(factors|openid))/"
-LAB_PARTS = "^tests/lab/(machines/|browser/|test_storm)"
+LAB_PARTS = "^tests/lab/(machines/|browser/|safety/|test_storm)"
 
 CI = (
     Step("packages", ".ci/packages"),
@@ -55,6 +55,8 @@ FULL = (
     Step("browsers", PARALLEL, Selection("full", "browser")),
     Step("lab-machines", PYTEST, Selection("full", "lab", "^tests/lab/machines/")),
     Step("lab-browser", PYTEST, Selection("full", "lab", "^tests/lab/browser/")),
+    Step("lab-comparison", f"{PYTEST} -s", Selection("full", "lab", "^tests/lab/safety/test_comparison")),
+    Step("lab-safety", PYTEST, Selection("full", "lab", "^tests/lab/safety/", excluding="test_comparison")),
     Step("lab-storms", PYTEST, Selection("full", "lab", "^tests/lab/test_storm")),
     Step("lab-cluster", PYTEST, Selection("full", "lab", "^tests/lab/", excluding=LAB_PARTS)),
     Step("lab-contract", PYTEST, Selection("full", "lab", excluding="^tests/lab/")),

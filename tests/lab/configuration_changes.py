@@ -7,7 +7,9 @@ from collections.abc import Iterator
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
 
 LABEL = re.compile(r'"(console-[^"]*)"')
-CONTAINERS = frozenset({"instance_attributes", "meta_attributes", "utilization", "cluster_property_set", "acls"})
+CONTAINERS = frozenset(
+    {"instance_attributes", "meta_attributes", "utilization", "cluster_property_set", "acls", "op_defaults"}
+)
 """Elements that are ignored when they are empty, because Pacemaker keeps them."""
 IGNORED_OPTION = "last-lrm-refresh"
 """Pacemaker writes this option at each clean-up."""

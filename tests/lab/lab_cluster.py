@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 
-from tests.lab.cluster.__main__ import inside
+from tests.lab.cluster.__main__ import any_host, inside
 from tests.lab.configuration_changes import differences, lines
 
 MAX_SECONDS = 180
@@ -87,7 +87,7 @@ class Lab:
 
     def temporary_settings(self) -> set[str]:
         """Return the ids and names of settings that the console makes only for the duration of an operation."""
-        text = self.run("exec", "node1", "cibadmin", "--query", "-o", "configuration")
+        text = self.run("exec", any_host(), "cibadmin", "--query", "-o", "configuration")
         return set(re.findall(r'"(console-(?!(?:prefers|bars|with|after|before)-)[^"]*)"', text))
 
     def runs(self, machine: str, *hosts: str) -> list[str]:
@@ -96,7 +96,7 @@ class Lab:
 
     def settle(self) -> None:
         """Wait until the cluster has nothing left to do."""
-        self.run("exec", "node1", "crm_resource", "--wait", "-T", "60")
+        self.run("exec", any_host(), "crm_resource", "--wait", "-T", "60")
 
     def wait_until(self, reached: Callable[[], bool]) -> None:
         """Wait until the condition is met. Fails after a minute."""

@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.lab.cluster.plan import HOSTS
 from tests.lab.conftest import add_lab
 from tests.lab.lab_cluster import PAUSE_SECONDS, Lab
 from tests.lab.storm import account, rules, weather, world
@@ -209,13 +210,21 @@ def test_a_machine_that_could_not_return_to_its_former_node_is_cleaned_up_withou
     assert [operation["status"] for operation in pages.items("operations")[:2]] == ["succeeded", "failed"]
 
 
-def test_a_blocked_machine_that_ends_is_a_critical_incident(lab: Lab, pages: Pages) -> None:
+def test_a_machine_that_crashes_after_a_failed_migration_is_restarted(lab: Lab, pages: Pages) -> None:
     storm, steps = begin(lab, pages, 0)
     steps.set_weather(weather.FAILING_MIGRATIONS, on=True)
     storm.take(lambda _: steps.request("live-migrate-best", "vm", "web"))
     storm.take(lambda truth: steps.crash("web", truth))
     assert not storm.violations, "\n".join(storm.violations)
-    assert ("web", "critical") in [(found["name"], found["level"]) for found in pages.items("incidents?state=open")]
+    lab.wait_until(lambda: bool(lab.runs("web", *HOSTS)))
+
+
+def test_a_shutdown_after_a_failed_migration_turns_no_machine_off(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    steps.set_weather(weather.FAILING_MIGRATIONS, on=True)
+    storm.take(lambda _: steps.request("live-migrate-best", "vm", "web"))
+    storm.take(lambda truth: steps.stop_service(truth.nodes["web"][0], "pacemaker"))
+    assert not storm.violations, "\n".join(storm.violations)
 
 
 def test_the_cluster_service_keeps_running_for_a_machine_without_another_node(lab: Lab, pages: Pages) -> None:

@@ -24,6 +24,8 @@ from vms.domain.hardware import (
 
 VOLUME_TIES = "volume-ties"
 """The repair of a machine that would not leave a node before its shared volumes are unmounted there."""
+PERMANENT_BLOCK = "permanent-block"
+"""The repair of a machine that would lose its high availability after a failed live migration."""
 
 
 class OfflineAction(IntEnum):

@@ -14,6 +14,8 @@ CORRECTIONS: dict[str, Promise] = {
     "firmware": lazy("UEFI firmware"),
     "media": lazy("file in the DVD drive"),
     "migration-transport": lazy("connection for live migrations"),
+    "migration-timeout": lazy("timeout of live migrations"),
+    "permanent-block": lazy("reaction to a failed live migration"),
 }
 """What each correction is about, by its code."""
 
@@ -36,6 +38,11 @@ BEFORE = {
     "repair-migration-transport": lazy(
         "Live migrations connect to the other node as set on the page Connection, or over SSH. At present, they use "
         "TLS and need certificates on every node."
+    ),
+    "repair-migration-timeout": lazy("Live migrations get a timeout that suits the present memory."),
+    "repair-permanent-block": lazy(
+        "The permanent setting on-fail=block is removed. At present, the virtual machine is not highly available after "
+        "a failed live migration. Every node needs the current resource agent for this."
     ),
     "repair-needs-no-restart": lazy("The virtual machine continues without a restart."),
 }

@@ -39,8 +39,10 @@ from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError, common_reason
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import (
+    CleanUp,
     Command,
     Failback,
+    ManageRole,
     MoveDisk,
     MoveRole,
     PatchNode,
@@ -129,6 +131,7 @@ class Pacemaker(MovingCluster):
             running = dict.fromkeys([*moves, *self._operations.goals], RUNNING)
             return {**running, **waiting, **self._operations.ended}
         self._end_overdue_work(chosen.view)
+        self._supervisor.observe(chosen.view)
         ended = [move.id for move in read_moves(chosen.view.cib) if self._is_removable(move, chosen.view, at)]
         self._operations.update(chosen.view)
         leftovers = self._leftovers.find(chosen.view, self._operations.open_keys, self._operations.is_own)
@@ -159,20 +162,19 @@ class Pacemaker(MovingCluster):
         task = self._operations.ended.get(move.key) or self._operations.with_stall(move.key, current)
         if task.phase not in ENDINGS:
             return False
-        self._operations.end(move.key, task)
+        self._operations.end(move.key, self._with_cancellation_reason(move.key, task))
         time = asyncio.get_running_loop().time()
         return self._operations.is_own(move.key) and time >= self._leftovers.keep_until(
             move.key, time + KEEP_ENDED_SECONDS
         )
 
     async def _clean_up(self, old_labels: Iterable[str], view: View, at: datetime) -> None:
-        """Remove constraints of ended operations, and send waiting requests. Does nothing during a live migration: a
+        """Remove constraints of ended operations, and send waiting requests. Both wait during a live migration: a
         change of the configuration makes Pacemaker plan again, which can end the migration."""
         # These were cancelled while they were being submitted. That failed, so they are in the queue again.
         for key in self._cancelled_moves & self._queue.queued.keys():
             await self.cancel(key)
-        for move in read_moves(view.cib):
-            await self._continue_cancelling(move, view, at)
+        await self._supervise(view, at)
         ended = self._operations.ended
         # Check again before each change: a migration may have started. After a failure, try again next time.
         with contextlib.suppress(TransportError, Unreachable):
@@ -258,6 +260,8 @@ class Pacemaker(MovingCluster):
         goal: Goal = partial(handler.task, command)
         if isinstance(command, PauseNode | StopNode):
             goal = self._draining.limited(key, command, goal)
+        if waits_for(command) == ANY or isinstance(command, ManageRole | CleanUp):
+            await self._supervisor.protect(view, self._cluster_time(view))
         await self.start_operation(key, programs, goal, node.name if node else "", handler.deadline_s)
 
     async def _resume(self, key: str, command: ResumeNode, view: View, goal: Callable[..., Task]) -> None:
@@ -268,6 +272,7 @@ class Pacemaker(MovingCluster):
         refused = await self.harm_checks.against_failbacks(command, drains.unwritten(planned, view), ended, view, at)
         failbacks = [move for move in planned if move.role not in refused]
         async with self._draining.lock:
+            await self._supervisor.protect(view, at)
             for argv in drains.resume(key, command, failbacks, view, at, ended):
                 await self._executor.change_or_raise(argv, accepted_codes=(EXISTS,))
         if drains.needs_second_step(command, view):
@@ -349,11 +354,11 @@ class Pacemaker(MovingCluster):
             return
         if reason := self.against_cancelling(role):
             raise Refused(reason)
-        move = self._queue.queued_move(role) or self._open_move(role)
+        queued = self._queue.queued_move(role)
+        move = queued.move if queued else self._open_move(role)
         assert move is not None
         await self.cancel(move.key)
-        ended = self._operations.ended
-        self._operations.goals[key] = lambda view: move_cancellation.cancellation_task(ended.get(move.key))
+        self._operations.goals[key] = partial(move_cancellation.cancellation_task, move, self._operations.ended)
 
     async def close(self) -> None:
         self.observation_trigger.cancel()

@@ -2,6 +2,7 @@
 
 import contextlib
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from types import MappingProxyType
@@ -13,8 +14,9 @@ from clustermgr.backends.pacemaker.cluster import ObservedCluster
 from clustermgr.backends.pacemaker.forecasting.forecasting import MOVE_CHECK_SECONDS
 from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
-from clustermgr.backends.pacemaker.state import overrides
+from clustermgr.backends.pacemaker.state import fencing, overrides
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, read_moves
+from clustermgr.backends.pacemaker.supervision.supervisor import Supervisor
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -30,6 +32,8 @@ class MovingCluster(ObservedCluster):
         self._queue = MigrationQueue()
         self._operations = OperationTracker(own)
         self._cancelled_moves: set[str] = set()
+        self._cancellation_reasons: dict[str, Message] = {}  # of the moves that the console cancels by itself
+        self._supervisor = Supervisor(own, self._executor, self._operations)
 
     def against_moving(self, role: str, live: bool = True) -> Message:
         """Return why a role cannot be moved now, or NOTHING."""
@@ -84,6 +88,7 @@ class MovingCluster(ObservedCluster):
             unit = move_results.find_unit(view, move.role)
             changes.append((move, overrides.of_move(move, unit, view.cib, stopping) if unit else ()))
         if changes:
+            await self._supervisor.protect(view, self._cluster_time(view))
             await self._executor.change_or_raise(commands.create_moves(changes, view.cib), accepted_codes=(EXISTS,))
 
     async def _clear_ended(self, roles: Container[str], view: View) -> None:
@@ -115,9 +120,42 @@ class MovingCluster(ObservedCluster):
         return {key: role for key, role in migrations.items() if self._operations.is_own(key)}
 
     def _open_move(self, role: str) -> MoveConstraint | None:
-        moves = read_moves(self.chosen.view.cib) if self.chosen else ()
-        own = (move for move in moves if self._operations.is_own(move.key) and move.key not in self._operations.ended)
-        return next((move for move in own if move.role == role), None)
+        if self.chosen is None:
+            return None
+        view = self.chosen.view
+        for move in read_moves(view.cib):
+            if move.role == role and self._operations.is_own(move.key) and move.key not in self._operations.ended:
+                return move
+        unit = move_results.find_unit(view, role)
+        if unit is None or move_results.is_settled(unit):
+            return None
+        return self._supervisor.own_migrations(view).get(role)
+
+    def _cancel_for_fencing(self, view: View) -> None:
+        """Cancel this console's live migrations if a node has to be fenced: Pacemaker waits for running actions."""
+        nodes = ", ".join(node.name for node in view.monitor.nodes if fencing.is_awaited(node, view))
+        if not nodes:
+            return
+        for move in self._supervisor.own_migrations(view).values():
+            if move.key not in self._cancelled_moves and not move_results.against_aborting(move, view):
+                self._cancelled_moves.add(move.key)
+                self._cancellation_reasons[move.key] = say("cancelled-for-fencing", nodes=nodes)
+
+    def _with_cancellation_reason(self, key: str, task: Task) -> Task:
+        """Return the result of a move, which says why the console has cancelled it."""
+        reason = self._cancellation_reasons.pop(key, None)
+        return replace(task, message=reason) if reason and task.phase is Phase.CANCELLED else task
+
+    async def _supervise(self, view: View, at: datetime) -> None:
+        """Continue cancellations, and keep up the temporary settings. After a failure, the next observation retries."""
+        self._cancel_for_fencing(view)
+        with contextlib.suppress(TransportError, Refused):
+            if any(move.key in self._cancelled_moves for move in self._supervisor.own_migrations(view).values()):
+                await self._supervisor.pin(view)
+        for move in read_moves(view.cib):
+            await self._continue_cancelling(move, view, at)
+        with contextlib.suppress(TransportError, Refused):
+            await self._supervisor.step(view, self.transports[view.node], at)
 
     async def _continue_cancelling(self, move: MoveConstraint, view: View, at: datetime) -> None:
         """Take the next step to cancel a move. Query the node again first: the move may have started meanwhile."""

@@ -47,6 +47,11 @@ SENTENCES = Sentences({
         "The settings of %(count)s virtual machines were changed outside the cluster: %(roles)s.",
         "count",
     ),
+    "found-permanent-block": ngettext_lazy(
+        "%(count)s virtual machine has the permanent setting on-fail=block: %(roles)s.",
+        "%(count)s virtual machines have the permanent setting on-fail=block: %(roles)s.",
+        "count",
+    ),
     "found-untied-machines": ngettext_lazy(
         "%(count)s virtual machine is not tied to its shared volumes: %(roles)s.",
         "%(count)s virtual machines are not tied to their shared volumes: %(roles)s.",

@@ -52,6 +52,7 @@ REPORTED = frozenset(
 """Rules whose problems are not in the state. They are over as soon as they are no longer reported."""
 WAITS_FOR_PROVIDERS = "waits-for-providers"
 WITHOUT_PARTNER = frozenset({"why-earlier-stopped", "why-partner-stopped"})
+FENCING_DELAYS = frozenset({"fencing-waits", "node-fencing-failed"})
 FULL = 100  # percent
 BY_USER = "UserRequest"  # the reason for redirected access
 
@@ -201,7 +202,8 @@ def _node_problems(node: Node) -> Iterator[ObjectProblem]:
     elif node.state is NodeState.QUARANTINED:
         yield _problem(RuleCode.NODE_QUARANTINED, node, node.information or say("incident-node-quarantined"))
     elif node.state is NodeState.UNKNOWN and node.information.code in UNCLEAN:
-        yield _problem(RuleCode.NODE_TO_BE_FENCED, node, node.information)
+        delays = (remark for remark in node.remarks if remark.code in FENCING_DELAYS)
+        yield _problem(RuleCode.NODE_TO_BE_FENCED, node, next(delays, node.information))
     if node.drain is DrainState.FAILED and node.state not in LOST:
         yield _problem(RuleCode.DRAIN_STUCK, node, node.information or say("incident-drain-failed"))
 

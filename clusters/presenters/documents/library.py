@@ -22,7 +22,10 @@ PARTS: Mapping[str, tuple[Promise, str]] = {
         "actions machines cloning maintenance verdicts pools replication housekeeping "
         "alerts walls history rehearsals simulator",
     ),
-    "connect": (pgettext_lazy("part of the manual", "Connect"), "windows windows-actions pacemaker pacemaker-actions"),
+    "connect": (
+        pgettext_lazy("part of the manual", "Connect"),
+        "windows windows-actions pacemaker pacemaker-actions pacemaker-safety",
+    ),
     "run": (pgettext_lazy("part of the manual", "Run"), "install container processes backup sign-in access"),
     "programs": (pgettext_lazy("part of the manual", "Programs"), "api command-line powershell"),
     "developers": (pgettext_lazy("part of the manual", "Developers"), "architecture extending live tests tested"),

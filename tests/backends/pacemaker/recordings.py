@@ -119,5 +119,6 @@ class RecordedNode:
         self.closed = True
 
     def changes(self) -> list[tuple[str, ...]]:
-        """Return the programs that change the cluster."""
-        return [argv for argv in self.calls if argv[0] in ("cibadmin", "crm_resource", "crm_attribute")]
+        """Return the programs that change the cluster, without the block that precedes all moves."""
+        changes = [argv for argv in self.calls if argv[0] in ("cibadmin", "crm_resource", "crm_attribute")]
+        return [argv for argv in changes if "console-block-" not in argv[-1]]

@@ -98,7 +98,7 @@ ACTS: dict[str, Callable[[View], Iterator[Argv]]] = {
     "set owners": _begin(SetRole("vm1", (("preferred_owners", "3,1"),))),
     "keep apart": lambda view: PREFERRED.write("vm1", "Büro, 東京", view.cib),
     "join": lambda view: iter(
-        [definitions.add_command("new", definitions.parameters("/srv/new.xml", view), True, True)]
+        [definitions.add_command("new", definitions.parameters("/srv/new.xml", view), True, True, 4096)]
     ),
     "leave": lambda view: iter(
         definitions.remove_commands("new", "key", AT, "1")[:2]

@@ -14,7 +14,7 @@ OPERATIONS = [
     ("start", "0", "90s"),
     ("stop", "0", "60s"),
     ("monitor", "10s", "30s"),
-    ("migrate_to", "0", "180s", "block"),  # a live migration that fails leaves the guest where it is
+    ("migrate_to", "0", "180s"),
     ("migrate_from", "0", "90s"),
 ]
 

@@ -3,7 +3,6 @@
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clusters.domain.commands import CleanUp
 from clusters.domain.operations import Phase
 from tests.lab.guest_console import Guest
 from tests.lab.lab_cluster import Lab
@@ -17,10 +16,11 @@ pytestmark = pytest.mark.lab
 FILE = "/srv/ClusterStorage/Volume1/twin.xml"
 
 
+@pytest.mark.essential
 async def test_a_failed_migration_shows_its_cause_and_the_guest_keeps_running(
     lab: Lab, backend: Libvirt, reset_machines: dict[str, str]
 ) -> None:
-    """Its failure can be cleaned up, also after an earlier migration in the other direction (see
+    """The console cleans up its failure, also after an earlier migration in the other direction (see
     `maintenance.delete_old_migrations`)."""
     ids = await names(backend)
     await do(backend, "there", LiveMigrate("vm1", ids["node2"]))
@@ -41,7 +41,6 @@ async def test_a_failed_migration_shows_its_cause_and_the_guest_keeps_running(
         lab.run("exec", "node2", "virsh", "undefine", "vm1")
         lab.run("exec", "node2", "rm", FILE)
     await until(backend, is_clean(lab))
-    await do(backend, "mended", CleanUp("vm1"))
     await until(
         backend, lambda seen: machine(seen, "vm1").owner == ids["node1"]
     )  # after Pacemaker has checked its state again

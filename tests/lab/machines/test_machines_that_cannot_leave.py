@@ -6,7 +6,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.contract.backend import Observation, Refused
-from clusters.domain.commands import CleanUp, Failback, ManageRole, PauseNode, ResumeNode, StopNode
+from clusters.domain.commands import Failback, ManageRole, PauseNode, ResumeNode, StopNode
 from clusters.domain.operations import Phase, Task
 from clusters.domain.states import DrainState
 from tests.lab.conftest import allow_machines
@@ -101,14 +101,12 @@ async def test_a_drain_leaves_a_machine_running_whose_live_migration_fails(
     task = await result(backend, "drain")
     assert (task.phase, task.message.code) == (Phase.FAILED, "drain-held")
     await check_is_running(lab, backend, on_volume)
-    # The machine is blocked now. A second drain and a stop of the Cluster service must not harm it, either.
+    # A second drain must not harm it, either.
     await do(backend, "resume", ResumeNode(ids["node1"], Failback.NONE))
     await backend.submit("again", PauseNode(ids["node1"]))
     assert (await result(backend, "again")).message.code == "drain-held"
     await do(backend, "resume-again", ResumeNode(ids["node1"], Failback.NONE))
-    with pytest.raises(Refused) as refused:
-        await backend.submit("stop", StopNode(ids["node1"]))
-    assert refused.value.message.code == "service-needed"
+    await until(backend, lambda _: not lab.temporary_settings())
     await check_is_running(lab, backend, on_volume)
 
 
@@ -121,5 +119,4 @@ async def test_the_cluster_service_is_not_stopped_if_a_live_migration_fails(
     assert (task.phase, task.message.code) == (Phase.FAILED, "service-not-stopped")
     await check_is_running(lab, backend, on_volume)
     await until(backend, lambda _: not lab.temporary_settings())
-    await do(backend, "clean", CleanUp(STUCK))
     await check_is_running(lab, backend, on_volume)

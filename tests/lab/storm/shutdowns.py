@@ -18,9 +18,6 @@ def nodes_that_can_leave(lab: Lab, truth: Truth) -> list[str]:
         return []
     if report.find("nodes/node[@maintenance='true']") is not None or "console-pause-" in lab.constraints():
         return []
-    # Pacemaker ignores all orders with a volume while one of its machines is blocked.
-    if report.find("resources/resource[@blocked='true']") is not None:
-        return []
     free = {node.get("name", "") for node in report.iterfind("nodes/node[@standby='false']")}
 
     def can_leave(machine: str, node: str) -> bool:
@@ -30,6 +27,9 @@ def nodes_that_can_leave(lab: Lab, truth: Truth) -> list[str]:
 
 
 def _is_healthy(machine: str, report: Element) -> bool:
+    """A machine whose live migration has failed must survive the shutdown like any other."""
+    if report.find(f"failures/failure[@op_key='{machine}_migrate_to_0']") is not None:
+        return True
     running = report.find(f"resources/resource[@id='{machine}'][@role='Started'][@managed='true'][@failed='false']")
     failures = report.find(f"node_history/node/resource_history[@id='{machine}'][@fail-count]")
     return running is not None and failures is None

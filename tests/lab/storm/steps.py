@@ -135,10 +135,12 @@ class Steps:
         return self.stop_service(node, self._dice.choice(["pacemaker", "pacemaker", "corosync"]))
 
     def stop_service(self, node: str, service: str) -> Step:
-        """Stop Pacemaker as the shutdown of a node does, or Corosync after it. Live migrations work meanwhile."""
-        with weather.without(self._lab, weather.FAILING_MIGRATIONS):
-            self._lab.run("exec", node, "systemctl", "stop", service)
-        return Step(f"typed: systemctl stop {service} on {node}")
+        """Stop Pacemaker as the shutdown of a node does, or Corosync after it. A machine whose live migration fails
+        must come back on another node."""
+        present = self._lab.run("exec", node, "virsh", "list", "--name").split()
+        restarting = present if weather.is_on(self._lab, weather.FAILING_MIGRATIONS) else []
+        self._lab.run("exec", node, "systemctl", "stop", service)
+        return Step(f"typed: systemctl stop {service} on {node}", may_restart=frozenset(restarting))
 
     def _start_pacemaker(self, truth: Truth) -> Step | None:
         node = next((node for node in HOSTS if node not in truth.members), None)

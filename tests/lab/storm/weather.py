@@ -36,13 +36,8 @@ def switch(lab: Lab, kind: str, on: bool) -> None:
     lab.run("exec", "node1", *(("touch",) if on else ("rm", "-f")), f"{VOLUME}/{kind}")
 
 
-@contextmanager
-def without(lab: Lab, kind: str) -> Iterator[None]:
-    """Switch one kind off for a while."""
-    was_on = kind in lab.run("exec", "node1", "ls", VOLUME).split()
-    switch(lab, kind, on=False)
-    yield
-    switch(lab, kind, was_on)
+def is_on(lab: Lab, kind: str) -> bool:
+    return kind in lab.run("exec", "node1", "ls", VOLUME).split()
 
 
 def clear(lab: Lab) -> None:

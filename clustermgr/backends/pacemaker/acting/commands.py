@@ -47,7 +47,7 @@ def create_moves(planned: Sequence[tuple[MoveConstraint, Sequence[Override]]], c
     (move, stop_overrides), *more = planned
     if not more and not stop_overrides:
         return ("cibadmin", "--create", "--sync-call", "-o", "constraints", "--xml-text", move.xml())
-    return overrides.create([(move.id, changes, move.until, move.constraint()) for move, changes in planned], cib)
+    return overrides.create([(move.id, changes, move.expiry, move.constraint()) for move, changes in planned], cib)
 
 
 def withdraw_move(move: MoveConstraint) -> Argv:

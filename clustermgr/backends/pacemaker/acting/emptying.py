@@ -12,7 +12,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state import emptying
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, lease_end
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.probes import unprobed_roles
 from clustermgr.backends.pacemaker.state.staying_roles import endangered_roles, roles_on, staying_roles
@@ -30,7 +30,7 @@ def first_step(
         case PauseNode(node=node):
             yield emptying.write(emptying.plan_ban(key, node, Purpose.PAUSE, view), steering)
         case StopNode(node=node):
-            yield emptying.write(emptying.plan_ban(key, node, Purpose.STOP, view, now + EXPIRES_AFTER), steering)
+            yield emptying.write(emptying.plan_ban(key, node, Purpose.STOP, view, lease_end(now)), steering)
 
 
 def has_begun(key: str, command: Command, view: View) -> bool:

@@ -1,15 +1,15 @@
 """Cancelling a move, with one step per observation, so that it continues after a restart of the console. Pure.
 
 If the move has not started, its constraint is made ineffective. A live migration in progress is marked, cancelled by
-the hypervisor, made ineffective, and its failure cleaned up. The order matters: without the constraint, Pacemaker would
-restart the virtual machine; with an early clean-up, the migration would start again.
+the hypervisor, and then cleaned up like any failed one (see `supervision.supervisor`). Its constraint stays until then,
+because Pacemaker would otherwise restart the virtual machine.
 """
 
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
 
-from clustermgr.backends.pacemaker.acting import commands, maintenance, move_results
+from clustermgr.backends.pacemaker.acting import commands, move_results
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import overrides
@@ -27,10 +27,6 @@ CANCELLED = Task(Phase.CANCELLED)
 
 def next_step(move: MoveConstraint, requested: bool, view: View, now: datetime) -> Argv | None:
     """Return the program of the next step at cluster time `now`. `requested`: a user has cancelled the move."""
-    if move_results.is_aborted(move, view):
-        if not move.withdrawn:
-            return commands.withdraw_move(move)
-        return next(maintenance.delete_old_migrations(move.role, view), maintenance.delete_failures(move.role))
     if not requested or move.withdrawn or move.cancelled:
         return None
     if move_results.is_delayed(move, view, now):
@@ -86,10 +82,13 @@ def cancellable_task(move: MoveConstraint, requested: bool, view: View, now: dat
     return replace(task, message=reason if requested and reason else task.message, against_cancelling=reason)
 
 
-def cancellation_task(task: Task | None) -> Task:
+def cancellation_task(move: MoveConstraint, ended: Mapping[str, Task], view: View) -> Task:
     """Return the task of the cancellation. It fails if the move ended first."""
+    task = ended.get(move.key)
     if task is None:
-        return RUNNING
+        # The migration of a drain can end before it has got a constraint of its own.
+        is_open = move_results.has_started(move, view) or any(other.key == move.key for other in read_moves(view.cib))
+        return RUNNING if is_open else Task(Phase.FAILED, message=say("move-already-finished"))
     if task.phase is Phase.CANCELLED:
         return SUCCEEDED
     return Task(Phase.FAILED, message=task.message or say("move-already-finished"))

@@ -8,11 +8,11 @@ from datetime import datetime
 
 from clustermgr.backends.pacemaker.acting import waiting
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
-from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, Cib, ResourceOperation
+from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import failure_causes
-from clustermgr.backends.pacemaker.state.failure_policy import MIGRATION_WITHOUT_RESTART, on_fail
+from clustermgr.backends.pacemaker.state.failure_policy import MIGRATION_WITHOUT_RESTART, on_failed_migration
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, parent_key
 from clustermgr.backends.pacemaker.state.nodes import node_state
@@ -38,7 +38,7 @@ def move_task(move: MoveConstraint, view: View, now: datetime) -> Task:
         return _arrived_task(move, unit, view)
     if move.withdrawn:
         return Task(Phase.CANCELLED)
-    if move.until and now >= move.until:
+    if move.expiry and now >= move.expiry and (is_settled(unit) or not waiting.work_in_progress(unit.members, view)):
         return Task(Phase.FAILED, message=say("move-not-performed"))
     if reason := _against_target(move, view):
         return Task(Phase.FAILED, message=reason)
@@ -63,7 +63,7 @@ def against_aborting(move: MoveConstraint, view: View) -> Message:
     unit = find_unit(view, move.role)
     if unit is None or not move.live:
         return say("move-has-begun", role=move.role)
-    return NOTHING if keeps_guest_running(unit, view.cib, "block") else say("cancel-would-reboot", role=move.role)
+    return NOTHING if keeps_guest_running(unit, view, "block") else say("cancel-would-reboot", role=move.role)
 
 
 def against_cancelling(move: MoveConstraint, view: View) -> Message:
@@ -104,15 +104,15 @@ def is_restart(ending: Task | None) -> bool:
     return ending is not None and ending.message.code == "moved-by-restart"
 
 
-def keeps_guest_running(unit: Unit, cib: Cib, *settings: str) -> bool:
+def keeps_guest_running(unit: Unit, view: View, *settings: str) -> bool:
     """Return whether the virtual machine keeps running after a failed live migration. By default Pacemaker restarts it.
     `settings` are the values of `on-fail` that prevent this."""
-    members = [member.id for member in unit.members if member.id in cib.definitions]
-    return all(on_fail(member, "migrate_to", cib) in (settings or MIGRATION_WITHOUT_RESTART) for member in members)
+    members = [member.id for member in unit.members if member.id in view.cib.definitions]
+    return all(on_failed_migration(member, view) in (settings or MIGRATION_WITHOUT_RESTART) for member in members)
 
 
 def _restart_risk(move: MoveConstraint, unit: Unit, view: View) -> Message:
-    if not move.live or keeps_guest_running(unit, view.cib):
+    if not move.live or keeps_guest_running(unit, view):
         return NOTHING
     return say("failed-migration-would-reboot", role=move.role)
 

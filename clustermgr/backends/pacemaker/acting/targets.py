@@ -5,7 +5,7 @@ from datetime import datetime
 
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, read_moves
+from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, lease_end, read_moves
 from clustermgr.backends.pacemaker.state.nodes import node_state
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import NodeState
@@ -18,7 +18,11 @@ REQUIRED = INFINITY
 def plan_move(key: str, unit: Unit, target: str, kind: MoveKind, view: View, now: datetime) -> MoveConstraint:
     """Return the move to a node; with "" away from the present one, so that Pacemaker chooses the target."""
     node = find_node(target or unit.members[0].nodes[0], view)
-    return MoveConstraint(key, unit.id, node.name if node else target, kind, away=not target, until=now + EXPIRES_AFTER)
+    is_only_preference = bool(target) and kind is MoveKind.LIVE
+    lease = None if is_only_preference else lease_end(now)
+    return MoveConstraint(
+        key, unit.id, node.name if node else target, kind, away=not target, until=now + EXPIRES_AFTER, lease=lease
+    )
 
 
 def against_target(unit: Unit, target: str, ended: Container[str], view: View) -> Message:

@@ -21,13 +21,15 @@ AGENTS = {True: ("console", "VirtualMachine"), False: ("heartbeat", "VirtualDoma
 AGENT_FILE = "/usr/lib/ocf/resource.d/console/VirtualMachine"
 OPERATIONS = (
     # A guest may take long to shut down, and a stop that fails gets the node fenced.
-    ("start", "0", "180s", ""), ("stop", "0", "300s", ""), ("monitor", "10s", "30s", ""),
-    # A live migration that fails leaves the guest where it is.
-    ("migrate_to", "0", "3600s", "block"), ("migrate_from", "0", "600s", ""),
+    ("start", "0", "180s"), ("stop", "0", "300s"), ("monitor", "10s", "30s"), ("migrate_from", "0", "120s"),
 )  # fmt: skip
+MIN_MIGRATION_SECONDS, MAX_MIGRATION_SECONDS = 180, 3600
+MIGRATION_SECONDS_PER_GB = 45  # at 1 Gbit/s, the memory can be copied five times
+OPTIONS = "migrate_options"
+CONVERGE = "--auto-converge"  # slows a guest down that changes its memory faster than it can be copied
 TRANSPORT = "migration_transport"
 SHARED_PARAMETERS = (
-    "hypervisor", TRANSPORT, "migrate_options", "migration_network_suffix", "migration_user", "migrateuri",
+    "hypervisor", TRANSPORT, OPTIONS, "migration_network_suffix", "migration_user", "migrateuri",
     "remoteuri", "autoset_utilization_cpu", "autoset_utilization_hv_memory", "autoset_utilization_host_memory",
     "state_dir",
 )  # fmt: skip
@@ -51,7 +53,7 @@ def against_joining(name: str, path: str, view: View) -> Message:
     return say("machine-is-a-role", role=duplicate) if duplicate else NOTHING
 
 
-def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_running: bool) -> Argv:
+def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_running: bool, memory_mb: int) -> Argv:
     """Return the command that creates the resource with these parameters. A running machine is not managed yet, and a
     stopped one stays off."""
     provider, agent = AGENTS[has_own_agent]
@@ -61,11 +63,17 @@ def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_ru
     state = held if is_running else {"target-role": "Stopped"}
     _pairs(resource, "meta_attributes", {"allow-migrate": "true", **state})
     operations = SubElement(resource, "operations")
-    for task, interval, timeout, on_fail in OPERATIONS:
+    migration = ("migrate_to", "0", f"{migration_timeout_s(memory_mb)}s")
+    for task, interval, timeout in (*OPERATIONS, migration):
         facts = {"id": f"{name}-{task}", "name": task, "interval": interval, "timeout": timeout}
-        SubElement(operations, "op", facts | ({"on-fail": on_fail} if on_fail else {}))
+        SubElement(operations, "op", facts)
     text = tostring(resource, encoding="unicode")
     return ("cibadmin", "--create", "--sync-call", "-o", "resources", "--xml-text", text)
+
+
+def migration_timeout_s(memory_mb: int) -> int:
+    """Return the time for a live migration. Pacemaker fences no node meanwhile, so it is no longer than needed."""
+    return min(MIN_MIGRATION_SECONDS + memory_mb // 1024 * MIGRATION_SECONDS_PER_GB, MAX_MIGRATION_SECONDS)
 
 
 def is_being_added(name: str, cib: Cib) -> bool:
@@ -94,7 +102,8 @@ def forget_commands(name: str, view: View) -> tuple[Argv, ...]:
 
 def parameters(path: str, view: View, transport: MigrationTransport | None = None) -> dict[str, str]:
     """Return the parameters of a new machine. `transport` is the setting of the cluster for live migrations."""
-    shared = _shared(view)
+    shared = dict(_shared(view))
+    shared[OPTIONS] = f"{shared.get(OPTIONS, '')} {CONVERGE}".strip()
     return {"config": path, "hypervisor": "qemu:///system", **shared, TRANSPORT: used_transport(view, transport)}
 
 
@@ -140,6 +149,8 @@ def _shared(view: View) -> Mapping[str, str]:
     shared = {}
     for name in SHARED_PARAMETERS:
         values = {machine.params.get(name, "") for machine in machines}
+        if name == OPTIONS:  # only newer machines have this option
+            values = {" ".join(word for word in value.split() if word != CONVERGE) for value in values}
         if len(values) == 1 and (value := values.pop()):
             shared[name] = value
     return shared

@@ -11,7 +11,7 @@ from datetime import UTC, datetime
 from clustermgr.backends.pacemaker.parsing.cib import ResourceOperation
 from clustermgr.backends.pacemaker.parsing.monitor import Failure, Fencing
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state.moves import MoveConstraint, parent_key, read_moves
+from clustermgr.backends.pacemaker.state.moves import NO_OPERATION, MoveConstraint, parent_key, read_moves
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, LogEntry, Transition
@@ -143,7 +143,7 @@ def _restart_or_failover(
             return None
         return Transition(operation.at, Key("role", role), "state", "failed", "online", Cause.RESTART, evidence)
     for move in read_moves(view.cib):
-        if move.role == role and not move.withdrawn:
+        if move.role == role and not move.withdrawn and NO_OPERATION not in move.key:
             cause, why, operation_key = _cause_of_move(move)
             return Transition(operation.at, Key("role", role), "owner", old_owner, new_owner, cause, why, operation_key)
     cause = Cause.FAILOVER if evidence else Cause.UNKNOWN
@@ -215,7 +215,7 @@ def _cause_of_migration(
     role: str, operation: ResourceOperation, view: View, cli_moves: Mapping[str, str]
 ) -> tuple[Cause, Message, str]:
     for move in read_moves(view.cib):
-        if move.role == role:
+        if move.role == role and NO_OPERATION not in move.key:
             return _cause_of_move(move)
     source = next((node for node in view.monitor.nodes if node.name == operation.source), None)
     if source and (source.standby or source.shutdown or source.closed_for):

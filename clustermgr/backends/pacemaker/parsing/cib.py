@@ -23,6 +23,7 @@ from clustermgr.backends.pacemaker.parsing.document import (
     parse_seconds,
     parse_xml,
 )
+from clustermgr.backends.pacemaker.parsing.expiries import Expiry, read_expiries
 from clustermgr.backends.pacemaker.parsing.fencing_levels import FencingLevel, read_fencing_levels
 from clustermgr.backends.pacemaker.parsing.locations import RESOURCE_TAGS, Location, read_locations
 from clustermgr.backends.pacemaker.parsing.node_bans import STEERING_PREFIX, NodeBan, read_node_bans
@@ -53,6 +54,8 @@ class Definition:
     template: str = ""  # id of its template
     meta_by_rule: frozenset[str] = frozenset()  # meta attributes with a rule
     utilization: dict[str, int | None] = field(default_factory=dict)  # required capacity of the node
+    migration_id: str = ""  # id of its migrate_to operation, or of its template's
+    migration_timeout_s: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,6 +119,8 @@ class Cib:
     node_bans: tuple[NodeBan, ...] = ()  # not among the locations
     temporary: frozenset[str] = frozenset()  # ids of the console's temporary attribute sets, operations and options
     fencing_levels: tuple[FencingLevel, ...] = ()
+    expiries: dict[str, Expiry] = field(default_factory=dict)  # of the console's settings
+    schema: str = ""  # such as "pacemaker-3.9"
 
     def meta(self, resource: str, name: str) -> str:
         """Return a meta attribute: from the resource, its template, its group or clone, or the defaults; "" if not
@@ -183,6 +188,7 @@ def with_operations(cib: Cib, stamp: Stamp, status: Element, operations: Sequenc
         cib,
         version=stamp.version,
         have_quorum=stamp.have_quorum,
+        schema=dict(stamp.configuration).get("validate-with", ""),
         operations=_by_resource(operations),
         excluding=_by_resource(filter(_is_excluding, operations)),
         transient=_transient_attributes(status),
@@ -232,6 +238,8 @@ def read_cib(text: str) -> Cib:
         node_bans=tuple(read_node_bans(configuration.find("constraints"))),
         temporary=frozenset(_temporary(top)),
         fencing_levels=tuple(read_fencing_levels(configuration)),
+        expiries=read_expiries(configuration),
+        schema=top.get("validate-with", ""),
     )
 
 
@@ -275,6 +283,7 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
     template_ops = () if template is None else template.iterfind("operations/op")
     inherited = [op for op in template_ops if op.get("name") not in own]
     ops = [*element.iterfind("operations/op"), *inherited]
+    migration = next((op.attrib for op in ops if op.get("name") == "migrate_to"), {})
     return Definition(
         id=element.get("id", ""),
         agent=_agent(element) or ("" if template is None else _agent(template)),
@@ -290,6 +299,8 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
         template=element.get("template", ""),
         meta_by_rule=read_names_with_rule(element, "meta_attributes"),
         utilization=read_numbers(element, "utilization", template),
+        migration_id=migration.get("id", ""),
+        migration_timeout_s=parse_seconds(migration.get("timeout")),
     )
 
 

@@ -93,20 +93,19 @@ def _instance_role(role: str) -> str:
 
 def _location_from_rule(identity: str, resource: str, rule: Element) -> Location:
     """Return the location from a rule. The only supported form is that of the console and of
-    `crm_resource --move --lifetime`: the node, and optionally an end date."""
+    `crm_resource --move --lifetime`: the node, and optionally end dates."""
     expressions = rule.findall("expression")
     ends = rule.findall("date_expression")
-    until = parse_exact_time(ends[0].get("end", "")) if ends else None
     is_supported = (
         len(expressions) == 1
         and (expressions[0].get("attribute"), expressions[0].get("operation")) == ("#uname", "eq")
-        and all(end.get("operation") == "lt" and until for end in ends)
-        and len(ends) == len(rule) - 1 <= 1
+        and all(end.get("operation") == "lt" and parse_exact_time(end.get("end", "")) for end in ends)
+        and len(ends) == len(rule) - 1
         and rule.get("boolean-op", "and") == "and"
         and rule.get("score") is not None
     )
     node = expressions[0].get("value", "") if is_supported else ""
-    ends_at = until if is_supported else rule_expiry(rule)
+    ends_at = rule_expiry(rule)
     score = parse_number(rule.get("score")) or 0
     unsupported = None if is_supported else read_rule(rule)
     return Location(identity, resource, node, score, ends_at, not is_supported, rule=unsupported)

@@ -88,20 +88,20 @@ def updated(ban: NodeBan, view: View, releases: bool = True) -> NodeBan:
     if not node:
         return ban
     kept = unprobed_roles(node, view) | (frozenset() if releases else {unit.id for unit in roles_on(node, view)})
-    return replace(ban, pattern=_pattern(node, view, kept & _excepted(ban)))
+    return replace(ban, pattern=_pattern(node, view, kept & excepted_roles(ban)))
 
 
 def released_roles(ban: NodeBan, view: View) -> frozenset[str]:
     """Return the roles on the node that stayed so far, and that the updated constraint would move."""
     present = {unit.id for unit in roles_on(_node_id(ban, view), view)}
-    return (_excepted(ban) - _excepted(updated(ban, view))) & present
+    return (excepted_roles(ban) - excepted_roles(updated(ban, view))) & present
 
 
 def _node_id(ban: NodeBan, view: View) -> str:
     return next((node.id for node in view.monitor.nodes if node.name == ban.node), "")
 
 
-def _excepted(ban: NodeBan) -> frozenset[str]:
+def excepted_roles(ban: NodeBan) -> frozenset[str]:
     return frozenset(ban.pattern.removeprefix("!^(").removesuffix(")$").replace("[.]", ".").split("|"))
 
 

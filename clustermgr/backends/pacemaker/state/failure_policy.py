@@ -4,6 +4,7 @@ There is no equivalent of FCM's failover threshold and period. Pacemaker counts 
 is no limit, and failures do not expire.
 """
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
@@ -31,6 +32,9 @@ STOP_WITHOUT_FENCING = ("block", "ignore", "restart")
 """Values of on-fail for stops that do not fence the node. Pacemaker accepts no others."""
 MIGRATION_WITHOUT_RESTART = ("block", "ignore")
 """Values of on-fail for migrate_to that keep the virtual machine running on its node."""
+BLOCK_PREFIX = "console-block-"
+"""Begins the id of the default `on-fail=block` that a console sets during its live migrations."""
+OLD_SCHEMA = re.compile(r"pacemaker-([0-2]\.\d+|3\.[0-3])")  # has no rules about operations
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,6 +120,22 @@ def on_fail(resource: str, task: str, cib: Cib) -> str:
     return (definition.on_fail.get(task, "") if definition else "") or default
 
 
+def can_be_blocked(resource: str, cib: Cib) -> bool:
+    """Return whether the console's default for live migrations would apply to the resource."""
+    definition = cib.definitions.get(resource)
+    has_own_setting = definition is not None and "migrate_to" in definition.on_fail
+    return not has_own_setting and not OLD_SCHEMA.fullmatch(cib.schema)
+
+
+def on_failed_migration(resource: str, view: View) -> str:
+    """Return the reaction to a live migration that fails now."""
+    now = view.monitor.at
+    ends = [expiry.end for identity, expiry in view.cib.expiries.items() if identity.startswith(BLOCK_PREFIX)]
+    if now and any(now < end for end in ends) and can_be_blocked(resource, view.cib):
+        return "block"
+    return on_fail(resource, "migrate_to", view.cib)
+
+
 def _limit_messages(limits: Limits, view: View) -> Iterator[Message]:
     yield from (say("fails-unknown", name=name) for name in limits.unknown)
     if limits.on_fail in ON_FAIL_MESSAGES:
@@ -145,7 +165,8 @@ def _severe_failures(resources: Iterable[str], view: View) -> Iterator[Message]:
     if fencing.is_enabled(view) and any(on_fail(name, "stop", cib) not in STOP_WITHOUT_FENCING for name in ids):
         yield say("stop-fails-fences")
     live = [name for name in ids if parse_bool(cib.meta(name, "allow-migrate").lower())]
-    if any(on_fail(name, "migrate_to", cib) not in MIGRATION_WITHOUT_RESTART for name in live):
+    unprotected = [name for name in live if not can_be_blocked(name, cib)]
+    if any(on_fail(name, "migrate_to", cib) not in MIGRATION_WITHOUT_RESTART for name in unprotected):
         yield say("migration-fails-reboots")
 
 

@@ -43,3 +43,11 @@ def failed_attempts(node: ReportedNode, view: View) -> list[Fencing]:
     attempts.sort(key=lambda attempt: attempt.completed.timestamp() if attempt.completed else 0.0, reverse=True)
     last_success = next((place for place, attempt in enumerate(attempts) if attempt.status == "success"), len(attempts))
     return [attempt for attempt in attempts[:last_success] if attempt.status == "failed"]
+
+
+def is_awaited(node: ReportedNode, view: View) -> bool:
+    """Return whether the node has to be fenced, and Pacemaker has not tried that yet."""
+    if node.unclean is not True or not is_enabled(view) or lacks_device(view):
+        return False
+    has_begun = any(attempt.target == node.name and attempt.status == "pending" for attempt in view.monitor.fencings)
+    return not has_begun and not failed_attempts(node, view)

@@ -64,8 +64,7 @@ def instance_status(instance: Instance, chosen: ChosenView, wanted: bool, spread
     if len(instance.nodes) > 1 and not spread and instance.role != MIGRATING:
         return InstanceStatus(instance, ResourceState.FAILED, say("several-owners", nodes=", ".join(instance.nodes)))
     if instance.blocked is True:
-        # After a failed live migration, the resource continues to run on its node.
-        runs = state is ResourceState.ONLINE and {failure.task for failure in failures} == {"migrate_to"}
+        runs = is_blocked_by_migration(instance, chosen.view)
         message = say("migration-blocked" if runs else "resource-blocked", reason=reason, cause=cause)
         return InstanceStatus(instance, ResourceState.FAILED, message)
     if state is ResourceState.OFFLINE and not spread and is_unprobed(instance, chosen.view):
@@ -82,6 +81,19 @@ def instance_status(instance: Instance, chosen: ChosenView, wanted: bool, spread
     if ignored:
         return InstanceStatus(instance, state, say("resource-failure-ignored", reason=reason, cause=cause))
     return InstanceStatus(instance, state, _remark(instance, state, wanted, chosen.view))
+
+
+def is_blocked_by_migration(instance: Instance, view: View) -> bool:
+    """Return whether only a failed live migration blocks the resource, which continues to run on its node."""
+    if instance.blocked is not True or instance.role not in ACTIVE_STATES:
+        return False
+    failed_tasks = {failure.task for failure in _unresolved(instance, view)}
+    if failed_tasks == {"migrate_to"}:
+        return True
+    # Pacemaker also lists failures from which it has recovered since.
+    newest = max(view.cib.operations.get(instance.id, ()), key=_when, default=None)
+    has_failed_last = newest is not None and newest.task == "migrate_to" and newest.rc not in (0, RC_PENDING)
+    return has_failed_last and "stop" not in failed_tasks
 
 
 def _unresolved(instance: Instance, view: View) -> list[Failure]:

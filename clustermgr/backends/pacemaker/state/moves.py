@@ -18,6 +18,9 @@ from clustermgr.backends.pacemaker.parsing.locations import Location
 
 LABEL = re.compile(r"console-(live|move|quick)-(to|from)-([A-Za-z0-9_.-]{1,100})")
 EXPIRES_AFTER = timedelta(hours=24)  # longer than any migration: expiry during one would stop the virtual machine
+LEASE = timedelta(minutes=5)
+"""The lifetime of a setting that weakens high availability. The console renews it for as long as it is needed."""
+NO_OPERATION = "began-"  # in the key of a constraint that only keeps a migration on its way
 MAX_CLOCK_DIFFERENCE = timedelta(seconds=2)  # node clocks are synchronized by NTP, and the CIB has whole seconds
 PART_KEY = re.compile(r"(?:back|onward)-\d+-(.+)")  # key of one of several moves of an operation
 
@@ -32,7 +35,10 @@ class MoveKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class MoveConstraint:
-    """Moves a role to a node (by name) or, with `away`, off that node. `until` is the expiry of its constraint."""
+    """Moves a role to a node (by name) or, with `away`, off that node. `until` is the expiry of its constraint.
+
+    A move that bans a node or interrupts its role ends earlier, with its `lease`.
+    """
 
     key: str
     role: str
@@ -42,6 +48,7 @@ class MoveConstraint:
     until: datetime | None = None
     withdrawn: bool = False
     cancelled: bool = False
+    lease: datetime | None = None
 
     @property
     def live(self) -> bool:
@@ -55,6 +62,10 @@ class MoveConstraint:
     def requested_at(self) -> datetime | None:
         return self.until - EXPIRES_AFTER - MAX_CLOCK_DIFFERENCE if self.until else None
 
+    @property
+    def expiry(self) -> datetime | None:
+        return self.lease or self.until
+
     def constraint(self, identity: str = "") -> Element:
         identity = identity or self.id
         score = "0" if self.withdrawn else "-INFINITY" if self.away else "INFINITY"
@@ -65,11 +76,17 @@ class MoveConstraint:
         if self.until:
             end = {"operation": "lt", "end": format_time(self.until)}
             SubElement(rule, "date_expression", {"id": f"{identity}-until", **end})
+        if self.lease:
+            SubElement(rule, "date_expression", id=f"{identity}-lease", operation="lt", end=format_time(self.lease))
         return constraint
 
     def xml(self) -> str:
         """Return the constraint as text for cibadmin."""
         return tostring(self.constraint(), encoding="unicode")
+
+
+def lease_end(now: datetime) -> datetime:
+    return now + LEASE
 
 
 def failback_key(number: int, key: str) -> str:
@@ -100,20 +117,23 @@ def is_console_move(constraint: str) -> bool:
 
 def read_moves(cib: Cib) -> tuple[MoveConstraint, ...]:
     """Return the moves in the configuration."""
-    moves = filter(None, map(_read_move, cib.locations))
+    moves = filter(None, (_read_move(location, cib) for location in cib.locations))
     return tuple(replace(move, cancelled=cancel_mark(move) in cib.temporary) for move in moves)
 
 
-def _read_move(location: Location) -> MoveConstraint | None:
+def _read_move(location: Location, cib: Cib) -> MoveConstraint | None:
     label = LABEL.fullmatch(location.id)
     if not label or not location.node:
         return None
+    until = cib.expiries.get(f"{location.id}-until")
+    lease = cib.expiries.get(f"{location.id}-lease")
     return MoveConstraint(
         key=label[3],
         role=location.resource,
         node=location.node,
         kind=MoveKind(label[1]),
         away=label[2] == "from",
-        until=location.until,
+        until=until.end if until else location.until,
+        lease=lease.end if lease else None,
         withdrawn=location.score == 0,
     )

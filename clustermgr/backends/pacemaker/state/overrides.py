@@ -76,7 +76,7 @@ def create(changes: Iterable[Labelled], cib: Cib) -> Argv:
                 primitive.append(_stop_operation(f"{label}--stop-{number}", override, cib, until))
         if constraint is not None:
             constraints.append(constraint)
-    return _merge(top)
+    return merge(top)
 
 
 def delete(label: str) -> Argv:
@@ -91,7 +91,7 @@ def cancel(move: MoveConstraint, cib: Cib) -> Argv:
     top = Element("configuration")
     role = _resource_element(SubElement(top, "resources"), move.role, cib)
     role.append(_attribute_set(cancel_mark(move), {"console-cancelled": "true"}, move.until))
-    return _merge(top)
+    return merge(top)
 
 
 def keep_orphans(key: str, role: str, until: datetime, maintained: str = "") -> Argv:
@@ -107,7 +107,7 @@ def keep_orphans(key: str, role: str, until: datetime, maintained: str = "") -> 
     if maintained:
         node = SubElement(SubElement(top, "nodes"), "node", {"id": maintained})
         node.append(_attribute_set(f"{label[:-1]}1", {"maintenance": "true"}, until, "instance_attributes"))
-    return _merge(top)
+    return merge(top)
 
 
 def is_removed_here(role: str, cib: Cib) -> bool:
@@ -169,7 +169,7 @@ class UnusedOverrides:
         return self._until.setdefault(key, default)
 
 
-def _merge(configuration: Element) -> Argv:
+def merge(configuration: Element) -> Argv:
     text = tostring(configuration, encoding="unicode")
     return ("cibadmin", "--modify", "--allow-create", "--sync-call", "-o", "configuration", "--xml-text", text)
 

@@ -35,6 +35,8 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
     if node.feature_set and view.monitor.mixed_versions:
         yield say("node-feature-set", version=node.feature_set)
     yield from failed_fencing(node, view)
+    if fencing.is_awaited(node, view) and (busy := _busy_elsewhere(node, view.monitor)):
+        yield say("fencing-waits", node=node.name, roles=",".join(busy))
     if node.online is True and (reach := against_fencing(node, view)):
         yield reach
     yield from capacity.of_node(node, view)
@@ -113,6 +115,11 @@ def _ticket_message(ticket: TicketStatus) -> Message:
     if not ticket.granted:
         return say("ticket-revoked", ticket=ticket.id)
     return say("ticket-granted" if ticket.standby is False else "ticket-standby", ticket=ticket.id)
+
+
+def _busy_elsewhere(node: ReportedNode, monitor: Monitor) -> list[str]:
+    """Return the busy roles, except those whose work has ended with this node."""
+    return [role for role in busy_roles(monitor) if set(monitor.by_id[role].nodes) != {node.id}]
 
 
 def busy_roles(monitor: Monitor) -> list[str]:

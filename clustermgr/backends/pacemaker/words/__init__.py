@@ -8,6 +8,7 @@ from clustermgr.backends.pacemaker.words import (
     drains,
     hosts,
     placement_reasons,
+    supervision,
     switching,
 )
 from clusters.presenters.words.sentences import catalogue_plus
@@ -20,5 +21,6 @@ TEXTS = catalogue_plus(
     drains.SENTENCES,
     hosts.SENTENCES,
     placement_reasons.SENTENCES,
+    supervision.SENTENCES,
     switching.SENTENCES,
 )

@@ -28,13 +28,13 @@ CAUSES: dict[str, Promise] = {
         "The other node already has a virtual machine with this name. Remove or rename that machine first."
     ),
     "cause-unsafe": lazy(
-        "libvirt considers the cache mode of the disks unsafe for migration. Set cache='none' for the disks, or "
-        "migrate_options=--unsafe for the resource. Both need a restart of the machine."
+        "libvirt considers the cache mode of the disks unsafe for migration. Set cache='none' for the disks, and "
+        "restart the machine."
     ),
     "cause-storage-not-shared": lazy(
-        "libvirt does not recognize the disks as shared storage. Move them to a shared volume. If all nodes certainly "
-        "use the same files, set the resource's parameter migrate_options to --unsafe. That restarts a running "
-        "machine. With other files, the guest would lose its data."
+        "libvirt does not recognize the disks as shared storage. Move them to a shared volume. If all nodes certainly"
+        " use the same files, add --unsafe to the resource's parameter migrate_options. That restarts a running "
+        "machine, unless the console's current agent has started it. With other files, the guest would lose its data."
     ),
     "cause-libvirt": lazy("libvirt does not respond on the node. Start it there."),
     "cause-network": lazy("The other node cannot be reached for the migration. Check its network and firewall."),

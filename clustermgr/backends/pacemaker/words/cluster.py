@@ -71,8 +71,8 @@ ROLES = {
     "several-owners": lazy("Running on several nodes at the same time: %(nodes)s. Stop all instances but one now."),
     "resource-blocked": lazy("Blocked after a failure. %(cause)s Fix the cause, then clean up the failures."),
     "migration-blocked": lazy(
-        "The live migration failed. The role still runs, but cannot move. %(cause)s Fix the cause, then clean up the "
-        "failures. Until then, drain each node before you shut it down outside the console."
+        "The live migration failed. The role still runs, but is not highly available until its failures are cleaned "
+        "up. The console does that after its own migrations. %(cause)s"
     ),
     "resource-blocked-now": lazy("%(role)s is blocked after a failure. Clean up its failures first."),
     "resource-failed-because": lazy("The resource failed. %(cause)s"),
@@ -117,10 +117,7 @@ FAILURES = {
         "The resources of this role have different failure settings. See the details of each resource."
     ),
     "stop-fails-fences": lazy("If a stop fails or takes too long, the node is fenced."),
-    "migration-fails-reboots": lazy(
-        "If a live migration fails, Pacemaker restarts the resource instead of keeping it running on its node. Set "
-        "on-fail=block for migrate_to to prevent that."
-    ),
+    "migration-fails-reboots": lazy("If a live migration fails, Pacemaker stops the resource and starts it again."),
     "failures-expire": lazy("Failures expire %(seconds)s after the last one."),
     "failures-never-expire": lazy("Failures do not expire. They count until they are cleaned up."),
     "failed-times": lazy("Current failures of %(resource)s on %(node)s: %(count)s."),
@@ -215,15 +212,12 @@ REFUSALS = {
 }
 
 MOVES = {
-    "failed-migration-would-reboot": lazy(
-        "If the migration fails, Pacemaker restarts %(role)s. Set on-fail=block for migrate_to to prevent that."
-    ),
+    "failed-migration-would-reboot": lazy("If the migration fails, Pacemaker restarts %(role)s."),
     "live-migration-failed-recovered": lazy(
         "The live migration of %(role)s failed, so Pacemaker restarted the role. %(cause)s"
     ),
     "live-migration-failed-blocked": lazy(
-        "The live migration of %(role)s failed. The role continues to run on its original node. %(cause)s Fix the "
-        "cause, then clean up the failures."
+        "The live migration of %(role)s failed. The role continues to run on its original node. %(cause)s"
     ),
     "moved-by-restart": lazy("%(role)s was not migrated live. It was stopped and then started on %(node)s."),
     "waits-for-moves": lazy("Waiting for %(behind)s. Pacemaker starts this move after its current actions."),
@@ -242,10 +236,7 @@ MOVES = {
         "All roles have left the node. The drain is completed after the migration of %(roles)s."
     ),
     "roles-still-moving": lazy("Moving now: %(behind)s. Next: %(roles)s."),
-    "cancel-would-reboot": lazy(
-        "This migration cannot be cancelled, because Pacemaker would restart %(role)s. To be able to cancel later "
-        "migrations, set on-fail=block for migrate_to."
-    ),
+    "cancel-would-reboot": lazy("This migration cannot be cancelled, because Pacemaker would restart %(role)s."),
     "migration-being-cancelled": lazy(
         "The migration is being cancelled. The virtual machine continues to run on its node."
     ),

@@ -6,9 +6,9 @@ from clusters.presenters.words.sentences import Sentences
 
 DRAINS = {
     "drain-held": lazy(
-        "These roles could not leave %(node)s and stay there: %(roles)s. Each is in maintenance mode, unmanaged, or "
-        "blocked by a failure, such as that of its live migration. Turn off maintenance mode, manage the role, or fix "
-        "the cause and clean up its failures. Then drain the node again."
+        "These roles could not leave %(node)s and stay there: %(roles)s. Either their live migration failed or was "
+        "cancelled, or they are in maintenance mode, unmanaged or blocked. Their events name the cause of a failure. "
+        "Fix the cause, then drain the node again."
     ),
     "drain-unfinished": lazy(
         "The drain of %(node)s has stopped, and does not continue by itself. The node is paused, and still has its "
@@ -27,7 +27,7 @@ DRAINS = {
     ),
     "service-not-stopped": lazy(
         "The Cluster service was not stopped, because %(roles)s could not leave %(node)s. These roles continue to run "
-        "there. Fix the cause, clean up the failures, then try again."
+        "there. Fix the cause, then try again."
     ),
 }
 SENTENCES = Sentences(DRAINS)

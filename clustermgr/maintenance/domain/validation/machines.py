@@ -24,7 +24,16 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.votes import witness_server
 from vms.domain.file_places import FilePlace, file_places
 from vms.domain.hosted_machines import machines_named
-from vms.domain.items import VOLUME_TIES, Heartbeat, HostOffer, OfflineAction, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.items import (
+    PERMANENT_BLOCK,
+    VOLUME_TIES,
+    Heartbeat,
+    HostOffer,
+    OfflineAction,
+    Power,
+    UnclusteredMachine,
+    VirtualMachine,
+)
 from vms.domain.needs import NOT_ALLOWED, MachineNeeds
 
 OLD_CHECKPOINT = timedelta(days=30)
@@ -173,7 +182,9 @@ def need_no_repair(state: State, at: datetime) -> Findings:
     machines = state.all(VirtualMachine)
     if found := [machine for machine in machines if VOLUME_TIES in machine.repairs]:
         yield warning(say("found-untied-machines", roles=listed(found), count=len(found)), _roles(state, found))
-    if found := [machine for machine in machines if set(machine.repairs) - {VOLUME_TIES}]:
+    if found := [machine for machine in machines if PERMANENT_BLOCK in machine.repairs]:
+        yield warning(say("found-permanent-block", roles=listed(found), count=len(found)), _roles(state, found))
+    if found := [machine for machine in machines if set(machine.repairs) - {VOLUME_TIES, PERMANENT_BLOCK}]:
         yield warning(say("found-repairs", roles=listed(found), count=len(found)), _roles(state, found))
     yield from _not_read(state, (machine for machine in machines if not machine.is_hardware_known))
 

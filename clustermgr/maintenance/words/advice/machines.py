@@ -54,6 +54,13 @@ ADVICE = {
         lazy("Repair them. They continue without a restart."),
         "repair-machine",
     ),
+    "found-permanent-block": Advice(
+        lazy("If a live migration fails while a node shuts down, the virtual machine is turned off and stays off."),
+        lazy(
+            "Run the script from the page Connection on every node. Then repair them; they continue without a restart."
+        ),
+        "repair-machine",
+    ),
     "found-repairs": Advice(
         lazy("After a restart, a failover or a live migration, the guest may lose its network or not start."),
         lazy("Repair them. They continue without a restart."),

@@ -86,8 +86,8 @@ ROLES = {
         "count",
     ),
     "failed-migrations-reboot": ngettext_lazy(
-        "If its live migration fails, %(count)s role restarts, because on-fail=block is not set for migrate_to.",
-        "If their live migration fails, %(count)s roles restart, because on-fail=block is not set for migrate_to.",
+        "If its live migration fails, %(count)s role restarts.",
+        "If their live migration fails, %(count)s roles restart.",
         "count",
     ),
     "failure-counts-as-real": lazy(

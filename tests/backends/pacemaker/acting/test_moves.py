@@ -20,8 +20,9 @@ from clustermgr.backends.pacemaker.state.moves import (
     read_moves,
 )
 from clustermgr.backends.pacemaker.state.overrides import delete
+from clustermgr.backends.pacemaker.supervision import migration_block
 from clusters.contract.backend import Refused
-from clusters.domain.commands import StartRole
+from clusters.domain.commands import MoveRole, PauseNode, ResumeNode, StartRole, StopNode
 from clusters.domain.operations import Phase, Task
 from tests.backends.pacemaker.recordings import KEY, NODES, RecordedNode, recorded_view, script, text
 
@@ -221,7 +222,8 @@ async def test_a_restarted_console_continues_a_move_that_is_in_progress() -> Non
     assert change_programs(nodes) == []
 
 
-async def test_a_constraint_that_exists_already_is_no_error() -> None:
+async def test_a_constraint_that_exists_already_is_no_error(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(migration_block, "is_useful", lambda view: False)  # these nodes give all programs one answer
     backend, nodes = cluster("healthy")
     await backend.observe("")
     for node in nodes:
@@ -356,6 +358,8 @@ async def test_the_constraint_of_a_failed_move_is_removed_before_its_failure() -
         nodes, "migration-failed-blocked", lambda out: out.replace("</constraints>", failed.xml() + "</constraints>")
     )
     assert (await backend.observe("")).tasks["op-1"].phase is Phase.FAILED
+    for node in nodes:
+        node.calls.clear()  # the console's own clean-up, which has no effect on a recording
     await backend.submit("op-2", StartRole("vm1"))
     assert [argv[1] for node in nodes for argv in node.changes()] == [
         "--delete-all",
@@ -363,3 +367,13 @@ async def test_the_constraint_of_a_failed_move_is_removed_before_its_failure() -
         "--cleanup",
         "--resource=vm1",
     ]
+
+
+@pytest.mark.parametrize("command", [MoveRole("vm1", "2"), PauseNode("1"), ResumeNode("1"), StopNode("1")], ids=str)
+async def test_the_block_is_written_before_a_change_that_can_migrate_machines(command) -> None:
+    backend, nodes = cluster("healthy")
+    await backend.observe("")
+    await backend.submit("op-1", command)
+    first, *rest = [argv for node in nodes for argv in node.calls if argv[0] in ("cibadmin", "crm_attribute")]
+    assert 'name="on-fail" value="block"' in first[-1]
+    assert rest

@@ -205,7 +205,7 @@ async def test_a_machine_that_is_a_role_already_is_not_added_again() -> None:
 
 
 def added(view: View, transport: MigrationTransport | None = None) -> tuple[str, ...]:
-    return definitions.add_command("new", definitions.parameters(FILE, view, transport), True, True)
+    return definitions.add_command("new", definitions.parameters(FILE, view, transport), True, True, 4096)
 
 
 @pytest.mark.parametrize(("others", "chosen", "expected"), [
@@ -228,7 +228,7 @@ def test_a_new_machine_migrates_with_the_settings_of_existing_machines() -> None
     argv = added(recorded_view("healthy"))
     assert 'name="migration_transport" value="tcp"' in argv[-1]
     assert 'provider="console" type="VirtualMachine"' in argv[-1]
-    assert 'name="migrate_to" interval="0" timeout="3600s" on-fail="block"' in argv[-1]
+    assert 'name="migrate_to" interval="0" timeout="360s" />' in argv[-1]
 
 
 def test_a_new_machine_gets_the_save_folder_that_all_machines_share() -> None:

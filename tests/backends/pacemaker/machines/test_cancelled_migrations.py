@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from clustermgr.backends.pacemaker.acting import background
-from clustermgr.backends.pacemaker.acting.move_cancellation import cancellable_task, next_step
+from clustermgr.backends.pacemaker.acting.move_cancellation import cancellable_task
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
@@ -88,19 +88,19 @@ async def test_a_migration_continues_if_cancelling_would_restart_the_guest() -> 
     assert change_programs(nodes) == []
 
 
-def test_the_constraint_is_withdrawn_before_the_failure_is_cleaned_up() -> None:
+async def test_the_constraint_is_withdrawn_before_the_failure_is_cleaned_up() -> None:
     """In the other order, Pacemaker would migrate the machine again. The record of an earlier migration at node2 is
     removed first, because Pacemaker would take it for an incomplete migration and boot the machine."""
-    (move, seen), (withdrawn, _) = cancelled_move_and_view(), cancelled_move_and_view(True)
-    at = seen.monitor.at
-    assert at
-    first, second = next_step(move, False, seen, at), next_step(withdrawn, False, seen, at)
-    assert first
-    assert 'score="0"' in first[-1]
-    assert second == ("crm_resource", "--refresh", "--resource=vm1", "--node=node2")
-    refreshed = {"vm1": tuple(done for done in seen.cib.operations["vm1"] if done.node != "node2")}
-    seen = replace(seen, cib=replace(seen.cib, operations={**seen.cib.operations, **refreshed}))
-    assert next_step(withdrawn, False, seen, at) == ("crm_resource", "--cleanup", "--resource=vm1")
+    move, _ = cancelled_move_and_view()
+    backend, nodes = cluster(FAILED)
+    replay(nodes, FAILED, lambda cib: cib.replace("</constraints>", f"{move.xml()}</constraints>"))
+    await backend.observe("")
+    withdrawal, *rest = [argv for node in nodes for argv in node.changes()]
+    assert 'score="0"' in withdrawal[-1]
+    assert rest == [
+        ("crm_resource", "--refresh", "--resource=vm1", "--node=node2"),
+        ("crm_resource", "--cleanup", "--resource=vm1"),
+    ]
 
 
 @pytest.mark.parametrize(("withdrawn", "name", "phase"), [

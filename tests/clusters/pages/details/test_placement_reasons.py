@@ -168,7 +168,7 @@ def test_the_dialog_of_a_stop_warns_of_fencing(alice: Client, cluster: Cluster) 
     risky = replace(machine, severity=2, failing=(say("stop-fails-fences"), say("migration-fails-reboots")))
     sample_cluster.store(cluster, instead=(risky,))
     assert "is fenced, with all" in dialog(alice, "save", risky)
-    assert "Set on-fail=block for migrate_to" in dialog(alice, "live-migrate", risky)
+    assert "Pacemaker stops the resource and starts it again" in dialog(alice, "live-migrate", risky)
     assert "fenced" not in dialog(alice, "save", other)
 
 

@@ -107,7 +107,7 @@ async def _examine(config: str, cluster: ManagedCluster) -> Candidate:
     if has_own_agent and not running_on and domain.name not in view.cib.definitions:
         folder = offline.state_folder(values)
         require(await obstacles.against_old_memory(domain.name, f"{folder}/{domain.name}.state", nodes))
-    creation = definitions.add_command(domain.name, values, has_own_agent, bool(running_on))
+    creation = definitions.add_command(domain.name, values, has_own_agent, bool(running_on), domain.memory_mb)
     return Candidate(config, domain, next(iter(running_on), ""), defining_nodes, creation)
 
 

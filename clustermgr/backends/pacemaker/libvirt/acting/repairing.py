@@ -29,7 +29,9 @@ def with_repairs(
     files = machine_files(parameters.get("config", ""), (subject.domain, running), offers)
     missing = ties.missing(vm.id, subject.definition.id, files)
     warnings = (say("not-tied-to-volumes", volumes=volume_names(missing)),) if missing else ()
-    return replace(vm, repairs=needed(Situation(subject.domain, parameters, bool(missing))), warnings=warnings)
+    return replace(
+        vm, repairs=needed(Situation(subject.domain, parameters, bool(missing), subject.definition)), warnings=warnings
+    )
 
 
 async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> Message:
@@ -41,7 +43,7 @@ async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> M
         resource = definition_of(command.role, cluster.view())
         missing = missing_ties(command.role, files_of(machine.config, work.top, work.running, cluster), cluster.view())
         parameters = resource.params if resource else {}
-        seen = Situation(read_domain(edits.write_definition(work.top)), parameters, bool(missing))
+        seen = Situation(read_domain(edits.write_definition(work.top)), parameters, bool(missing), resource)
         if correction.is_needed(seen):
             await correction.apply(work)
             await work.store()

@@ -9,6 +9,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from clustermgr.backends.pacemaker.parsing.cib import Definition
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +20,7 @@ class Situation:
     domain: Domain
     parameters: Mapping[str, str]
     lacks_ties: bool = False
+    resource: Definition | None = None
 
 
 class Repair:

@@ -1,9 +1,19 @@
 """All corrections, in the order in which they are applied."""
 
-from clustermgr.backends.pacemaker.libvirt.acting.repairs import devices, firmware, media, ties, transport
+from clustermgr.backends.pacemaker.libvirt.acting.repairs import (
+    devices,
+    firmware,
+    media,
+    migration_timeout,
+    permanent_block,
+    ties,
+    transport,
+)
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
 
-CORRECTIONS = tuple(one for part in (ties, devices, firmware, media, transport) for one in part.CORRECTIONS)
+# The last one is refused until all nodes have the new agent, which must not hold up the others.
+PARTS = (ties, devices, firmware, media, transport, migration_timeout, permanent_block)
+CORRECTIONS = tuple(one for part in PARTS for one in part.CORRECTIONS)
 
 
 def needed(situation: Situation) -> tuple[str, ...]:

@@ -1,0 +1,20 @@
+"""Sentences about live migrations that fail, or that hold up fencing."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+SENTENCES = Sentences({
+    "agent-is-outdated": lazy(
+        "The setting on-fail=block stays, because these nodes have an older resource agent or do not respond: "
+        "%(nodes)s. Run the script from the page Connection on each, then repair the virtual machine again."
+    ),
+    "cancelled-for-fencing": lazy(
+        "The console cancelled the live migration, because Pacemaker could not fence %(nodes)s while it ran. The "
+        "virtual machine continues to run on its node."
+    ),
+    "fencing-waits": lazy(
+        "%(node)s has not been fenced yet, so its roles cannot fail over. Pacemaker first waits for the migration, "
+        "start or stop of: %(roles)s."
+    ),
+})  # fmt: skip

@@ -1,0 +1,185 @@
+"""The temporary block of failed live migrations, on a configuration that Pacemaker's own programs read and change."""
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from xml.etree.ElementTree import SubElement, fromstring, tostring
+
+import pytest
+
+from clustermgr.backends.pacemaker.acting import commands, targets
+from clustermgr.backends.pacemaker.acting.move_results import move_task
+from clustermgr.backends.pacemaker.acting.operation_tracker import OperationTracker
+from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING
+from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
+from clustermgr.backends.pacemaker.state import emptying, overrides
+from clustermgr.backends.pacemaker.state.moves import LEASE, MoveKind, read_moves
+from clustermgr.backends.pacemaker.supervision import migrations, supervisor
+from clusters.domain.operations import RUNNING, Phase, Task
+from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy, meta, needs_pacemaker, read_view, run_program
+
+pytestmark = needs_pacemaker
+FAILED = Task(Phase.FAILED)
+
+
+def ago(minutes):
+    return datetime.now(UTC).replace(microsecond=0) - timedelta(minutes=minutes)
+
+
+class Cluster:
+    """web and db run on node1. `cleaned` has the roles whose failures were cleaned up."""
+
+    def __init__(self, folder):
+        resources = "".join(dummy(name, meta(name, allow_migrate="true")) for name in ("web", "db"))
+        self.cib = build_cib(resources, running=[("web", "node1"), ("db", "node1")])
+        self._folder, self._seconds, self.cleaned = folder, 0, []
+        self.operations = OperationTracker("own-")
+        self.supervisor = supervisor.Supervisor("own-", self, self.operations, lambda: self._seconds)
+
+    def view(self):
+        return read_view(self.cib, self._folder)
+
+    async def query(self, transport):
+        return self.view()
+
+    async def change(self, argv, accepted_codes=()):
+        if "--cleanup" in argv:
+            self.cleaned.append(argv[-1].partition("=")[2])
+        else:
+            run_program(self.cib, self._folder, *argv)
+            self.cib = (self._folder / "cib.xml").read_text()
+
+    change_or_raise = change
+
+    async def protect(self, minutes_ago=0):
+        await self.supervisor.protect(self.view(), ago(minutes_ago))
+
+    async def move(self, key, role, target="2", kind=MoveKind.LIVE, minutes_ago=0):
+        view = self.view()
+        unit = view.monitor.by_id[role]
+        move = targets.plan_move(key, unit, target, kind, view, ago(minutes_ago))
+        await self.change(commands.create_moves([(move, overrides.of_move(move, unit, view.cib, {}))], view.cib))
+
+    def migrate(self, role, code):
+        top = fromstring(self.cib)  # noqa: S314 generated here
+        status = "-1" if code == RC_PENDING else "0"
+        record = {
+            "id": f"{role}_last_failure_0", "operation": "migrate_to", "operation_key": f"{role}_migrate_to_0",
+            "call-id": "9", "rc-code": str(code), "op-status": status, "interval": "0", "transition-key": "4:2:0:x",
+            "transition-magic": f"{status}:{code};4:2:0:x", "migrate_source": "node1", "migrate_target": "node2",
+            "last-rc-change": f"{ago(0).timestamp():.0f}",
+        }  # fmt: skip
+        SubElement(top.find(f"status/node_state[@id='1']//lrm_resource[@id='{role}']"), "lrm_rsc_op", record)
+        self.cib = tostring(top, encoding="unicode")
+
+    async def observe(self, after_s=10):
+        self._seconds += after_s
+        self.supervisor.observe(view := self.view())
+        await self.supervisor.step(view, None, ago(0))
+
+    @property
+    def has_block(self):
+        return 'value="block"' in self.cib
+
+
+@pytest.fixture
+def cluster(tmp_path, monkeypatch):
+    cluster = Cluster(tmp_path)
+    monkeypatch.setattr(supervisor, "query_node", cluster.query)
+    return cluster
+
+
+@pytest.mark.parametrize(("minutes", "blocked"), [(4, ["web"]), (6, [])])
+async def test_pacemaker_obeys_the_block_for_five_minutes(cluster, minutes, blocked):
+    await cluster.protect(minutes_ago=minutes)
+    cluster.migrate("web", 1)
+    assert [one.role for one in migrations.blocked(cluster.view())] == blocked
+
+
+async def test_the_block_is_deleted_when_no_migration_has_followed(cluster):
+    await cluster.protect()
+    await cluster.observe(after_s=1)
+    assert cluster.has_block
+    await cluster.observe()
+    assert not cluster.has_block
+
+
+async def test_a_schema_without_rules_for_operations_gets_no_block(cluster):
+    cluster.cib = cluster.cib.replace("pacemaker-3.9", "pacemaker-3.3")
+    await cluster.protect()
+    assert not cluster.has_block
+
+
+async def test_a_failure_is_reported_then_withdrawn_and_cleaned_up_while_the_block_stays(cluster):
+    await cluster.protect()
+    for key, role in (("own-1", "web"), ("other-1", "db")):
+        await cluster.move(key, role)
+        cluster.migrate(role, 1)
+    await cluster.observe()
+    assert cluster.cleaned == []
+    cluster.operations.refuse(dict.fromkeys(("own-1", "other-1"), FAILED.message))
+    await cluster.observe()
+    assert cluster.cleaned == ["web"]
+    assert {move.role: move.withdrawn for move in read_moves(cluster.view().cib)} == {"web": True, "db": False}
+    assert cluster.has_block
+
+
+async def test_a_failure_in_a_drain_is_cleaned_up_only_when_the_drain_has_let_the_machine_go(cluster):
+    ban = NodeBan("own-1", "node1", Purpose.PAUSE, ".*")
+    cluster.operations.goals[ban.key] = lambda view: RUNNING
+    await cluster.change(emptying.write(ban))
+    await cluster.observe()
+    cluster.migrate("web", 1)
+    await cluster.observe()
+    cluster.operations.refuse({ban.key: FAILED.message})
+    await cluster.observe()
+    assert (cluster.cleaned, cluster.has_block) == ([], True)
+    await cluster.change(emptying.write(replace(ban, pattern="!^(web)$")))
+    await cluster.observe()
+    assert cluster.cleaned == ["web"]
+
+
+async def test_a_machine_that_a_rule_moves_again_and_again_is_left_to_pacemaker(cluster):
+    await cluster.protect()
+    cluster.migrate("web", 1)
+    for _ in range(3):
+        await cluster.observe()
+    assert (cluster.cleaned, cluster.has_block) == (["web", "web"], False)
+
+
+async def test_a_renewal_pins_the_migrating_machine_and_leaves_other_consoles_alone(cluster):
+    await cluster.protect(minutes_ago=3)
+    await cluster.move("own-1", "web", target="", minutes_ago=3)
+    await cluster.move("other-1", "db", kind=MoveKind.QUICK, minutes_ago=3)
+    cluster.migrate("web", RC_PENDING)
+    await cluster.observe()
+    cib = cluster.view().cib
+    soon = {identity for identity, expiry in cib.expiries.items() if expiry.end < ago(1) + LEASE}
+    assert soon == {"console-quick-to-other-1-lease", "console-quick-to-other-1--meta-0-until"}
+    own = [move for move in read_moves(cib) if move.role == "web"]
+    assert [(move.away, move.node) for move in own] == [(True, "node1"), (False, "node2")]
+    assert own[0].requested_at < ago(3)
+
+
+async def test_a_move_whose_lease_has_ended_bans_no_node_and_fails(cluster):
+    await cluster.move("own-1", "web", target="", minutes_ago=6)
+    view = cluster.view()
+    assert not targets.forbidden_nodes(view.monitor.by_id["web"], (), view)
+    assert move_task(*read_moves(view.cib), view, ago(0)).message.code == "move-not-performed"
+
+
+async def test_the_block_goes_at_once_when_somebody_puts_a_node_with_roles_in_standby(cluster):
+    await cluster.protect()
+    await cluster.change(("crm_attribute", "--node=node3", "--name=standby", "--update=on"))
+    await cluster.observe(after_s=0)
+    assert cluster.has_block
+    await cluster.change(("crm_attribute", "--node=node1", "--name=standby", "--update=on"))
+    await cluster.observe(after_s=0)
+    assert not cluster.has_block
+
+
+async def test_a_migration_that_was_typed_on_a_node_is_not_taken_for_ours(cluster):
+    await cluster.protect()
+    await cluster.change(("crm_resource", "--move", "--resource=db", "--node=node2"))
+    for role in ("web", "db"):
+        cluster.migrate(role, RC_PENDING)
+    assert list(cluster.supervisor.own_migrations(cluster.view())) == ["web"]
