@@ -18,6 +18,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Blob, Ledger, Operation
 
 PREFIX = "journal/"  # followed by the id of the operation
+TEMPORARY = f"{PREFIX}temporary/"  # followed by the name of a change that the backend must restore
 RETRY_SECONDS = 1.0
 
 log = logging.getLogger(__name__)
@@ -42,6 +43,14 @@ class JournalStore:
         """Keep the report of an operation beyond its end. Returns like `save`."""
         write = partial(windows_reports.save, self._cluster_id, suffix=suffix, packed=packed)
         return await self._persistently(key, partial(self._write, key, write))
+
+    async def load_temporary(self) -> dict[str, bytes]:
+        """Return the temporary changes that are not restored yet, by name. They outlast their operations."""
+        return await in_database_thread(self._load_temporary)
+
+    async def save_temporary(self, name: str, body: bytes | None) -> bool:
+        """Store a temporary change, or delete it with None. Return False if another process controls the cluster."""
+        return await self._persistently(name, partial(self._save_temporary, name, body))
 
     async def _persistently(self, key: str, save: Callable[[], bool]) -> bool:
         async with self._saving:
@@ -94,6 +103,23 @@ class JournalStore:
         values = {"at": timezone.now(), "body": journal}
         Blob.objects.update_or_create(cluster_id=self._cluster_id, name=f"{PREFIX}{operation}", defaults=values)
 
+    def _load_temporary(self) -> dict[str, bytes]:
+        if not self._lease().exists():
+            return {}
+        blobs = Blob.objects.filter(cluster_id=self._cluster_id, name__startswith=TEMPORARY)
+        return {blob.name.removeprefix(TEMPORARY): bytes(blob.body) for blob in blobs}
+
+    def _save_temporary(self, name: str, body: bytes | None) -> bool:
+        with transaction.atomic():
+            if not lease.extend(self._cluster_id, processes.own_name(), lease.clock()):
+                return False
+            if body is None:
+                Blob.objects.filter(cluster_id=self._cluster_id, name=TEMPORARY + name).delete()
+            else:
+                values = {"at": timezone.now(), "body": body}
+                Blob.objects.update_or_create(cluster_id=self._cluster_id, name=TEMPORARY + name, defaults=values)
+            return True
+
     def _delete_ended(self) -> set[str]:
         # The journals first: one that is saved meanwhile belongs to an operation that is read afterwards, or stays.
         stored = dict(self._journals().values_list("name", "pk"))
@@ -107,7 +133,8 @@ class JournalStore:
         return Ledger.objects.filter(cluster_id=self._cluster_id, lease_holder=processes.own_name())
 
     def _journals(self) -> QuerySet[Blob]:
-        return Blob.objects.filter(cluster_id=self._cluster_id, name__startswith=PREFIX)
+        blobs = Blob.objects.filter(cluster_id=self._cluster_id, name__startswith=PREFIX)
+        return blobs.exclude(name__startswith=TEMPORARY)
 
     def _open_operations(self) -> QuerySet[Operation]:
         return Operation.objects.filter(cluster_id=self._cluster_id, status__in=list(OPEN))

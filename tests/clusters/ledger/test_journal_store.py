@@ -54,6 +54,18 @@ def test_the_journal_of_an_ended_operation_is_deleted_and_not_saved_again(store)
     assert [bytes(body) for body in Blob.objects.values_list("body", flat=True)] == [b"journal of db"]
 
 
+def test_a_temporary_change_outlasts_its_operation_and_needs_the_lease(store):
+    assert store._save_temporary("first", b"1")
+    assert store._save_temporary("second", b"2")
+    Operation.objects.update(status="lost")
+    store._delete_ended()
+    assert store._save_temporary("second", None)
+    assert store._load_temporary() == {"first": b"1"}
+    Ledger.objects.update(lease_holder="another process")
+    assert not store._save_temporary("first", None)
+    assert store._load_temporary() == {}
+
+
 async def test_a_journal_is_saved_when_the_database_responds_again(monkeypatch):
     results = [OperationalError("no connection"), True]
 
