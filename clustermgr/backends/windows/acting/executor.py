@@ -14,8 +14,10 @@ from clustermgr.backends.windows.acting.handlers import Handlers
 from clustermgr.backends.windows.acting.inspector import Inspector
 from clustermgr.backends.windows.acting.job import Abandoned, Job
 from clustermgr.backends.windows.acting.journal import Journal, Store
+from clustermgr.backends.windows.acting.restorer import Restorer
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.acting.sender import Sender
+from clustermgr.backends.windows.acting.temporary import TemporaryChanges
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.remoting.account import Account
@@ -64,6 +66,8 @@ class Executor:
         self._wake = wake
         self._jobs: dict[str, Job] = {}
         self._running: dict[str, asyncio.Task[None]] = {}
+        self._temporary = TemporaryChanges(acting.store)
+        self._restorer = Restorer(self._temporary, acting.handlers, timing, self._run_of, self._is_busy)
         self._loading = asyncio.Lock()
         self._is_loaded = False
         self._cleaned_at = clock.monotonic()
@@ -74,6 +78,8 @@ class Executor:
     async def tasks(self) -> dict[str, Task]:
         if self._jobs and clock.monotonic() - self._cleaned_at > CLEAN_UP_SECONDS:
             await self._forget_ended()
+        if self._is_loaded and self._may_send:
+            self._restorer.start_next(self._inspector.state)
         return {key: job.task for key, job in self._jobs.items()}
 
     def attribute(self, transitions: Sequence[Transition], before: State) -> tuple[Transition, ...]:
@@ -90,6 +96,7 @@ class Executor:
         async with self._loading:
             if not self._is_loaded:
                 await self._store.delete_ended()
+                await self._temporary.load()
                 for operation, body in await self._store.load():
                     self._resume(operation, body)
                 self._is_loaded = True
@@ -102,7 +109,7 @@ class Executor:
         """Return a run that can only read, and is no operation. Refusals are explained like those of this command."""
         job = Job("", like, Journal(), self._store, lambda: None)
         job.against_calls = say("cluster-read-only")
-        return Run(job, (), self._inspector, self._sender, self._timing, no_password)
+        return Run(job, (), self._inspector, self._sender, self._timing, no_password, self._temporary)
 
     async def cancel(self, key: str) -> None:
         """Stop a procedure that has sent nothing, also one that waits for its turn. Others get the request."""
@@ -119,7 +126,15 @@ class Executor:
         for task in running:
             task.cancel()
         await asyncio.gather(*running, return_exceptions=True)
+        await self._restorer.close()
         await self._sender.close()
+
+    def _run_of(self, job: Job) -> Run:
+        jobs = self._jobs.values()
+        return Run(job, jobs, self._inspector, self._sender, self._timing, self._guest_password, self._temporary)
+
+    def _is_busy(self, subject: str) -> bool:
+        return any(job.command.subject.id == subject for key, job in self._jobs.items() if key in self._running)
 
     def _add(self, key: str, command: Command, journal: Journal) -> Job:
         self._jobs[key] = Job(key, command, journal, self._store, self._wake)
@@ -138,6 +153,7 @@ class Executor:
         if operation.is_overdue or (operation.deadline is not None and operation.deadline <= clock.now()):
             job.against_calls = say("windows-interrupted-too-long")
         job.against_calls = job.against_calls if self._may_send else say("windows-made-read-only")
+        job.may_clean_up = self._may_send
         if job.journal.end:
             return
         if operation.cancel_requested and not job.has_begun:
@@ -158,8 +174,9 @@ class Executor:
             log.exception("the result of %s could not be stored", job.key)
 
     async def _follow_procedure(self, job: Job) -> None:
-        run = Run(job, self._jobs.values(), self._inspector, self._sender, self._timing, self._guest_password)
+        run = self._run_of(job)
         try:
+            await self._restorer.admit(job.command)
             remark = await self._handlers[type(job.command)].procedure(run, job.command)
         except Ended as ended:
             job.end(ended.phase, ended.message)

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.endings import Failed
-from clustermgr.backends.windows.acting.journal import Journal, Store, restored, storable
+from clustermgr.backends.windows.acting.journal import JobStore, Journal, restored, storable
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import RUNNING, Phase, Task
@@ -24,11 +24,15 @@ class Abandoned(Exception):
 class Job:
     """`changed` is called when `task` is different."""
 
-    def __init__(self, key: str, command: Command, journal: Journal, store: Store, changed: Callable[[], None]) -> None:
+    def __init__(
+        self, key: str, command: Command, journal: Journal, store: JobStore, changed: Callable[[], None]
+    ) -> None:
         self.key = key
         self.command = command
         self.journal = journal
         self.against_calls = NOTHING  # why it may only read the results of earlier calls, and cancel them
+        self.may_clean_up = False  # in spite of `against_calls`
+        self.was_interrupted = self.has_begun
         self.cancel_requested = asyncio.Event()
         self.has_looked = asyncio.Event()  # it has ended, or has read that the cluster is still at work
         self._store = store
@@ -37,6 +41,7 @@ class Job:
         self._reported = RUNNING
         self._before_turn: Task | None = None
         self._cancellable_blocks = 0
+        self._cleaning_blocks = 0
         self._sent_at = datetime.min.replace(tzinfo=UTC) if self.has_begun else NEVER  # of its first call
         self._ended_at = clock.now() if journal.end else NEVER
         if journal.is_cancel_requested:
@@ -71,7 +76,8 @@ class Job:
 
     async def note_sending(self, call: str, is_sent: bool) -> None:
         """Store that a call leaves now, or that the last try had no effect. Raises Abandoned or Failed."""
-        if is_sent and self.against_calls and not self.journal.is_cancel_requested:
+        is_exempt = self.journal.is_cancel_requested or (self.may_clean_up and self._cleaning_blocks > 0)
+        if is_sent and self.against_calls and not is_exempt:
             raise Failed(self.against_calls)
         sent = self.journal.sent
         self._sent_at = min(self._sent_at, clock.now())
@@ -96,6 +102,15 @@ class Job:
             yield
         finally:
             self._cancellable_blocks -= 1
+
+    @contextmanager
+    def cleaning_up(self) -> Iterator[None]:
+        """Send the calls of the block also if the operation is overdue. They must interrupt nothing."""
+        self._cleaning_blocks += 1
+        try:
+            yield
+        finally:
+            self._cleaning_blocks -= 1
 
     def end(self, phase: Phase, message: Message) -> None:
         self.journal.end, self._ended_at = storable((phase, message)), clock.now()

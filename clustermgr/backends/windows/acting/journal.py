@@ -12,12 +12,8 @@ from clusters.domain.operations import Operation
 DATE = "$date"
 
 
-class Store(Protocol):
-    """Keeps the journals of one cluster, by the keys of their operations."""
-
-    async def load(self) -> Sequence[tuple[Operation, bytes | None]]:
-        """Return the operations in progress, with their journals if they have any."""
-        ...
+class JobStore(Protocol):
+    """What one command in progress stores."""
 
     async def save(self, key: str, journal: bytes) -> bool:
         """Return False if the operation has ended, or another process controls the cluster now."""
@@ -25,6 +21,22 @@ class Store(Protocol):
 
     async def save_report(self, key: str, suffix: str, packed: bytes) -> bool:
         """Keep a file, compressed with gzip, beyond the end of the operation. Returns like `save`."""
+        ...
+
+
+class Store(JobStore, Protocol):
+    """Keeps the journals of one cluster, by the keys of their operations."""
+
+    async def load(self) -> Sequence[tuple[Operation, bytes | None]]:
+        """Return the operations in progress, with their journals if they have any."""
+        ...
+
+    async def load_temporary(self) -> Mapping[str, bytes]:
+        """Return the temporary changes that are not restored yet, by name."""
+        ...
+
+    async def save_temporary(self, name: str, body: bytes | None) -> bool:
+        """Store a temporary change, or delete it with None. Return False if another process controls the cluster."""
         ...
 
     async def delete_ended(self) -> Collection[str]:

@@ -14,6 +14,7 @@ from clustermgr.backends.windows.acting.inspector import MAX_FAILURES, Inspector
 from clustermgr.backends.windows.acting.job import Job
 from clustermgr.backends.windows.acting.refusals import explain
 from clustermgr.backends.windows.acting.sender import Sender, Unanswered
+from clustermgr.backends.windows.acting.temporary import TemporaryChange, TemporaryChanges, entry_name
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.reads import Read
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost
@@ -46,10 +47,13 @@ class Run:
         sender: Sender,
         timing: Timing,
         guest_password: Secrets,
+        temporary: TemporaryChanges,
     ) -> None:
         self.guest_password = guest_password  # never return it from a step
         self.report = job.report
         self.save_report = job.save_report
+        self.cleaning_up = job.cleaning_up
+        self.was_interrupted = job.was_interrupted  # by a restart of the console, after its first call
         self.own_moves = inspector.own_moves
         self.log_reads = inspector.log_reads
         self.read_log = inspector.read_log
@@ -60,6 +64,8 @@ class Run:
         self._inspector = inspector
         self._sender = sender
         self._timing = timing
+        self._temporary = temporary
+        self._temporary_by_call: dict[str, TemporaryChange] = {}
         self._called_at = clock.monotonic()
 
     @property
@@ -115,6 +121,17 @@ class Run:
     async def save(self) -> None:
         """Store the steps now. Otherwise they are stored with the next call."""
         await self._job.save()
+
+    def mark_temporary(self, change: TemporaryChange, *calls: str) -> None:
+        """Store the change before a call with one of these names leaves. It is then restored however the run ends."""
+        self._temporary_by_call.update(dict.fromkeys(calls, change))
+
+    @asynccontextmanager
+    async def restoring(self, change: TemporaryChange) -> AsyncIterator[None]:
+        """Let the block restore a change, also if the operation is overdue. If it fails, the `Restorer` continues."""
+        with self.cleaning_up():
+            yield
+        await self._temporary.remove(entry_name(self._job.key, change))
 
     async def adopt(self, name: str) -> None:
         """Store that the command follows work that somebody else has begun, as if it had sent the call itself."""
@@ -250,6 +267,8 @@ class Run:
             if is_sent and proven_at and clock.now() - proven_at > FRESH_FOR:
                 raise _OldProof
             await self._job.note_sending(name, is_sent)
+            if is_sent and (change := self._temporary_by_call.get(name)):
+                await self._temporary.add(entry_name(self._job.key, change), change)
 
         proven_at = await call.gate() if call.gate else None
         state = self.state

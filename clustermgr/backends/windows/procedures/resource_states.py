@@ -9,6 +9,7 @@ from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import CLUSTER, STORAGE, refuse, row_named, row_of
+from clustermgr.backends.windows.procedures.node_failures import without_node_failure
 from clustermgr.backends.windows.procedures.role_progress import Standstill
 from clustermgr.backends.windows.procedures.stop_gate import stop_gate
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
@@ -37,7 +38,9 @@ async def bring_online(run: Run, command: BringOnline) -> None:
 
 @handles(TakeOffline)
 async def take_offline(run: Run, command: TakeOffline) -> None:
-    await switch(run, "resource", command.resource, run.original(Resource, command.resource).role, OFFLINE)
+    role = run.original(Resource, command.resource).role
+    async with without_node_failure(run, role):
+        await switch(run, "resource", command.resource, role, OFFLINE)
 
 
 @handles(BringDiskOnline)

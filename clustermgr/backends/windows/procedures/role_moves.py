@@ -11,6 +11,7 @@ from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.node_failures import without_node_failure
 from clustermgr.backends.windows.procedures.role_progress import (
     Standstill,
     lost_node,
@@ -52,8 +53,9 @@ class MovePlan(NamedTuple):
 
 @handles(MoveRole)
 async def move_role(run: Run, command: MoveRole) -> None:
-    plan = await plan_move(run, command.role, lambda role: choose_target(run, role, command.target))
-    await move_group(run, plan.before, plan.target)
+    async with without_node_failure(run, command.role):
+        plan = await plan_move(run, command.role, lambda role: choose_target(run, role, command.target))
+        await move_group(run, plan.before, plan.target)
 
 
 @handles(MoveCore)

@@ -5,6 +5,7 @@ from clustermgr.backends.windows.acting.checks import Check, View, existing
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.procedures.node_failures import without_node_failure
 from clustermgr.backends.windows.procedures.role_progress import (
     Standstill,
     lost_node,
@@ -28,7 +29,8 @@ async def start_role(run: Run, command: StartRole) -> None:
 
 @handles(StopRole)
 async def stop_role(run: Run, command: StopRole) -> None:
-    await stop_group(run, command.role)
+    async with without_node_failure(run, command.role):
+        await stop_group(run, command.role)
 
 
 async def start_group(run: Run, group: str, name: str = "start") -> None:

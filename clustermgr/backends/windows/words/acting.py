@@ -27,6 +27,16 @@ SENTENCES = Sentences({
         "The cluster accepted the request, but shows no result yet. It may still carry it out. Check the object and "
         "its events before you try again."
     ),
+    "windows-restoring-setting": lazy(
+        "The console is restoring a setting that an earlier operation changed on this object. Try again in a moment."
+    ),
+    "windows-guest-may-have-crashed": lazy(
+        "%(why)s Virtual machines on that node may have stopped without a shutdown before the operation ended. Check "
+        "their events."
+    ),
+    "windows-node-history-unread": lazy(
+        "The console was interrupted, and cannot read whether %(node)s failed meanwhile."
+    ),
     "windows-result-unread": lazy(
         "The request was sent, but its result cannot be read. Check the object before you try again. %(why)s"
     ),

@@ -29,6 +29,9 @@ RESULTS = {
     "hyperv-offline-action-not-restored": lazy(
         "The console changed the offline action to Save, and could not change it back. Set it to: %(action)s."
     ),
+    "hyperv-move-would-not-save": lazy(
+        "The virtual machine was not moved, because its state or offline action has changed. Try again."
+    ),
     "hyperv-power-unchanged": lazy(
         "Hyper-V accepted the request, but the state of the virtual machine is: %(power)s. Check its events."
     ),

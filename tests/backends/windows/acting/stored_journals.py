@@ -8,6 +8,17 @@ class StoredJournals:
 
     def __init__(self):
         self.open, self.journals, self.changes, self.reports = {}, {}, {}, {}
+        self.temporary = {}
+
+    async def load_temporary(self):
+        return dict(self.temporary)
+
+    async def save_temporary(self, name, body):
+        if body is None:
+            self.temporary.pop(name, None)
+        else:
+            self.temporary[name] = body
+        return True
 
     async def load(self):
         return [(Operation(key, command, **self.changes), self.journals.get(key)) for key, command in self.open.items()]

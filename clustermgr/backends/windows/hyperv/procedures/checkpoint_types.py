@@ -4,11 +4,20 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
 from clustermgr.backends.windows.acting.calls import Call, WsfcKind, found, pipeline
+from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Ended, Failed, Unknown
+from clustermgr.backends.windows.acting.handlers import TemporarySetting
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.acting.temporary import TemporaryChange
+from clustermgr.backends.windows.hyperv.power import CHANGING
+from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, offline_configurations
+from clustermgr.backends.windows.procedures.role_progress import lost_node
+from clusters.domain.items import Role
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import Phase
-from vms.domain.items import Power, VirtualMachine
+from clusters.domain.state import State
+from vms.domain.commands import SetMachine
+from vms.domain.items import MachineCondition, Power, VirtualMachine
 
 DISABLED = "Disabled"
 WITHOUT_MEMORY = "ProductionOnly"
@@ -52,23 +61,62 @@ async def with_type(
             return ended.phase, ended.message
         return None
 
+    change = TemporaryChange(CHECKPOINT_TYPE.name, machine.id, present, wanted)
+    run.mark_temporary(change, f"{name}: type")
     try:
         await run.send(f"{name}: type", _setting(machine, wanted))
     except Unknown:
         with suppress(Ended):
-            await restore_type(run, name, machine, present)
+            await restore_type(run, name, machine, change)
         raise
     failure = await run.step(f"{name}: attempt", attempt)
-    await restore_type(run, name, machine, present)
+    await restore_type(run, name, machine, change)
     if failure:
         raise (Unknown if failure[0] == Phase.UNKNOWN else Failed)(failure[1])
 
 
-async def restore_type(run: Run, name: str, machine: VirtualMachine, former: str) -> None:
+async def restore_type(run: Run, name: str, machine: VirtualMachine, change: TemporaryChange) -> None:
     try:
-        await run.send(f"{name}: former type", _setting(machine, former))
+        async with run.restoring(change):
+            await _restore(run, name, machine, change)
     except (Failed, Unknown) as ended:
-        raise Unknown(say("checkpoint-type-not-restored", type=former, why=to_parameter([ended.message]))) from ended
+        why = to_parameter([ended.message])
+        raise Unknown(say("checkpoint-type-not-restored", type=change.former, why=why)) from ended
+
+
+async def _restore(run: Run, name: str, machine: VirtualMachine, change: TemporaryChange) -> None:
+    """The change has no temporary type if it is that of an applied checkpoint, which can be any."""
+    present = await type_of(run, f"{name}: present type", machine)
+    if not present:
+        raise Failed(say("machine-read-incomplete"))
+    if present != change.former and change.temporary in ("", present):
+        await run.send(f"{name}: former type", _setting(machine, change.former))
+
+
+async def _restore_later(run: Run, change: TemporaryChange) -> None:
+    def at_rest(now: Found, view: View) -> VirtualMachine:
+        """Hyper-V may still be creating or applying the checkpoint."""
+        machine = now.machine
+        if machine.power in (*CHANGING, Power.UNKNOWN) or machine.condition is MachineCondition.IN_SERVICE:
+            raise Failed(say("hyperv-machine-has-job"))
+        return machine
+
+    if (await run.read(roles=(change.subject,))).state.find(Role, change.subject):
+        await _restore(run, "later", await run.watch(machine_check(change.subject, at_rest)), change)
+
+
+def _is_registered(state: State, identity: str) -> bool:
+    role = state.find(Role, identity)
+    return role is None or not (lost_node(state, role.owner) or offline_configurations(state, identity))
+
+
+CHECKPOINT_TYPE = TemporarySetting(
+    "checkpoint type",
+    restore=_restore_later,
+    is_ready=_is_registered,
+    like=lambda role: SetMachine(role, ()),
+    is_replaced_by=lambda command: False,
+)
 
 
 def _setting(machine: VirtualMachine, kind: str) -> Call:

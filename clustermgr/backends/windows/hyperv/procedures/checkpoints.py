@@ -9,9 +9,16 @@ from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.acting.temporary import TemporaryChange
 from clustermgr.backends.windows.hyperv.power import POWERS, STARTED
 from clustermgr.backends.windows.hyperv.procedures.backup_gate import backup_gate
-from clustermgr.backends.windows.hyperv.procedures.checkpoint_types import needed_type, restore_type, type_of, with_type
+from clustermgr.backends.windows.hyperv.procedures.checkpoint_types import (
+    CHECKPOINT_TYPE,
+    needed_type,
+    restore_type,
+    type_of,
+    with_type,
+)
 from clustermgr.backends.windows.hyperv.procedures.file_gate import merge_gate
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, read_again, read_once
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
@@ -35,13 +42,13 @@ OPEN = "open"
 TABLES = ("checkpoints", "drives")
 
 
-@handles(CreateCheckpoint)
+@handles(CreateCheckpoint, temporary=CHECKPOINT_TYPE)
 async def create_checkpoint(run: Run, command: CreateCheckpoint) -> None:
     await _create(run, await _read(run, command), command.label, with_memory=command.memory)
     await read_again(run, command.role)
 
 
-@handles(ApplyCheckpoint)
+@handles(ApplyCheckpoint, temporary=CHECKPOINT_TYPE)
 async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     """A running machine continues from a checkpoint with memory, and is off after one without."""
     before = await _read(run, command, command.checkpoint)
@@ -50,6 +57,10 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     if command.keep_as:
         await _create(run, before, command.keep_as, with_memory=True)
         before = await read_once(run, "kept", command.role, *TABLES)
+    # A checkpoint also contains the settings, with the type that was set for its creation.
+    change = TemporaryChange(CHECKPOINT_TYPE.name, machine.id, former_type)
+    if former_type:
+        run.mark_temporary(change, "apply")
     run.report(say("applying-checkpoint", checkpoint=_name(machine, command.checkpoint)))
     try:
         await _apply(run, before, command)
@@ -60,9 +71,8 @@ async def apply_checkpoint(run: Run, command: ApplyCheckpoint) -> Message:
     power = await run.wait("at rest", machine_check(machine.id, _resting_power))
     if machine.power in STARTED and power == Power.SAVED:
         await _start(run, machine.id)
-    # A checkpoint also contains the settings, with the type that was set for its creation.
-    if former_type and await type_of(run, "applied type", machine) != former_type:
-        await restore_type(run, "apply", machine, former_type)
+    if former_type:
+        await restore_type(run, "apply", machine, change)
     remark = await refresh_after_change(run, machine.id)
     await read_again(run, machine.id)
     return remark

@@ -101,7 +101,8 @@ async def refresh_configuration(run: Run, role: str, name: str = "refresh") -> N
 async def refresh_after_change(run: Run, role: str, name: str = "refresh") -> Message:
     """Refresh the configuration, and return a remark if that fails: the change itself has succeeded."""
     try:
-        await refresh_configuration(run, role, name)
+        with run.cleaning_up():  # a failover would use the outdated configuration
+            await refresh_configuration(run, role, name)
     except (Failed, Unknown) as ended:
         return say("changed-but-not-refreshed", why=to_parameter([ended.message]))
     return NOTHING

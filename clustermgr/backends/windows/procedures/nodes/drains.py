@@ -11,6 +11,7 @@ from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE, require, unmet
 from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.node_failures import note_owner, require_no_failure
 from clustermgr.backends.windows.procedures.nodes.backup_drains import drain_between_backups, new_risks, note_backups
 from clustermgr.backends.windows.procedures.nodes.failbacks import is_moving, require_member, resume
 from clustermgr.backends.windows.procedures.nodes.tested_replicas import drain_with_tests
@@ -58,6 +59,7 @@ async def pause(run: Run, command: PauseNode) -> None:
         return
     if not run.has_sent("drain"):
         refuse(against_late_start(command, clock.now()))
+    await note_owner(run, *(role.id for role in run.state.roles_on(command.node)))
     await _begin_drain(run, command, before)
     async with run.cancellable():
         reads = partial(_needed_reads, command.node)
@@ -67,6 +69,7 @@ async def pause(run: Run, command: PauseNode) -> None:
         await resume(run, command.node, Failback.NONE, "cancel")
         await _pause(run, command.node)
         raise Cancelled(say("windows-drain-cancelled"))
+    await require_no_failure(run)
 
 
 def _refusal(command: PauseNode, state: State) -> Message:

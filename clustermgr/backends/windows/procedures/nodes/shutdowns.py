@@ -1,7 +1,6 @@
 """Shuts down or restarts the operating system of a node. The connection ends, so the result is that the node leaves."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from datetime import datetime
 from functools import partial
 
@@ -9,34 +8,54 @@ from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed, Unknown
-from clustermgr.backends.windows.acting.handlers import handles
+from clustermgr.backends.windows.acting.handlers import TemporarySetting, handles
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.history.records import MAX_RECORDS, OPERATIONAL, parse_records
+from clustermgr.backends.windows.acting.temporary import TemporaryChange
+from clustermgr.backends.windows.history.records import OPERATIONAL
 from clustermgr.backends.windows.procedures.backup_waits import read_node
+from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE
 from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.node_failures import Position, read_joins
 from clustermgr.backends.windows.procedures.nodes.drains import pause
-from clustermgr.backends.windows.procedures.nodes.failbacks import resume
+from clustermgr.backends.windows.procedures.nodes.failbacks import require_member, resume
 from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member, is_running, searching
 from clustermgr.backends.windows.procedures.nodes.tested_replicas import drain_with_tests
 from clustermgr.backends.windows.procedures.stop_gate import LEFT, gate_in_turn, require_only_roles, require_proof
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.tables import Malformed, parse_tables
-from clusters.domain.commands import Failback, PauseNode, ShutDownNode
+from clusters.domain.commands import Failback, PatchNode, PauseNode, ResumeNode, SetStorageMaintenance, ShutDownNode
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import backups
 from clusters.domain.requests.announced_stops import machines_of, movable_roles
+from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 
-JOINS = (1061, 1062)  # events: the node has formed the cluster, or joined it
 REFUSALS = ("windows-logon-refused", "windows-password-refused")
 SLOWER = 10  # than other calls, a shutdown shows that it has begun: other services stop first
-Position = tuple[int, bool]
-"""The number of the newest event in a log, and whether the node has joined in the part that was read."""
 
 
-@handles(ShutDownNode)
+async def _end_pause(run: Run, change: TemporaryChange) -> None:
+    view = await run.read(*COMPLETE)
+    if view.state.find(Node, change.subject) and require_member(view, change.subject).paused:
+        await resume(run, change.subject, Failback.NONE, "resume")
+
+
+def _can_be_resumed(state: State, identity: str) -> bool:
+    node = state.find(Node, identity)
+    return node is None or node.state in IN_SERVICE
+
+
+PAUSE = TemporarySetting(
+    "pause",
+    restore=_end_pause,
+    is_ready=_can_be_resumed,
+    like=ResumeNode,
+    is_replaced_by=lambda command: isinstance(command, PauseNode | PatchNode | SetStorageMaintenance),
+)
+
+
+@handles(ShutDownNode, temporary=PAUSE)
 async def shut_down_node(run: Run, command: ShutDownNode) -> Message:
     node = run.original(Node, command.node)
     gate = await gate_in_turn(run, command)
@@ -107,9 +126,13 @@ async def _drain(run: Run, node: Node, not_after: datetime | None) -> None:
             return isinstance(ended, Cancelled), ended.message
         return False, NOTHING
 
+    change = TemporaryChange(PAUSE.name, node.id)
+    if not node.paused:
+        run.mark_temporary(change, "drain")
     is_cancelled, failure = await run.step("drain before the shutdown", drain)
     if run.remember("resumes", lambda: _is_paused_by_drain(run, node)):
-        await resume(run, node.id, Failback.NONE, "resume after the drain")
+        async with run.restoring(change):
+            await resume(run, node.id, Failback.NONE, "resume after the drain")
     if is_cancelled or run.is_cancel_requested:
         raise Cancelled(say("windows-shutdown-cancelled", node=node.id))
     if failure:
@@ -173,17 +196,3 @@ def _has_returned(run: Run, view: View, node: Node, left_at: float) -> bool:
     if not is_member(view, node) and clock.monotonic() - left_at >= run.timing.restart_s:
         raise Failed(say("node-not-returned", node=node.id, minutes=round(run.timing.restart_s / 60)))
     return is_member(view, node)
-
-
-async def read_joins(run: Run, node: Node, after: int) -> Position | None:
-    """Read the events after this number. Return None if the log cannot be read."""
-    has_joined = False
-    with suppress(Failed, Malformed):
-        while True:
-            outputs = await run.query(Call((Read(Part.LOG, log=OPERATIONAL, after=after).step,), node=node.id))
-            records = parse_records(parse_tables((str(output.get("Value")) for output in outputs), "log"))
-            has_joined |= any(record.code in JOINS for record in records)
-            after = records[-1].number if records else after
-            if len(records) < MAX_RECORDS:
-                return after, has_joined
-    return None

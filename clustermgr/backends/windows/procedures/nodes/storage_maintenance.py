@@ -1,5 +1,6 @@
 """Starts and ends storage maintenance mode for the drives of a node."""
 
+from contextlib import nullcontext
 from functools import partial
 
 from clustermgr.backends.windows import clock
@@ -78,7 +79,8 @@ async def _change(run: Run, name: str, node: str, *, on: bool) -> Message:
     call = Call((step("Set-WsfcStorageMaintenance", Id=node, Enabled=on),), other_than=node, limit_s=LIMIT_SECONDS)
     failure = NOTHING
     try:
-        await run.send(name, call)
+        with nullcontext() if on else run.cleaning_up():
+            await run.send(name, call)
     except (Failed, Unknown) as ended:
         failure = ended.message
     is_reached = _has_started if on else _has_ended

@@ -11,10 +11,11 @@ from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import COMPLETE
 from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.node_failures import Position, read_joins
 from clustermgr.backends.windows.procedures.nodes import update_task as task
 from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member
 from clustermgr.backends.windows.procedures.nodes.shutdowns import SLOWER as SLOWER_SHUTDOWN
-from clustermgr.backends.windows.procedures.nodes.shutdowns import Position, read_joins, send_shutdown
+from clustermgr.backends.windows.procedures.nodes.shutdowns import send_shutdown
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.backends.windows.procedures.pool_health import read_pools
 from clustermgr.backends.windows.procedures.stop_gate import UPDATING, stop_gate

@@ -12,6 +12,7 @@ from clustermgr.backends.windows.hyperv.power import CHANGING, STOPPED
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import as_reported
 from clustermgr.backends.windows.hyperv.summaries import MAX_UPTIME_MS
 from clustermgr.backends.windows.procedures.goals import refuse
+from clustermgr.backends.windows.procedures.node_failures import without_node_failure
 from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.actions import conditions as when
@@ -53,7 +54,8 @@ async def pause(run: Run, command: commands.PauseMachine) -> None:
 @handles(commands.ResumeMachine)
 async def resume(run: Run, command: commands.ResumeMachine) -> None:
     machine = await _if_allowed(run, command.role, vm.paused)
-    await _change(run, machine, Power.RUNNING, power_call(machine, "Resume-VM"))
+    async with without_node_failure(run, machine.id):
+        await _change(run, machine, Power.RUNNING, power_call(machine, "Resume-VM"))
 
 
 @handles(commands.DeleteSavedState)

@@ -16,6 +16,7 @@ from clustermgr.backends.windows.hyperv.procedures.power.changes import (
     unless_stopped,
 )
 from clustermgr.backends.windows.procedures.goals import leaving, refuse
+from clustermgr.backends.windows.procedures.node_failures import note_owner, require_no_failure
 from clustermgr.backends.windows.procedures.role_progress import lost_node
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import first
@@ -36,6 +37,7 @@ async def shut_down(run: Run, command: ShutDownMachine) -> Message:
     machine = await unless_stopped(run, command.role, allowed)
     if machine is None:
         return NOTHING
+    await note_owner(run, machine.id)
     remark = NOTHING
     forced = {"Force": True} if command.forced else {}
     call = Call((step("Stop-WsfcGuest", Id=machine.uuid, **forced),), owner_of=machine.id)
@@ -46,6 +48,7 @@ async def shut_down(run: Run, command: ShutDownMachine) -> Message:
             raise
         remark = await _ask_through_older_endpoint(run, machine, is_forced=command.forced)
     await _wait_until_off(run, machine)
+    await require_no_failure(run)
     return remark
 
 
@@ -78,7 +81,7 @@ async def _wait_until_off(run: Run, machine: VirtualMachine) -> None:
 
     def is_off(view: View) -> bool:
         role = view.item(Role, machine.id)
-        if lost := lost_node(view.state, role.owner):
+        if lost := lost_node(view.state, role.owner, machine.owner):
             raise ending(lost, Power.UNKNOWN)
         if role.state is RoleState.FAILED:
             raise Failed(say("hyperv-failed-during-shutdown"))
