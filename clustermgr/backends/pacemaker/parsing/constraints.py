@@ -1,9 +1,9 @@
 """Reads colocation, order and ticket constraints. Pure."""
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Set
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from itertools import pairwise
+from itertools import chain, groupby, pairwise
 from typing import Protocol, TypeVar
 
 from clustermgr.backends.pacemaker.parsing.document import Element, children_with_id, parse_bool, parse_number
@@ -34,21 +34,41 @@ class Colocation:
 class Order:
     """Resources that start one after the other. If `mandatory`, later ones stop when an earlier one stops.
 
-    If it `is_reversed_at_stop`, later ones stop first, also by a live migration. The members of an `unordered` set do
-    not wait for each other. An order that `serializes_stops` says only that its resources stop one after the other.
+    The resources of one step do not wait for each other. If the order `is_reversed_at_stop`, later ones stop first,
+    also by a live migration. An order that `serializes_stops` says only that its resources stop one after the other.
+    A constraint with sets becomes several of these if its parts differ.
     """
 
     id: str
-    resources: tuple[str, ...]
+    steps: tuple[tuple[str, ...], ...]
     mandatory: bool
     is_reversed_at_stop: bool = False
-    unordered: tuple[frozenset[str], ...] = ()
     serializes_stops: bool = False
 
+    @property
+    def resources(self) -> tuple[str, ...]:
+        return tuple(chain.from_iterable(self.steps))
+
+    def before(self, names: Set[str]) -> tuple[str, ...]:
+        """Return the other resources that start before one of these."""
+        earlier = self.steps[: max(self._positions(names), default=0)]
+        return tuple(name for step in earlier for name in step if name not in names)
+
+    def after(self, names: Set[str]) -> tuple[str, ...]:
+        """Return the other resources that start after one of these."""
+        later = self.steps[min(self._positions(names), default=len(self.steps)) + 1 :]
+        return tuple(name for step in later for name in step if name not in names)
+
     def stopping_after(self, resource: str) -> frozenset[str]:
-        """Return the resources that start before this one, and stop only after it has left."""
-        earlier = self.resources[: self.resources.index(resource)] if self.is_reversed_at_stop else ()
-        return frozenset(earlier).difference(*(group for group in self.unordered if resource in group))
+        """Return the resources that stop only after this one has left.
+
+        These are only the step before it. Earlier steps wait for that one, which may have no reason to stop.
+        """
+        positions = self._positions({resource}) if self.is_reversed_at_stop else []
+        return frozenset(name for position in positions if position for name in self.steps[position - 1])
+
+    def _positions(self, names: Set[str]) -> list[int]:
+        return [position for position, step in enumerate(self.steps) if not names.isdisjoint(step)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -247,11 +267,26 @@ def read_orders(constraints: Element | None, aliases: Aliases) -> Iterator[Order
         serializes_stops = facts == ("serialize", "stop", "stop")
         for first in _resources(order, "first", aliases):
             for then in _resources(order, "then", aliases):
-                yield Order(identity, (first, then), mandatory, reverses, serializes_stops=serializes_stops)
-        if in_sets := tuple(_resources_in_sets(order, aliases)):
-            groups = (group for group in order.iterfind("resource_set") if not _is_sequence(group))
-            unordered = tuple(frozenset(name for name, _ in _set_members(group, aliases)) for group in groups)
-            yield Order(identity, in_sets, mandatory, reverses, unordered)
+                yield Order(identity, ((first,), (then,)), mandatory, reverses, serializes_stops)
+        links = _links_of_sets(order, aliases)
+        for _, similar in groupby(links, key=lambda link: (link.mandatory, link.is_reversed_at_stop)):
+            head, *rest = similar
+            yield replace(head, steps=(*head.steps, *(link.steps[1] for link in rest)))
+
+
+def _links_of_sets(order: Element, aliases: Aliases) -> Iterator[Order]:
+    """Yield an order for each two successive steps. The kind of a set applies only between its own members."""
+    steps = [(group, step) for group in order.iterfind("resource_set") for step in _steps(group, aliases)]
+    for (group, step), (next_group, next_step) in pairwise(steps):
+        has_own_kind = group is next_group and "kind" in group.attrib
+        mandatory = _is_mandatory(group if has_own_kind else order)
+        reverses = mandatory and _is_symmetrical_start(order, group, next_group)
+        yield Order(order.get("id", ""), (step, next_step), mandatory, reverses)
+
+
+def _steps(group: Element, aliases: Aliases) -> list[tuple[str, ...]]:
+    names = tuple(name for name, _ in _set_members(group, aliases))
+    return [(name,) for name in names] if _is_sequence(group) else [names]
 
 
 def read_tickets(constraints: Element | None, aliases: Aliases) -> Iterator[Ticket]:
@@ -269,9 +304,8 @@ def _resources_in_sets(constraint: Element, aliases: Aliases) -> Iterator[str]:
         yield from _resources(reference, "id", aliases)
 
 
-def _is_symmetrical_start(order: Element) -> bool:
+def _is_symmetrical_start(order: Element, *sets: Element) -> bool:
     """Return whether an order is about starts, and applies to stops in the opposite direction."""
-    sets = order.findall("resource_set")
     actions = {order.get("first-action"), order.get("then-action"), *(group.get("action") for group in sets)}
     is_symmetrical = all(parse_bool(part.get("symmetrical", "true")) is not False for part in (order, *sets))
     return is_symmetrical and actions <= {None, "start"}

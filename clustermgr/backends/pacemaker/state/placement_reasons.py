@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib
-from clustermgr.backends.pacemaker.parsing.constraints import Colocation, constraints_of
+from clustermgr.backends.pacemaker.parsing.constraints import Colocation, Order, constraints_of
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.locations import Location
 from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode, Unit
@@ -96,8 +96,7 @@ def _missing_dependencies(names: frozenset[str], view: View) -> Iterator[Message
         if colocation.follower in names:
             yield from _missing_partner(colocation, view)
     for order in constraints_of(names, view.cib.constraints.orders):
-        position = next((place for place, resource in enumerate(order.resources) if resource in names), 0)
-        earlier = order.resources[:position] if order.mandatory else ()
+        earlier = order.before(names) if order.mandatory else ()
         stopped = (resource for resource in earlier if not _is_active(resource, view))
         yield from (say("why-earlier-stopped", role=resource) for resource in stopped)
 
@@ -171,9 +170,8 @@ def _colocation_conflicts(node: ReportedNode, names: frozenset[str], forecast: V
 def _constraint_reasons(names: frozenset[str], view: View) -> Iterator[Message]:
     yield from _colocation_reasons(names, view.cib)
     for order in constraints_of(names, view.cib.constraints.orders):
-        position = [place for place, resource in enumerate(order.resources) if resource in names]
-        if position and not order.serializes_stops:
-            yield from _order_reasons(order.resources, position[0], order.mandatory, order.id)
+        if not order.serializes_stops:
+            yield from _order_reasons(order, names)
     granted = {ticket.id: ticket.granted for ticket in view.monitor.tickets}
     for ticket in constraints_of(names, view.cib.constraints.tickets):
         if granted.get(ticket.ticket):
@@ -211,13 +209,11 @@ def _colocation_code(colocation: Colocation, is_follower: bool) -> str:
     return "why-together-must" if score >= INFINITY else "why-together"
 
 
-def _order_reasons(resources: tuple[str, ...], position: int, mandatory: bool, constraint: str) -> Iterator[Message]:
-    before = ", ".join(resources[:position])
-    after = ", ".join(resources[position + 1 :])
-    if before:
-        yield say("why-after-must" if mandatory else "why-after", roles=before, constraint=constraint)
-    if after:
-        yield say("why-before", roles=after, constraint=constraint)
+def _order_reasons(order: Order, names: frozenset[str]) -> Iterator[Message]:
+    if before := ", ".join(order.before(names)):
+        yield say("why-after-must" if order.mandatory else "why-after", roles=before, constraint=order.id)
+    if after := ", ".join(order.after(names)):
+        yield say("why-before", roles=after, constraint=order.id)
 
 
 def _locations(names: frozenset[str], view: View) -> list[Location]:

@@ -89,7 +89,7 @@ def _partners(unit: Unit, view: View) -> set[str]:
             partners |= set(colocation.resources)
     for order in constraints_of(names, view.cib.constraints.orders):
         if order.mandatory:
-            partners |= set(order.resources)
+            partners.update(order.before(names), order.after(names))
     return partners
 
 

@@ -36,6 +36,10 @@ def order_of_sets(*sets: str) -> str:
     return f'<rsc_order id="sets">{inner}</rsc_order>'
 
 
+def near_in_sets(*sets: str) -> str:
+    return order_of_sets(*sets).replace("rsc_order", "rsc_colocation").replace('"sets"', '"sets" score="INFINITY"')
+
+
 def ties_in(constraints: str) -> Ties:
     return Ties(read_cib(build_cib(RESOURCES, constraints)))
 
@@ -54,6 +58,12 @@ def ties_in(constraints: str) -> Ties:
     (near() + order(more='first-action="stop"'), False),
     (near() + order_of_sets("first-clone daemons", "web"), True),
     (near() + order_of_sets("daemons", "first-clone web"), False),
+    (near() + order_of_sets("first-clone", "daemons web"), True),
+    (near() + order_of_sets("first-clone", "daemons", "web"), False),
+    (near() + order_of_sets("daemons", "first-clone", "web").replace('id="s0"', 'id="s0" action="promote"'), True),
+    (near_in_sets("daemons web", "first-clone") + order(), True),
+    (near_in_sets("first-clone", "daemons web") + order(), False),
+    (near_in_sets("first-clone web") + order(), False),
     (near(leader="daemons") + near("daemons") + order("daemons") + order(then="daemons"), True),
     (near() + order("daemons") + order(then="daemons"), False),
 ])  # fmt: skip
