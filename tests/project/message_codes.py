@@ -15,6 +15,7 @@ from clusters.contract.ssh import errors
 from clusters.domain import faults, states
 from clusters.domain.incidents.incident import UNOBSERVED
 from clusters.domain.placement.capacity import REFUSING_STATES
+from clusters.domain.pools.mirrors import CopyState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions import features as versions
 from tests.support.source_code import PRODUCT, Module, calls, modules
@@ -34,6 +35,7 @@ PATTERNS: dict[str, tuple[str, ...]] = {
 """Codes that contain a value, and all codes that can result."""
 
 TABLES: dict[str, tuple[str, ...]] = {
+    "clusters.domain.pools.mirrors": tuple(CopyState),
     "clusters.domain.versions.features": tuple(code for _feature, code in versions.FEATURES.values()),
     "clustermgr.backends.pacemaker.libvirt.checks.disk_check": (
         "check-disk-not-created", "check-disk-not-used", "check-disk-not-changed",

@@ -69,6 +69,10 @@ PATCHING = {
 
 STORAGE = {
     "patching-waits-for-storage": lazy("Waiting until all volumes are healthy. %(why)s"),
+    "patching-mirror-too-long": lazy(
+        "The run is paused, because it has waited %(hours)s hours for a mirror. Check DRBD on the nodes. Then resume "
+        "the run to wait again, or stop it."
+    ),
     "patching-repair-too-long": lazy(
         "The run is paused, because it has waited %(hours)s hours for healthy volumes. Check the pool for lost or slow "
         "disks. Then resume the run to wait again, or stop it."

@@ -16,6 +16,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import NO_LACKS, Lacks
+from clusters.domain.pools.mirrors import CopyState, Mirror
 from clusters.domain.pools.resilience import MAX_NODES_AWAY
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.can_run import limit_of
@@ -47,6 +48,7 @@ def bounds(judge: Judge, at_once: bool) -> Bounds:
     """Return the bounds of a cluster after the outages that it has suffered."""
     roles = _RoleBounds(judge.failover)
     found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
+    found += [_of_mirror(judge, mirror) for mirror in judge.mirrors]
     if judge.links.pairs:
         found.append(_of_links(judge))
     if judge.storage.pools:
@@ -107,6 +109,14 @@ def _of_pools(judge: Judge) -> Bounds:
                 return replace(found, suspects=(nodes,))
             missing = missing or verdict.missing[:1]
         found = Bounds(count, found.certain if missing else count, missing, found.suspects, frozenset())
+    return found
+
+
+def _of_mirror(judge: Judge, mirror: Mirror) -> Bounds:
+    current = mirror.nodes(CopyState.CURRENT) - judge.away - judge.drained
+    found = _exactly(max(len(current) - 1, 0), tuple(sorted(current)), judge.storage.serving - judge.away)
+    if mirror.nodes(CopyState.DISCONNECTED, CopyState.UNREPORTED):
+        return replace(found, missing=(Reason(Limit.STORAGE, mirror.why_unsettled),))
     return found
 
 

@@ -9,12 +9,14 @@ from clusters.domain.messages import say
 from clusters.domain.placement import backups
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.placement.replicas import against_drain
+from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
 from clusters.domain.verdicts.links import Links
+from clusters.domain.verdicts.mirrors import verdicts_on_mirrors
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.pools import Absence
 from clusters.domain.verdicts.recorded import completeness
@@ -46,6 +48,7 @@ class Judge:
         self.counts_votes = counts_votes
         self.votes = votes.Votes.of(state)
         self.storage = Storage(state)
+        self.mirrors = mirrors_of(state)
         self.links = Links(state)
         self.failover = Failover(state, started)
         self.clones = clones.places_of_clones(state, self.failover.capacity)
@@ -84,6 +87,7 @@ class Judge:
             self.completeness,
             counted,
             of_pools,
+            *verdicts_on_mirrors(self.mirrors, outage, closed_before),
             self.links.without(self.away) if self.away != before else YES,
             *(self.storage.without_nodes(self.away, before) if self.away != before else ()),
             *map(self.storage.without_volume, outage.volumes),

@@ -53,6 +53,8 @@ class HarmChecks:
         of a stop lists all that stops with it."""
         draining = PauseNode(command.node) if isinstance(command, DRAINS) else None
         leaving = roles_on(draining.node, view) if draining else []
+        if draining and (reason := _against_stopping_mirrors(draining.node, view)):
+            return reason
         if draining and not leaving:
             return NOTHING
         transport = self._transports[view.node]
@@ -164,6 +166,8 @@ class HarmChecks:
 
     async def against_emptied_node(self, node: str, view: View) -> Message:
         """Check the last step of a drain: standby, or the stop of the Cluster service of a node (by id)."""
+        if reason := _against_stopping_mirrors(node, view):
+            return reason
         name = node_name(node, view)
         staying = staying_roles(node, view)
         folders = folders_of(resources_to_stop(node, view), view.cib)
@@ -180,6 +184,8 @@ class HarmChecks:
 
     async def against_restart(self, node: str, view: View) -> Message:
         """Check a step that may restart a node (by id), and so stops all that runs there."""
+        if reason := _against_stopping_mirrors(node, view):
+            return reason
         name = node_name(node, view)
         return (
             harm_gate.against_stopping(name, await self._proof(name, self.hypervisor.running), self._now()) or NOTHING
@@ -231,3 +237,9 @@ class HarmChecks:
         asked_at = self._now()
         transport = self._transports.get(node)
         return Proof(node, await question(transport) if transport else None, asked_at)
+
+
+def _against_stopping_mirrors(node: str, view: View) -> Message:
+    """Return that other nodes still need the copy of this one (by id). The scheduler would promote them anyway."""
+    shared = (mirror for mirror in view.mirrors if len(mirror.copies) > 1)
+    return next(filter(None, (mirror.against_leaving(node) for mirror in shared)), NOTHING)

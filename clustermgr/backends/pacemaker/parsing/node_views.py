@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib
+from clustermgr.backends.pacemaker.parsing.drbd import read_mirrors
 from clustermgr.backends.pacemaker.parsing.links import Links
 from clustermgr.backends.pacemaker.parsing.locations import Location
 from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Monitor, ReportedNode, Unit
@@ -17,6 +18,7 @@ from clustermgr.backends.pacemaker.parsing.quorum_policy import CONTINUING, Quor
 from clustermgr.backends.pacemaker.parsing.unreported_roles import add_unreported_roles
 from clustermgr.backends.pacemaker.parsing.votes import QuorumDevice, Votes
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.mirrors import Mirror
 
 ConfigVersion = tuple[int, int]
 WAIT_FOR_ALL = "WaitForAll"  # in the output of corosync-quorumtool
@@ -38,6 +40,7 @@ class View:
     quorum_options: Mapping[str, str] = field(default_factory=dict)  # in corosync.conf
     attributes: Attributes = field(init=False, compare=False, repr=False)
     health: Mapping[str, int] = field(init=False, compare=False, repr=False)  # scores by node id
+    mirrors: tuple[Mirror, ...] = field(init=False, compare=False, repr=False)
     # Nodes that cannot run a role, by role. `state.exclusions` keeps its results here.
     excluded: dict[str, frozenset[str]] = field(init=False, compare=False, repr=False, default_factory=dict)
     # Names of the nodes that accept roles and have no instance, by clone. `state.doubts` keeps its results here.
@@ -51,6 +54,7 @@ class View:
             object.__setattr__(self, "cib", replace(self.cib, constraints=tied))
         object.__setattr__(self, "attributes", read_attributes(self.monitor, self.cib))
         object.__setattr__(self, "health", health_scores(self.attributes, self.cib))
+        object.__setattr__(self, "mirrors", read_mirrors(self.monitor, self.cib, self.attributes))
 
     @property
     def quorate(self) -> bool | None:

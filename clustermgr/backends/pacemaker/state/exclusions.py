@@ -18,6 +18,7 @@ from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.moves import is_console_move
 from clustermgr.backends.pacemaker.state.promotions import PROMOTED
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.pools.mirrors import CopyState
 from clusters.domain.values.scores import INFINITY
 
 Reasons = Iterator[tuple[str, Message]]
@@ -43,7 +44,19 @@ def refusing_nodes(unit: Unit, view: View) -> tuple[Message, ...]:
     failed = failure_policy.unusable_nodes(unit, view)
     named = {dict(node.params)["node"] for node in failed} | _impossible_owners(unit, view)
     reasons = ((ids[node], reason) for node, reason in exclusions(unit, view).items() if node in ids)
-    return (*failed, *(_with_node(reason, node) for node, reason in reasons if node not in named))
+    return (
+        *failed,
+        *(_with_node(reason, node) for node, reason in reasons if node not in named),
+        *_without_data(unit, view),
+    )
+
+
+def _without_data(unit: Unit, view: View) -> Iterator[Message]:
+    """Return the other nodes whose copy of the role's mirror is not current. Pacemaker itself may accept them."""
+    behind = [copy for mirror in view.mirrors for copy in mirror.copies if copy.state is CopyState.BEHIND]
+    if behind:
+        needed = {name for partner in _partners(unit, view, with_stopped_followers=False) for name in names_of(partner)}
+        yield from (copy.remark for copy in behind if copy.mirror in needed and copy.node not in unit.nodes)
 
 
 def against_node(node: ReportedNode) -> Message:

@@ -41,6 +41,7 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
         yield reach
     yield from capacity.of_node(node, view)
     yield from capacity.lack_of_room(node, view)
+    yield from (copy.remark for mirror in view.mirrors for copy in mirror.copies if copy.node == node.id)
     for attribute in _attributes(node, view):
         value = parse_number(attribute.value)
         expected = parse_number(attribute.expected)

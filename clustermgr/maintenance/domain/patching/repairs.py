@@ -1,4 +1,4 @@
-"""Lets a run wait until Storage Spaces Direct has repaired its volumes, and asks a person if that takes too long."""
+"""Lets a run wait until a pool is repaired or a mirror has caught up, and asks a person if that takes too long."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -8,6 +8,7 @@ from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.pools.copies import why_drives_unknown
 from clusters.domain.pools.maintenance_mode import nodes_in_maintenance
+from clusters.domain.pools.mirrors import mirrors_of, why_mirrors_need
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.pools.settling import settling
 from clusters.domain.state import State
@@ -28,7 +29,7 @@ def against_leaving(state: State, node: str) -> Message:
     No repair can end while the node's own drives are in maintenance mode. The verdict decides then.
     """
     if not has_direct_storage(state):
-        return NOTHING
+        return why_mirrors_need(state, node)
     storage = settling(state)
     member = state.find(Node, node)
     is_out = member is not None and member.paused and node in nodes_in_maintenance(state)
@@ -88,7 +89,7 @@ def waiting_node(run: Run) -> NodeWork | None:
     return next((work for work in nodes if work.stage is PatchingStage.REPAIRING or work.message.code == WAITS), None)
 
 
-def with_time_limit(run: Run, now: datetime) -> Run:
+def with_time_limit(run: Run, state: State, now: datetime) -> Run:
     """Note since when the run waits, and hold it after the limit. Another attempt after error 5987 is the same wait."""
     if run.is_held:
         return run
@@ -98,5 +99,7 @@ def with_time_limit(run: Run, now: datetime) -> Run:
         return run if tries_again else replace(run, storage_wait_since=None)
     since = min(run.storage_wait_since or now, now)
     if work.message and now - since >= timedelta(hours=MAX_REPAIR_HOURS):
+        if mirrors_of(state):
+            return hold(run, say("patching-mirror-too-long", hours=MAX_REPAIR_HOURS))
         return hold(run, say("patching-repair-too-long", hours=MAX_REPAIR_HOURS))
     return replace(run, storage_wait_since=since)

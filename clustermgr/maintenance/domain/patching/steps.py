@@ -100,7 +100,7 @@ def _is_at_work(run: Run, results: Results) -> bool:
 
 
 def _advance(run: Run, state: State, results: Results, now: datetime) -> Run:
-    run = repairs.with_time_limit(_advance_nodes(run, state, results, now), now)
+    run = repairs.with_time_limit(_advance_nodes(run, state, results, now), state, now)
     return with_due_resumes(follow_modes(run, state, results, now), state, now)
 
 

@@ -1,4 +1,4 @@
-"""What the page of a run says about Storage Spaces Direct: the repair, and disks that stay in maintenance mode."""
+"""What the page of a run says about pools and mirrors: the repair, and disks that stay in maintenance mode."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -10,7 +10,10 @@ from django.utils.translation import gettext as _
 from clustermgr.maintenance.domain.patching import repairs
 from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.pools.copies import why_drives_unknown
+from clusters.domain.pools.mirrors import why_mirrors_need
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.pools.settling import settling
 from clusters.domain.state import State
 from clusters.models import Cluster
@@ -40,14 +43,14 @@ class StorageBanner:
 
 def storage_banner(cluster: Cluster, run: Run, state: State, names: Names) -> StorageBanner | None:
     """Return None unless the run waits for the storage."""
-    href = reverse("pools", args=[cluster.slug])
+    href = reverse("pools", args=[cluster.slug]) if has_direct_storage(state) else ""
     if run.mode_problem:
         mark = StateMark("warn", "warn", _("Storage maintenance mode has not ended"))
         return StorageBanner(mark, sentence(run.mode_problem, names), href)
     if run.storage_wait_since is None:
         return None
     storage = settling(state)
-    why = sentence(storage.why or why_drives_unknown(state), names)
+    why = sentence((storage.why or why_drives_unknown(state)) if href else _awaited_mirror(run, state), names)
     jobs = tuple(present_repair(cluster, job) for job in sorted(storage.jobs, key=lambda job: job.name))
     if run.is_held:
         return StorageBanner(StateMark("warn", "warn", _("The storage is not ready")), why, href, jobs) if why else None
@@ -60,6 +63,11 @@ def storage_banner(cluster: Cluster, run: Run, state: State, names: Names) -> St
     asks_at = run.storage_wait_since + timedelta(hours=repairs.MAX_REPAIR_HOURS)
     text = f"{why} {_what_follows(run, names)}".strip()
     return StorageBanner(StateMark("queued", "work", word), text, href, jobs, asks_at)
+
+
+def _awaited_mirror(run: Run, state: State) -> Message:
+    reasons = (why_mirrors_need(state, work.node) for work in run.nodes if work.stage is PatchingStage.WAITING)
+    return next(filter(None, reasons), NOTHING)
 
 
 def _what_follows(run: Run, names: Names) -> str:

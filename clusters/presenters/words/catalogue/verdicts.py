@@ -61,5 +61,16 @@ OUTAGES = {
     "verdict-other-machines-stop": lazy("These machines outside the cluster would stop on %(node)s: %(machines)s."),
     "verdict-other-machines-unknown": lazy("It is unknown whether %(node)s runs machines outside the cluster."),
 }
+MIRRORS = {
+    "mirror-current": lazy("The copy of %(name)s on %(node)s is up to date."),
+    "mirror-behind": lazy("The copy of %(name)s on %(node)s is catching up, or is outdated."),
+    "mirror-disconnected": lazy("The copy of %(name)s on %(node)s has lost contact with a peer, and may be outdated."),
+    "mirror-unreported": lazy("The promotion score does not show whether %(name)s is up to date on %(node)s."),
+    "mirror-diskless": lazy("%(node)s uses %(name)s without a copy of its own."),
+    "mirror-only-copy": lazy("%(node)s has the last up-to-date copy of %(name)s."),
+    "mirror-needs-node": lazy("%(node)s must stay in service until all copies of %(name)s are up to date. %(why)s"),
+}
 
-SENTENCES = Sentences(NEEDS | OUTAGES, {("node-is-overfilled", name): memory for name in ("needed_mb", "memory_mb")})
+SENTENCES = Sentences(
+    NEEDS | OUTAGES | MIRRORS, {("node-is-overfilled", name): memory for name in ("needed_mb", "memory_mb")}
+)
