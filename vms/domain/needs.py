@@ -5,6 +5,7 @@ from functools import cache
 
 from clusters.domain.items import Disk, Node, Role
 from clusters.domain.messages import say
+from clusters.domain.placement import hypervisors
 from clusters.domain.placement.needs import Lack, LacksOf
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
@@ -38,6 +39,7 @@ class MachineNeeds:
         self._cpus = {node.id: node.cpus for node in state.nodes()}
         self._offers = state.all(HostOffer)
         self._volumes = frozenset(disk.id for disk in state.all(Disk))
+        self._without_hypervisor = hypervisors.lacks(state)
         self._is_real = is_real(state)
         self._place_of = file_places(state)
         self._having: Callable[[str], frozenset[str]] = cache(
@@ -60,7 +62,7 @@ class MachineNeeds:
         return self.of_machine(machine) if machine else ()
 
     def of_machine(self, machine: VirtualMachine) -> Sequence[Lack]:
-        lacks = [*self.of_host(machine.cpus, machine.firmware, machine.owner)]
+        lacks = [*self._without_hypervisor, *self.of_host(machine.cpus, machine.firmware, machine.owner)]
         for adapter in machine.adapters:
             lacks += self.of_switch(adapter.switch)
         for disk in machine.disks:

@@ -19,6 +19,9 @@ class Hypervisor(Protocol):
     def drain_targets(self, commands: Sequence[Command]) -> Mapping[str, str]:
         """Return the node (by id) for each machine that these commands drain, unless Pacemaker may choose."""
 
+    def down_nodes(self) -> frozenset[str]:
+        """Return the ids of the nodes whose hypervisor was down at the last observation."""
+
 
 class NoHypervisor:
     """For a cluster that is managed without its virtual machines."""
@@ -31,3 +34,6 @@ class NoHypervisor:
 
     def drain_targets(self, commands: Sequence[Command]) -> Mapping[str, str]:
         return {}
+
+    def down_nodes(self) -> frozenset[str]:
+        return frozenset()

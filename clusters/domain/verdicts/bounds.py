@@ -53,7 +53,7 @@ def bounds(judge: Judge, at_once: bool) -> Bounds:
         found.append(_of_links(judge))
     if judge.storage.pools:
         found.append(_of_pools(judge))
-    if missing := judge.completeness.missing:
+    if missing := judge.completeness.missing + judge.verdict_on_unsteered_starts().missing:
         found.append(Bounds(len(judge.storage.serving), 0, missing, (), frozenset()))
     if judge.counts_votes:
         found.append(_of_votes(judge, at_once, min(one.hoped for one in found)))

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import say
-from clusters.domain.placement import backups
+from clusters.domain.placement import backups, hypervisors
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.placement.replicas import against_drain
 from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
-from clusters.domain.states import NodeState, RoleState
+from clusters.domain.states import NodeState, RoleState, RoleType
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
@@ -59,6 +59,8 @@ class Judge:
         self._has_backups = bool(backups.in_backup(state))
         has_plans = not started and any(map(plan_of, self.failover.capacity.nodes))
         self._basis = basis_of(self.failover.capacity) if has_plans else ""
+        self._fencing_risks = hypervisors.fencing_risks(state)
+        self._without_hypervisor = {node.id for node in state.nodes() if hypervisors.is_down(node)}
         self._at_present = votes.at_present(state)
         self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
 
@@ -91,11 +93,27 @@ class Judge:
             self.links.without(self.away) if self.away != before else YES,
             *(self.storage.without_nodes(self.away, before) if self.away != before else ()),
             *map(self.storage.without_volume, outage.volumes),
+            *(self._of_hypervisors(outage) if self._without_hypervisor else ()),
             self._of_roles(outage, is_first=not closed_before),
             *clones.without_nodes(self.clones, self.away | self.drained, closed_before),
             *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
             *(self._backups(node, outage.manner) for node in outage.nodes if self._has_backups),
         ))  # fmt: skip
+
+    def _of_hypervisors(self, outage: Outage) -> Iterator[Verdict]:
+        """Machines leave in order only through their hypervisor. After a failure, the cluster chooses their node."""
+        for node in outage.nodes:
+            if not any(role.type is RoleType.VIRTUAL_MACHINE for role in self.failover.hosted.get(node, ())):
+                continue
+            if outage.manner is Manner.FAIL:
+                yield self.verdict_on_unsteered_starts()
+            elif node in self._without_hypervisor:
+                yield no(Limit.RECOVERY, hypervisors.against_leaving(node))
+
+    def verdict_on_unsteered_starts(self) -> Verdict:
+        """Return whether the cluster may try a machine on a node without a hypervisor, which can get that fenced."""
+        nodes = self._fencing_risks.keys() - self.away - self.drained
+        return join(unknown(Limit.RECOVERY, self._fencing_risks[node]) for node in sorted(nodes))
 
     def _of_roles(self, outage: Outage, is_first: bool) -> Verdict:
         verdict = self.failover.suffer(outage)

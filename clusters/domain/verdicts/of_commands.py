@@ -15,7 +15,7 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
-from clusters.domain.states import DiskUse
+from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
@@ -77,8 +77,14 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         *(_move(command, state, judge.failover.capacity) for command in moves),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
         *(_start(command, state, judge.failover.capacity) for command in starts),
+        judge.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
         Verdict(remarks=meetings(state, judge.failover.moved | _targets(moves))),
     ))  # fmt: skip
+
+
+def _starts_machine(starts: Iterable[Command], state: State) -> bool:
+    roles = filter(None, (state.find(Role, command.subject.id) for command in starts))
+    return any(role.type is RoleType.VIRTUAL_MACHINE and role.state in INACTIVE for role in roles)
 
 
 def _targets(moves: Iterable[Command]) -> dict[str, str]:

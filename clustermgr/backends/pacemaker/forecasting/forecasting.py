@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 from types import MappingProxyType
 
-from clustermgr.backends.pacemaker.forecasting import drafts, scheduler
+from clustermgr.backends.pacemaker.forecasting import down_hypervisors, drafts, scheduler
 from clustermgr.backends.pacemaker.observing.queries import CIB, DEADLINE_SECONDS, OK, program_error
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
@@ -34,15 +34,17 @@ async def forecast(
     before: State,
     at: datetime,
     targets: Mapping[str, str] = MappingProxyType({}),
+    down: frozenset[str] = frozenset(),
 ) -> Answer:
     """Return the effect of the commands together. Raises Unreachable or Refused.
 
-    `targets` are the nodes that a drain gives its roles.
+    `targets` are the nodes that a drain gives its roles. No machine goes to the nodes whose hypervisor is `down`.
     """
     view = chosen.view
     try:
-        cib = await transport.run(CIB, DEADLINE_SECONDS)
-        draft, plan = await plan_commands(cib.out, [*commands, *drafts.steered(targets, view)], transport, view, at)
+        cib = (await transport.run(CIB, DEADLINE_SECONDS)).out
+        cib = await asyncio.to_thread(down_hypervisors.with_bans, cib, down, view)
+        draft, plan = await plan_commands(cib, [*commands, *drafts.steered(targets, view)], transport, view, at)
     except TransportError as error:
         raise Unreachable(error.message) from error
     except (drafts.NotPredictable, UnreadableOutput) as error:
@@ -51,7 +53,7 @@ async def forecast(
 
     async def state_without(node: str) -> State:
         with_failure = [*commands, *drafts.steered(targets, view), InjectFault(Fault(FaultType.POWER, node))]
-        next_draft, next_plan = await plan_commands(cib.out, with_failure, transport, view, at)
+        next_draft, next_plan = await plan_commands(cib, with_failure, transport, view, at)
         return scheduler.predicted_state(next_plan, next_draft, chosen, answers, before)
 
     nodes = [node.id for node in remaining_nodes(after, commands)]

@@ -11,7 +11,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from clustermgr.backends.pacemaker.forecasting import drafts, move_checks, side_effects
+from clustermgr.backends.pacemaker.forecasting import down_hypervisors, drafts, move_checks, side_effects
 from clustermgr.backends.pacemaker.forecasting.forecasting import (
     MOVE_CHECK_SECONDS,
     NO_PLAN,
@@ -37,6 +37,7 @@ from clusters.domain.requests import harm_gate
 from clusters.domain.requests.harm_gate import Proof
 
 JOB_CHECK_SECONDS = 120.0  # no request waits for a job, and large clusters need that long
+TARGET_SECONDS = MOVE_CHECK_SECONDS / 2  # the check of the moves follows
 Question = Callable[[Transport], Awaitable[frozenset[str] | None]]
 
 
@@ -58,17 +59,22 @@ class HarmChecks:
         if draining and not leaving:
             return NOTHING
         transport = self._transports[view.node]
+        targets = self.hypervisor.drain_targets([command])
+        down = self.hypervisor.down_nodes()
         try:
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
                 cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out
-                steered = drafts.steered(self.hypervisor.drain_targets([command]), view)
+                steered = drafts.steered(targets, view)
                 _, plan = await plan_commands(cib, [draining or command, *steered], transport, view, at)
                 if reason := move_checks.against_draining(leaving, plan, view):
+                    return reason
+                if reason := down_hypervisors.against_plan(plan, down, view):
                     return reason
                 effects = await self._new_effects(plan, cib, view, at)
         except NO_PLAN:
             if draining:
-                return move_checks.against_draining_without_plan(leaving, view)
+                reason = down_hypervisors.against_drain_without_plan(leaving, targets, down, view)
+                return reason or move_checks.against_draining_without_plan(leaving, view)
             worst = side_effects.without_plan(command, view)
             machines = await self._running(worst.off)
             return say("may-stop-machines", machines=machines) if machines else await self._against(worst)
@@ -95,6 +101,22 @@ class HarmChecks:
             return say("would-restart-machines", machines=", ".join(sorted(effects.restarted)))
         return await self._against(effects)
 
+    async def with_targets(
+        self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
+    ) -> list[MoveConstraint]:
+        """Return the moves. While a hypervisor is down, those to the best node get the best of the other nodes."""
+        down = self.hypervisor.down_nodes()
+        if down and any(move.away for move in planned):
+            transport = self._transports[view.node]
+            with suppress(*NO_PLAN):  # `against_moves` then refuses those that would go there
+                async with asyncio.timeout(TARGET_SECONDS):
+                    cib = (await transport.run(CIB, TARGET_SECONDS)).out
+                    cib = await asyncio.to_thread(down_hypervisors.with_bans, cib, down, view)
+                    draft = await asyncio.to_thread(drafts.draft_moves, cib, planned, ended, view, at)
+                    plan = await run_scheduler(draft, transport, view, TARGET_SECONDS)
+                    return [down_hypervisors.with_planned_target(move, plan, view) for move in planned]
+        return list(planned)
+
     async def against_moves(
         self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
     ) -> dict[str, Message]:
@@ -102,7 +124,8 @@ class HarmChecks:
 
         All are checked together. If some are refused, the others are checked again, because they may depend on them.
         """
-        refused: dict[str, Message] = {}
+        down = self.hypervisor.down_nodes()
+        refused = {move.key: why for move in planned if (why := down_hypervisors.against_move(move, down, view))}
         transport = self._transports[view.node]
         try:
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
@@ -119,7 +142,7 @@ class HarmChecks:
                     return refused
         except NO_PLAN:
             return move_checks.refusals_without_plan(planned) | refused
-        reason = await self._against(effects)
+        reason = down_hypervisors.against_plan(plan, down, view) or await self._against(effects)
         return refused | {move.key: reason for move in remaining if reason}
 
     async def against_failbacks(
@@ -130,8 +153,10 @@ class HarmChecks:
         Moves that do harm together are halved until the harmful ones are found. The others were checked together.
         """
         accepted: list[MoveConstraint] = []
-        refused: dict[str, Message] = {}
-        groups = [planned] if planned else []
+        down = self.hypervisor.down_nodes()
+        refused = {move.role: why for move in planned if (why := down_hypervisors.against_move(move, down, view))}
+        possible = [move for move in planned if move.role not in refused]
+        groups = [possible] if possible else []
         has_plan = False
         with suppress(*NO_PLAN):
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
@@ -149,7 +174,7 @@ class HarmChecks:
                     else:
                         refused[group[0].role] = reason
         if not has_plan and not side_effects.can_displace(view):
-            return {}
+            return refused
         return {
             move.role: refused.get(move.role, say("failback-not-checked")) for move in planned if move not in accepted
         }
@@ -162,6 +187,8 @@ class HarmChecks:
         resumed = replace(view, monitor=replace(view.monitor, nodes=plan.nodes), cib=replace(view.cib, node_bans=bans))
         if refusals := move_checks.refusals(moves, plan, resumed):
             return next(iter(refusals.values()))
+        if reason := down_hypervisors.against_plan(plan, self.hypervisor.down_nodes(), view):
+            return reason
         return await self._against(await self._new_effects(plan, cib, view, at, {move.role for move in moves}))
 
     async def against_emptied_node(self, node: str, view: View) -> Message:

@@ -25,6 +25,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import Shutdowns, destroy, is_going_off, turn_off
 from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
 from clustermgr.backends.pacemaker.libvirt.checks.plans import Plans
+from clustermgr.backends.pacemaker.libvirt.checks.responses import against_stop
 from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
@@ -42,7 +43,6 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     source_name,
     start_time,
     with_blackouts,
-    with_errors,
     with_host_state,
     with_machines,
     with_progress,
@@ -165,7 +165,7 @@ class Libvirt:
         resources = self._cluster.view.cib.definitions.values() if self._cluster.view else ()
         state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id, resources)
         cluster_errors = {source.name: source.error for source in observation.sources if source.error}
-        state = with_errors(state, cluster_errors, {node: error.message for node, error in errors.items()})
+        state = self._host_queries.responses.with_errors(state, cluster_errors, errors)
         self._state = state
         state = await self._plans.with_failures(state, self._cluster.view)
         tasks = with_blackouts(tasks, self._cluster.moves_in_progress(), blackouts_of(subjects, by_id))
@@ -305,6 +305,8 @@ class Libvirt:
     def refusal(self, command: type, key: Key) -> Message:
         """Return why the command is not possible for that object, or NOTHING."""
         if reason := against_command(command, key, self._state, self._misplaced):
+            return reason
+        if reason := against_stop(command, key, self._state):
             return reason
         if command in KEEPS_MEMORY and key.id in self._cannot_save:
             return self._cannot_save[key.id]

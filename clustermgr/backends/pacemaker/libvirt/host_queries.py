@@ -1,9 +1,11 @@
 """Queries libvirt on the hosts: machines, migrations, load, and definitions and addresses of running machines."""
 
 import contextlib
+import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 
+from clustermgr.backends.pacemaker.libvirt.checks.responses import Responses
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, read_domstats, read_job, read_nodeinfo
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.machines import Host
@@ -13,7 +15,6 @@ from clustermgr.backends.pacemaker.libvirt.readings.host_loads import RegularQue
 from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, LONG_AGO, MAX_CONFIGURATIONS, read_machine
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_SECONDS
-from clustermgr.backends.pacemaker.state import failure_causes
 from clusters.contract.ssh.errors import LibvirtStopped, ProgramFailed, TransportError
 from clusters.contract.ssh.transport import Transport
 from vms.domain.items import Power
@@ -23,6 +24,8 @@ DOMSTATS = (*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu
 DEADLINE_SECONDS = 8.0
 EVENTS = ("timeout", str(MAX_RUN_SECONDS), *VIRSH_READ, "event", "--loop", "--all")
 SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
+NOT_CONNECTED = re.compile("failed to connect (socket to|to the hypervisor)", re.IGNORECASE)
+NOT_ALLOWED = re.compile("permission denied|access denied|authentication", re.IGNORECASE)
 DEVICE_EVENTS = ("'device-added'", "'device-removed'", "'agent-lifecycle'")
 
 
@@ -34,6 +37,7 @@ class HostQueries:
         self.sizes: dict[str, tuple[int, int]] = {}  # by node name: processors and memory
         self.owners: dict[str, str] = {}  # node ids, by name of the machine
         self.node_ids: Mapping[str, str] = {}  # by name
+        self.responses = Responses()
         self.blackouts = Blackouts()
         self.agents = GuestAgents(now)
         self._loads = RegularQuery(query_load, now)
@@ -44,13 +48,12 @@ class HostQueries:
 
     async def query(self, transport: Transport) -> Host:
         at = self._now()
-        finished = await transport.run(DOMSTATS, DEADLINE_SECONDS)
-        if finished.code != 0:
-            error_lines = finished.err.strip().splitlines()
-            if failure_causes.find_cause(finished.err) == "cause-libvirt":
-                raise LibvirtStopped(transport.node)
-            reason = error_lines[-1] if error_lines else ""
-            raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
+        try:
+            statistics = await _statistics(transport)
+        except TransportError as error:
+            self.responses.record_error(transport.node, error)
+            raise
+        self.responses.record_answer(transport.node)
         if transport.node not in self.sizes:
             self.sizes[transport.node] = read_nodeinfo(
                 (await transport.run((*VIRSH_READ, "nodeinfo"), DEADLINE_SECONDS)).out
@@ -58,7 +61,7 @@ class HostQueries:
         jobs = {name: await _job(transport, name) for name in self.migrating.get(transport.node, ())}
         load = await self._loads.read(transport)
         migrations = {name: job for name, job in jobs.items() if job}
-        machines = read_domstats(finished.out)
+        machines = read_domstats(statistics)
         running = await self._definitions(transport, machines)
         blackouts = await self.blackouts.read(transport, machines)
         transferred = await self._transferred.read(transport)
@@ -107,6 +110,17 @@ class HostQueries:
         for definitions in self._running_domains.values():
             if name in definitions:
                 definitions[name] = LONG_AGO, definitions[name][1]
+
+
+async def _statistics(transport: Transport) -> str:
+    """Return what libvirt reports of its machines. Raises TransportError."""
+    finished = await transport.run(DOMSTATS, DEADLINE_SECONDS)
+    if finished.code == 0:
+        return finished.out
+    if NOT_CONNECTED.search(finished.err) and not NOT_ALLOWED.search(finished.err):
+        raise LibvirtStopped(transport.node)
+    reason = finished.err.strip().rpartition("\n")[2]
+    raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
 
 
 async def _job(transport: Transport, name: str) -> Job | None:

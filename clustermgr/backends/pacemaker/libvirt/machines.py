@@ -257,15 +257,6 @@ def with_machines(
     return State(items)
 
 
-def with_errors(state: State, *errors: Mapping[str, Message]) -> State:
-    """Return the nodes with the reasons why they or their hypervisors do not respond. `errors` are by node name."""
-    items = dict(state)
-    for node in state.all(Node):
-        if reasons := dict.fromkeys(error[node.name] for error in errors if node.name in error):
-            items[Key("node", node.id)] = replace(node, remarks=(*node.remarks, *reasons))
-    return State(items)
-
-
 def with_host_state(role: Role, power: Power) -> Role:
     """Return the role with the state that its host reports."""
     # A guest that is off is normally no problem. Here the cluster believes that it is running, and does not start it.

@@ -8,6 +8,7 @@ from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOu
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import Command
+from clusters.domain.placement import hypervisors
 from clusters.domain.state import State
 from clusters.domain.verdicts import steering
 
@@ -26,6 +27,9 @@ class RunningMachines:
     def drain_targets(self, commands: Sequence[Command]) -> Mapping[str, str]:
         nodes = steering.emptied_nodes(commands)
         return steering.drain_targets(self._state(), nodes) if nodes else {}
+
+    def down_nodes(self) -> frozenset[str]:
+        return frozenset(node.id for node in self._state().nodes() if hypervisors.is_down(node))
 
     async def running(self, node: Transport) -> frozenset[str] | None:
         machines = await self._machines(node)

@@ -41,6 +41,7 @@ from clustermgr.maintenance.domain.patching.run import (
 from clustermgr.maintenance.domain.patching.updates import separated
 from clusters.domain.items import Node
 from clusters.domain.messages import Message, say
+from clusters.domain.placement import hypervisors
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.out_of_service import against_restart, keeps_only_offline_roles, refusal
@@ -178,7 +179,7 @@ def _continue_stage(
         case PatchingStage.REPAIRING:
             return repairs.follow_repair(run, work, state, now)
         # It came back late, or its drain failed in an unattended run: roles may run there again.
-        case PatchingStage.FAILED if is_up and node.paused and _may_return(run, work):
+        case PatchingStage.FAILED if is_up and node.paused and _may_return(run, work) and not hypervisors.is_down(node):
             return work.at(PatchingStage.RETURNING, now)
     return work
 
@@ -263,6 +264,8 @@ def _restart(run: Run, work: NodeWork, node: Node, result: RequestResult | None,
     if result and not result.is_open and not result.succeeded and not work.has_left:
         return ask(run, work, result.message, now)
     if is_up and (work.has_left or (not run.restarts and waited >= LEAVES_WITHIN)):
+        if hypervisors.is_down(node):  # it may start later than the cluster, or the updates have broken it
+            return _fail_if_late(run, replace(work, message=hypervisors.remark_of(node)), now)
         return work.at(PatchingStage.RETURNING, now)
     return _fail_if_late(run, work, now)
 

@@ -7,6 +7,7 @@ from clustermgr.maintenance.domain.patching.shutdown import NamedMachine
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.observing.identities import identity_of
+from clusters.domain.placement import hypervisors
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
@@ -26,7 +27,9 @@ def tied_machines(
     state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None
 ) -> dict[str, Message]:
     """Return why each of them cannot leave, or may be unable to, by role."""
-    verdict = without_planned_doubts(patching_verdict(state, node, leaving, judge))
+    # A hypervisor that is down elsewhere is a reason to wait, not to shut a machine down.
+    healthy = hypervisors.as_if_responding(state)
+    verdict = without_planned_doubts(patching_verdict(healthy, node, leaving, judge if healthy is state else None))
     reasons = [one for one in verdict.reasons if one.message.code == "verdict-roles-cannot-leave"]
     reasons += [one for one in verdict.missing if one.limit in (Limit.OWNERS, Limit.STORAGE)]
     found = {role: one.cause for one in reversed(reasons) if one.limit is not Limit.RECOVERY for role in one.roles}

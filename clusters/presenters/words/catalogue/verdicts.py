@@ -61,6 +61,21 @@ OUTAGES = {
     "verdict-other-machines-stop": lazy("These machines outside the cluster would stop on %(node)s: %(machines)s."),
     "verdict-other-machines-unknown": lazy("It is unknown whether %(node)s runs machines outside the cluster."),
 }
+HYPERVISORS = {
+    "hypervisor-down": lazy("%(node)s cannot take virtual machines, because libvirt does not respond there."),
+    "hypervisor-unconfirmed": lazy("It is unknown whether libvirt works on %(node)s."),
+    "hypervisor-may-be-tried": lazy(
+        "Pacemaker may try to start a machine on %(node)s, where libvirt does not respond. With VirtualDomain or an "
+        "older agent of the console, the node is then fenced. Start libvirt, or pause the node."
+    ),
+    "hypervisor-would-be-chosen": lazy(
+        "Pacemaker would send %(role)s to %(node)s, where libvirt does not respond. Start libvirt there first."
+    ),
+    "hypervisor-holds-machines": lazy(
+        "Virtual machines cannot stop or leave %(node)s, because libvirt does not respond there. An attempt can get "
+        "the node fenced. Start libvirt first."
+    ),
+}
 MIRRORS = {
     "mirror-current": lazy("The copy of %(name)s on %(node)s is up to date."),
     "mirror-behind": lazy("The copy of %(name)s on %(node)s is catching up, or is outdated."),
@@ -72,5 +87,6 @@ MIRRORS = {
 }
 
 SENTENCES = Sentences(
-    NEEDS | OUTAGES | MIRRORS, {("node-is-overfilled", name): memory for name in ("needed_mb", "memory_mb")}
+    NEEDS | OUTAGES | HYPERVISORS | MIRRORS,
+    {("node-is-overfilled", name): memory for name in ("needed_mb", "memory_mb")},
 )
