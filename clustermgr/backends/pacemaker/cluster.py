@@ -107,7 +107,8 @@ class ObservedCluster:
             commands = (question.command, *question.also)
             at = self._cluster_time(view)
             targets = self.harm_checks.hypervisor.drain_targets(commands)
-            return await forecast(commands, transport, self.chosen, self._answers, self._state, at, targets)
+            down = self.harm_checks.hypervisor.down_nodes()
+            return await forecast(commands, transport, self.chosen, self._answers, self._state, at, targets, down)
         if question.kind != "reach":
             return Answer((say("request-not-supported", kind=question.kind),))
         answers, errors = await self._observer.gather()

@@ -79,6 +79,9 @@ class MovingCluster(ObservedCluster):
         planned = [move for move, _ in planned_moves]
         ended = self._operations.ended_keys()
         self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
+        planned = await self.harm_checks.with_targets(planned, ended, view, self._cluster_time(view))
+        planned_moves = [(move, stopping) for move, (_, stopping) in zip(planned, planned_moves, strict=True)]
+        self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
         refusals = await self.harm_checks.against_moves(planned, ended, view, self._cluster_time(view))
         self._operations.refuse(refusals)
         changes = []
