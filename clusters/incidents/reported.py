@@ -12,6 +12,7 @@ from clusters.contract.backend import LOGON_SOURCE, STILL_READING, VITAL
 from clusters.domain import codec
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.lasting import LastingProblems
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.requests import FailedOperation, failed_requests, without_incident
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
@@ -53,6 +54,7 @@ class Reports:
         self._main: Source | None = None  # the source of the whole cluster
         self._logon: Source | None = None
         self._lacking: list[Source] = []
+        self._lasting = LastingProblems()
         self._failed: tuple[FailedOperation, ...] = ()
         self._reported: dict[str, tuple[ObjectProblem, ...]] = {}  # by the keys of REPORTERS
 
@@ -79,7 +81,7 @@ class Reports:
     def may_change(self, snapshot: Snapshot) -> bool:
         """Return whether a problem may begin although nothing changes."""
         is_failing = self._main is not None and self._main.failing_since is not None
-        return is_failing or bool(self._lacking or draining_nodes(snapshot.state))
+        return is_failing or self._lasting.is_counting or bool(self._lacking or draining_nodes(snapshot.state))
 
     def problems(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> Iterator[ObjectProblem]:
         """Return the problems at `now` (wall time)."""
@@ -104,6 +106,8 @@ class Reports:
             minutes = thresholds.get(RuleCode.DRAIN_STUCK, RULES[RuleCode.DRAIN_STUCK].only_after_min)
             progress = _drain_progress(self._cluster_id, snapshot)
             yield from stuck_drains(snapshot.state, progress, minutes, self.cluster_time(snapshot))
+        # An old state does not show that a problem has lasted.
+        yield from self._lasting.observe(snapshot.state, (main.failing_since if main else None) or now)
         for find in OVERDUE:
             yield from find(snapshot.state, self.cluster_time(snapshot))
         # Once the object has an incident, the failure belongs to that, also after its end.

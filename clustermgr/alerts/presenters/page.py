@@ -79,6 +79,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
     RuleCode.NODE_ISOLATED: (lazy("Node isolated"), lazy("A node has lost contact with the others.")),
     RuleCode.NODE_QUARANTINED: (lazy("Node in quarantine"), lazy("A node left the cluster too often.")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("Node will be fenced"), lazy("Pacemaker is going to turn a node off.")),
+    RuleCode.HYPERVISOR_DOWN: (
+        lazy("libvirt does not respond"),
+        lazy("A node has been unable to take virtual machines for a minute."),
+    ),
     RuleCode.NODE_OVERFILLED: (lazy("Node overfilled"), lazy("Its virtual machines have more memory than the node.")),
     RuleCode.ROLES_TOGETHER: (lazy("Roles share a node"), lazy("They should run apart, and another node has room.")),
     RuleCode.ROLE_FAILED: (lazy("Role failed or not restarted"), lazy("A role is not running although it should.")),
@@ -100,6 +104,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
     RuleCode.VOLUME_FULL: (
         lazy("Volume almost full"),
         lazy("The volume is fuller than this. The alert is critical when half of the rest is used, too."),
+    ),
+    RuleCode.MIRROR_DEGRADED: (
+        lazy("Mirror degraded"),
+        lazy("A DRBD mirror has lacked an up-to-date copy for 15 minutes."),
     ),
     RuleCode.POOL_FAILED: (lazy("Storage pool failed"), lazy("Also if it is read-only or unhealthy.")),
     RuleCode.POOL_AT_RISK: (

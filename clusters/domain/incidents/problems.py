@@ -6,6 +6,7 @@ An object without a problem may still be unhealthy, because its state is unknown
 from collections.abc import Iterator, Mapping
 
 from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.lasting import OPENS_AFTER, is_lasting_problem_over
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
 from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, pool_problems
@@ -141,7 +142,7 @@ def is_healthy(rule: str, item: Item | None, state: State) -> bool:
         return False
     match item:
         case Node():
-            return item.state in (NodeState.UP, NodeState.PAUSED)
+            return is_lasting_problem_over(rule, item, state) if rule in OPENS_AFTER else item.state in IN_SERVICE
         case Witness():
             return item.type is WitnessKind.NONE or item.state is WitnessState.ONLINE
         case Network():

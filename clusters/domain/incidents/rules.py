@@ -18,6 +18,7 @@ class RuleCode(StrEnum):
     NODE_ISOLATED = "node-isolated"
     NODE_QUARANTINED = "node-quarantined"
     NODE_TO_BE_FENCED = "node-to-be-fenced"
+    HYPERVISOR_DOWN = "hypervisor-down"
     NODE_OVERFILLED = "node-overfilled"
     ROLES_TOGETHER = "roles-together"
     ROLE_FAILED = "role-failed"
@@ -28,6 +29,7 @@ class RuleCode(StrEnum):
     VOLUME_FAILED = "volume-failed"
     VOLUME_REDIRECTED = "volume-redirected"
     VOLUME_FULL = "volume-full"
+    MIRROR_DEGRADED = "mirror-degraded"
     POOL_FAILED = "pool-failed"
     POOL_AT_RISK = "pool-at-risk"
     VOLUME_UNHEALTHY = "volume-unhealthy"
@@ -73,6 +75,7 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NODE_ISOLATED, _W, only_after_min=4),
         Rule(RuleCode.NODE_QUARANTINED, _W, only_after_min=4),
         Rule(RuleCode.NODE_TO_BE_FENCED, _C),
+        Rule(RuleCode.HYPERVISOR_DOWN, _C),
         Rule(RuleCode.NODE_OVERFILLED, _W, only_after_min=2),
         Rule(RuleCode.ROLES_TOGETHER, _W, only_after_min=30),
         Rule(RuleCode.ROLE_FAILED, _C, only_after_min=2),
@@ -85,6 +88,7 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.VOLUME_REDIRECTED, _W, only_after_min=10),
         # In percent. Half of the rest is the threshold for a critical level: 80 and 90 %.
         Rule(RuleCode.VOLUME_FULL, _C, only_after_min=15, threshold=80),
+        Rule(RuleCode.MIRROR_DEGRADED, _W),
         Rule(RuleCode.POOL_FAILED, _C),
         Rule(RuleCode.POOL_AT_RISK, _W, only_after_min=15),
         Rule(RuleCode.VOLUME_UNHEALTHY, _C, only_after_min=2),
@@ -115,6 +119,7 @@ STATE_RULES = frozenset(RuleCode) - {
     RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.TEST_FORGOTTEN,
     RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
     RuleCode.POOL_AT_RISK, RuleCode.NODE_OVERFILLED, RuleCode.ROLES_TOGETHER, RuleCode.PATCHING_LEFT_OFF,
+    RuleCode.HYPERVISOR_DOWN, RuleCode.MIRROR_DEGRADED,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 

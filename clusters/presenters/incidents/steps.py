@@ -74,9 +74,17 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Disk access is slower until the paths are back."),
     ),
     RuleCode.VOLUME_FULL: (lazy("Make room on the volume"), lazy("Virtual machines pause when it is full.")),
+    RuleCode.MIRROR_DEGRADED: (
+        lazy("Run drbdadm status on the nodes"),
+        lazy("Do not restart the node with the up-to-date copy until the others have caught up."),
+    ),
     RuleCode.POOL_FAILED: (
         lazy("Bring back the missing nodes and disks"),
         lazy("If the pool stays offline, bring it online in Failover Cluster Manager."),
+    ),
+    RuleCode.HYPERVISOR_DOWN: (
+        lazy("Start libvirt on the node"),
+        lazy("If that fails and the node is empty, pause it, so that Pacemaker starts no machine there."),
     ),
     RuleCode.NODE_OVERFILLED: (
         lazy("Move virtual machines to other nodes"),

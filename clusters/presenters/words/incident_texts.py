@@ -32,6 +32,10 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NODE_QUARANTINED: (lazy("%(name)s is in quarantine"), lazy("%(name)s was in quarantine")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("%(name)s will be fenced"), lazy("%(name)s had to be fenced")),
     "incident-migration-failed": (lazy("The live migration of %(name)s failed"),) * 2,
+    RuleCode.HYPERVISOR_DOWN: (
+        lazy("libvirt does not respond on %(name)s"),
+        lazy("libvirt did not respond on %(name)s"),
+    ),
     RuleCode.NODE_OVERFILLED: (lazy("%(name)s is overfilled"), lazy("%(name)s was overfilled")),
     RuleCode.ROLES_TOGETHER: (lazy("Roles of %(name)s share a node"), lazy("Roles of %(name)s shared a node")),
     RuleCode.ROLE_FAILED: (lazy("%(name)s is not running"), lazy("%(name)s was not running")),
@@ -60,6 +64,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("The volume %(name)s was in redirected access"),
     ),
     RuleCode.VOLUME_FULL: (lazy("The volume %(name)s is nearly full"), lazy("The volume %(name)s was nearly full")),
+    RuleCode.MIRROR_DEGRADED: (lazy("A mirror on %(name)s is degraded"), lazy("A mirror on %(name)s was degraded")),
     RuleCode.POOL_FAILED: (lazy("The storage pool %(name)s has failed"), lazy("The storage pool %(name)s had failed")),
     RuleCode.POOL_AT_RISK: (
         lazy("The storage pool %(name)s is at risk"),

@@ -20,7 +20,6 @@ RETRY_AFTER = timedelta(minutes=3)
 DEGRADED = say("storage-degraded")
 """Error 5987. Windows knows of a degraded volume before the console does."""
 WAITS = "patching-waits-for-storage"
-TOO_LONG = "patching-repair-too-long"
 
 
 def against_leaving(state: State, node: str) -> Message:
