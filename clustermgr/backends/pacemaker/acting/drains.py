@@ -16,6 +16,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clustermgr.backends.pacemaker.state import drained_roles, overrides
 from clustermgr.backends.pacemaker.state.departures import outgoing_migrations
+from clustermgr.backends.pacemaker.state.exclusions import mirrors_of
 from clustermgr.backends.pacemaker.state.moves import (
     EXPIRES_AFTER,
     MoveConstraint,
@@ -30,6 +31,7 @@ from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.domain.commands import Command, Failback, ResumeNode
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import RUNNING, Phase, Task
+from clusters.domain.pools.mirrors import CopyState
 
 
 def plan_failbacks(key: str, command: ResumeNode, view: View, now: datetime) -> list[MoveConstraint]:
@@ -98,19 +100,23 @@ def roles_to_return(node: str, view: View) -> list[Unit]:
     """Return the roles that can fail back now. Virtual machines that cannot live migrate stay, to avoid another
     interruption."""
     drained = [unit for role in drained_roles.roles_to_fail_back(node, view) if (unit := find_unit(view, role))]
-    return [
-        unit
-        for unit in drained
-        if not commands.against_moving(unit.id, view, any(is_virtual_machine(member.agent) for member in unit.members))
-    ]
+    return [unit for unit in drained if not _against_returning(unit, node, view)]
+
+
+def _against_returning(unit: Unit, node: str, view: View) -> Message:
+    """DRBD starts only when the node is resumed, and then has to catch up."""
+    for mirror in mirrors_of(unit, view):
+        if not any(copy.node == node and copy.state is not CopyState.BEHIND for copy in mirror.copies):
+            return say("failback-without-copy", node=node_name(node, view))
+    return commands.against_moving(unit.id, view, live=any(is_virtual_machine(member.agent) for member in unit.members))
 
 
 def not_migratable(command: ResumeNode, view: View) -> dict[str, Message]:
-    """Return the running machines that do not fail back because they cannot be live migrated, with that reason."""
+    """Return the running roles that are left out of the failback, each with the reason."""
     drained = drained_roles.roles_to_fail_back(command.node, view) if command.failback is Failback.IMMEDIATE else []
     returning = {unit.id for unit in roles_to_return(command.node, view)}
     staying = (role for role in drained if role not in returning and not commands.against_moving(role, view, False))
-    return {role: commands.against_moving(role, view, live=True) for role in staying}
+    return {role: _against_returning(view.monitor.by_id[role], command.node, view) for role in staying}
 
 
 def with_staying_roles(

@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.moves import is_console_move
 from clustermgr.backends.pacemaker.state.promotions import PROMOTED
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.pools.mirrors import CopyState
+from clusters.domain.pools.mirrors import CopyState, Mirror
 from clusters.domain.values.scores import INFINITY
 
 Reasons = Iterator[tuple[str, Message]]
@@ -53,10 +53,17 @@ def refusing_nodes(unit: Unit, view: View) -> tuple[Message, ...]:
 
 def _without_data(unit: Unit, view: View) -> Iterator[Message]:
     """Return the other nodes whose copy of the role's mirror is not current. Pacemaker itself may accept them."""
-    behind = [copy for mirror in view.mirrors for copy in mirror.copies if copy.state is CopyState.BEHIND]
-    if behind:
-        needed = {name for partner in _partners(unit, view, with_stopped_followers=False) for name in names_of(partner)}
-        yield from (copy.remark for copy in behind if copy.mirror in needed and copy.node not in unit.nodes)
+    for mirror in mirrors_of(unit, view):
+        behind = (copy for copy in mirror.copies if copy.state is CopyState.BEHIND)
+        yield from (copy.remark for copy in behind if copy.node not in unit.nodes)
+
+
+def mirrors_of(unit: Unit, view: View) -> list[Mirror]:
+    """Return the DRBD mirrors that the role needs."""
+    if not view.mirrors:
+        return []
+    needed = {name for partner in _partners(unit, view, with_stopped_followers=False) for name in names_of(partner)}
+    return [mirror for mirror in view.mirrors if any(copy.mirror in needed for copy in mirror.copies)]
 
 
 def against_node(node: ReportedNode) -> Message:

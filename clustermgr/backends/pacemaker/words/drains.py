@@ -14,6 +14,7 @@ DRAINS = {
         "The drain of %(node)s has stopped, and does not continue by itself. The node is paused, and still has its "
         "storage. Drain it again, or resume it."
     ),
+    "failback-without-copy": lazy("%(node)s has no current copy of its DRBD mirror yet."),
     "blocked-on-target": lazy(
         "The live migration of %(roles)s to %(node)s has failed. Until you clean up these failures, Pacemaker also "
         "counts the role on %(node)s."

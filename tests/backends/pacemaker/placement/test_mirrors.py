@@ -4,10 +4,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clustermgr.backends.pacemaker.acting import drains
 from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
 from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
 from clustermgr.maintenance.domain.patching.steps import continue_run
-from clusters.domain.commands import PauseNode, StopNode
+from clusters.domain.commands import Failback, PauseNode, ResumeNode, StopNode
 from clusters.domain.incidents.lasting import LastingProblems
 from clusters.domain.incidents.problems import is_healthy
 from clusters.domain.items import Node, Role
@@ -107,3 +108,15 @@ def test_only_a_lasting_state_is_an_incident(tmp_path):
     (problem,) = problems.observe(behind, AT + timedelta(minutes=26))
     assert (problem.rule, problem.name) == ("mirror-degraded", "node2")
     assert [is_healthy(problem.rule, state.find(Node, "2"), state) for state in (behind, current)] == [False, True]
+
+
+@pytest.mark.parametrize(("score", "returning"), [(10, []), (None, []), (10000, ["web"])])
+def test_a_failback_leaves_out_a_role_whose_copy_is_not_current(score, returning, tmp_path):
+    run_program(
+        mirrored(tmp_path, score), tmp_path, "crm_attribute", "-N", "node2", "-n", "console-drained", "-v", "web"
+    )
+    view = read_view((tmp_path / "cib.xml").read_text(), tmp_path)
+    command = ResumeNode("2", Failback.IMMEDIATE)
+    assert [move.role for move in drains.plan_failbacks("key", command, view, AT)] == returning
+    reasons = [reason.code for reason in drains.not_migratable(command, view).values()]
+    assert reasons == ([] if returning else ["failback-without-copy"])
