@@ -24,6 +24,7 @@ from clustermgr.backends.pacemaker.parsing.document import (
     parse_xml,
 )
 from clustermgr.backends.pacemaker.parsing.fencing_levels import FencingLevel, read_fencing_levels
+from clustermgr.backends.pacemaker.parsing.lifetimes import read_expiries
 from clustermgr.backends.pacemaker.parsing.locations import RESOURCE_TAGS, Location, read_locations
 from clustermgr.backends.pacemaker.parsing.node_bans import STEERING_PREFIX, NodeBan, read_node_bans
 
@@ -53,6 +54,7 @@ class Definition:
     template: str = ""  # id of its template
     meta_by_rule: frozenset[str] = frozenset()  # meta attributes with a rule
     utilization: dict[str, int | None] = field(default_factory=dict)  # required capacity of the node
+    monitor_ids: tuple[str, ...] = ()  # of its own monitor operations
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,6 +118,7 @@ class Cib:
     node_bans: tuple[NodeBan, ...] = ()  # not among the locations
     temporary: frozenset[str] = frozenset()  # ids of the console's temporary attribute sets, operations and options
     fencing_levels: tuple[FencingLevel, ...] = ()
+    expiries: dict[str, datetime] = field(default_factory=dict)  # of temporary sets, by id of the date expression
 
     def meta(self, resource: str, name: str) -> str:
         """Return a meta attribute: from the resource, its template, its group or clone, or the defaults; "" if not
@@ -232,6 +235,7 @@ def read_cib(text: str) -> Cib:
         node_bans=tuple(read_node_bans(configuration.find("constraints"))),
         temporary=frozenset(_temporary(top)),
         fencing_levels=tuple(read_fencing_levels(configuration)),
+        expiries=read_expiries(configuration),
     )
 
 
@@ -290,6 +294,7 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
         template=element.get("template", ""),
         meta_by_rule=read_names_with_rule(element, "meta_attributes"),
         utilization=read_numbers(element, "utilization", template),
+        monitor_ids=tuple(op.get("id", "") for op in element.iterfind("operations/op[@name='monitor']")),
     )
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
+from clustermgr.backends.pacemaker.parsing.attributes import CONSOLE_PREFIX
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_time
 
 OFFSET_WITHOUT_SPACE = re.compile(r"[0-9][+-][0-9:]+\s*$")
@@ -15,6 +16,16 @@ OPERATIONS_WITH_END = frozenset({"", "lt", "in_range"})  # of date expressions; 
 def constraint_expiry(constraint: Element) -> datetime | None:
     """Return the end of the <lifetime> element; None if it is missing or unknown."""
     return _latest_end(map(rule_expiry, constraint.iterfind("lifetime/rule")))
+
+
+def read_expiries(configuration: Element) -> dict[str, datetime]:
+    """Return when the console's temporary settings expire, by the id of their date expression."""
+    expiries = {}
+    for date in configuration.iter("date_expression"):
+        identity = date.get("id", "")
+        if identity.startswith(CONSOLE_PREFIX) and (end := _condition_expiry(date)):
+            expiries[identity] = end
+    return expiries
 
 
 def rule_expiry(rule: Element) -> datetime | None:
