@@ -3,9 +3,11 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import PurePosixPath
 
 from clustermgr.backends.answer_file import no_password
+from clustermgr.backends.pacemaker.acting import supervision
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.offered_items import shared_volumes, volume_of
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
@@ -156,6 +158,12 @@ def trusted_view(cluster: PacemakerPort) -> View:
         raise Unreachable(reason)
     assert cluster.view
     return cluster.view
+
+
+async def new_expiry(cluster: PacemakerPort) -> datetime:
+    """Return when a temporary setting of a job expires, unless it is renewed. Raises Unreachable."""
+    view = trusted_view(cluster)
+    return await supervision.new_expiry(view, cluster.transports[view.node])
 
 
 def require(reason: Message) -> None:

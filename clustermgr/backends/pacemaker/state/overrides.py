@@ -20,9 +20,16 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, cancel_mark, read_moves
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 
-LABEL = re.compile(r"(console-(?:live|move|quick|off|keep|steer)-(?:to|from|at)-([A-Za-z0-9_.-]{1,100}))--[a-z]+-\d+")
+LABEL = re.compile(
+    r"(console-(?:live|move|quick|off|keep|steer|add|shutdown)-(?:to|from|at)-([A-Za-z0-9_.-]{1,100}))--[a-z]+-\d+(?:-.+)?"
+)
 KEEP_PREFIX = "console-keep-at-"
 STOP_PREFIX = "console-off-at-"
+ADD_PREFIX = "console-add-at-"
+SHUTDOWN_PREFIX = "console-shutdown-at-"
+ADDING = "console-adding"
+"""The meta attribute of a machine that is unmanaged only because the console has not finished adding it. Its value is
+the label of the expiring set that makes it unmanaged, or "true"."""
 STRONGEST = "1000000"
 UNUSED_OBSERVATIONS = 5  # an override is deleted after being unused for more observations than this
 Argv = tuple[str, ...]
@@ -30,11 +37,12 @@ Argv = tuple[str, ...]
 
 @dataclass(frozen=True, slots=True)
 class Override:
-    """Temporary meta attributes of a resource, and of its stop operation."""
+    """Temporary meta attributes of a resource, of its stop operation, and of its own monitor operations."""
 
     resource: str
     meta: Mapping[str, str] = field(default_factory=dict)
     stop: Mapping[str, str] = field(default_factory=dict)
+    monitor: Mapping[str, str] = field(default_factory=dict)
 
 
 def of_move(move: MoveConstraint, unit: Unit, cib: Cib, stopping: Mapping[str, str]) -> tuple[Override, ...]:
@@ -74,6 +82,8 @@ def create(changes: Iterable[Labelled], cib: Cib) -> Argv:
                 primitive.append(_attribute_set(f"{label}--meta-{number}", override.meta, until))
             if override.stop:
                 primitive.append(_stop_operation(f"{label}--stop-{number}", override, cib, until))
+            if override.monitor:
+                primitive.append(_monitor_operations(f"{label}--monitor-{number}", override, cib, until))
         if constraint is not None:
             constraints.append(constraint)
     return _merge(top)
@@ -83,6 +93,28 @@ def delete(label: str) -> Argv:
     """Return the program that deletes the constraint and the overrides with that label, if they exist."""
     path = f"//rsc_location[@id='{label}'] | //*[starts-with(@id, '{label}--')]"
     return ("cibadmin", "--delete-all", "--force", "--sync-call", "--xpath", path)
+
+
+def renew(date_expression: str, until: datetime) -> Argv:
+    """Return the program that changes an expiry. It fails if the setting was deleted meanwhile."""
+    date = Element("date_expression", {"id": date_expression, "end": format_time(until)})
+    text = tostring(date, encoding="unicode")
+    return ("cibadmin", "--modify", "--sync-call", "-o", "configuration", "--xml-text", text)
+
+
+def unmanaged_until(label: str, until: datetime) -> Element:
+    """Return the set that keeps a new resource unmanaged."""
+    return _attribute_set(f"{label}--meta-0", {"is-managed": "false"}, until)
+
+
+def unmanage_permanently(resource: str, cib: Cib) -> Argv:
+    """Return the program that lets a new resource stay unmanaged. crm_resource would change the expiring set."""
+    top = Element("configuration")
+    primitive = _resource_element(SubElement(top, "resources"), resource, cib)
+    identity = f"{resource}-meta_attributes"
+    attributes = SubElement(primitive, "meta_attributes", {"id": identity})
+    SubElement(attributes, "nvpair", {"id": f"{identity}-is-managed", "name": "is-managed", "value": "false"})
+    return _merge(top)
 
 
 def cancel(move: MoveConstraint, cib: Cib) -> Argv:
@@ -113,6 +145,13 @@ def keep_orphans(key: str, role: str, until: datetime, maintained: str = "") -> 
 def is_removed_here(role: str, cib: Cib) -> bool:
     """Return whether a console is removing the role, or has just removed it."""
     return any(identity.startswith(KEEP_PREFIX) and identity.endswith(f"--keep-0-{role}") for identity in cib.temporary)
+
+
+def is_being_shut_down(resource: str, cib: Cib) -> bool:
+    """Return whether a console waits for the guest to shut down, so that its monitor is expected to fail."""
+    definition = cib.definitions.get(resource)
+    endings = tuple(f"--monitor-0-{monitor}" for monitor in definition.monitor_ids) if definition else ()
+    return any(identity.startswith(SHUTDOWN_PREFIX) and identity.endswith(endings) for identity in cib.temporary)
 
 
 def labels(cib: Cib) -> dict[str, str]:
@@ -148,6 +187,16 @@ def _ended(cib: Cib, needed: Container[str], is_own: Callable[[str], bool]) -> l
     return [label for label, key in labels(cib).items() if is_own(key) and key not in needed]
 
 
+def _of_interrupted_additions(view: View) -> set[str]:
+    """Return the labels that still keep a new machine unmanaged. A restarted console may not have continued that job
+    yet, which first checks that Pacemaker would not stop the machine."""
+    additions = {label for label in labels(view.cib) if label.startswith(ADD_PREFIX)}
+    if not additions:
+        return additions
+    members = (member for unit in view.monitor.units for member in unit.members)
+    return additions.intersection(view.cib.meta(member.id, ADDING) for member in members if not member.managed)
+
+
 class UnusedOverrides:
     """Finds overrides to delete. They must have been unused for several observations, because their operation may
     just be starting."""
@@ -160,7 +209,7 @@ class UnusedOverrides:
         """Return the labels to delete. Call this once per observation."""
         needed = {move.key for move in read_moves(view.cib)} | set(goals)
         self._until = {key: until for key, until in self._until.items() if key in needed}
-        unneeded = unneeded_labels(view.cib, needed, view.monitor.units, is_own)
+        unneeded = unneeded_labels(view.cib, needed, view.monitor.units, is_own) - _of_interrupted_additions(view)
         self._unused = {label: self._unused.get(label, 0) + 1 for label in unneeded}
         return [label for label, count in self._unused.items() if count > UNUSED_OBSERVATIONS]
 
@@ -206,6 +255,14 @@ def _add_expiry(created: Element, until: datetime) -> None:
     rule = SubElement(created, "rule", {"id": f"{identity}-rule", "score": STRONGEST, "boolean-op": "and"})
     end = {"operation": "lt", "end": format_time(until)}
     SubElement(rule, "date_expression", {"id": f"{identity}-until", **end})
+
+
+def _monitor_operations(identity: str, override: Override, cib: Cib, until: datetime | None) -> Element:
+    operations = Element("operations")
+    for monitor in cib.definitions[override.resource].monitor_ids:
+        attributes = _attribute_set(f"{identity}-{monitor}", override.monitor, until)
+        SubElement(operations, "op", {"id": monitor}).append(attributes)
+    return operations
 
 
 def _stop_operation(identity: str, override: Override, cib: Cib, until: datetime | None) -> Element:
