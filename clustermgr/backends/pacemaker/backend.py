@@ -11,7 +11,14 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
-from clustermgr.backends.pacemaker.acting import commands, drains, move_cancellation, move_results, settings
+from clustermgr.backends.pacemaker.acting import (
+    commands,
+    drains,
+    move_cancellation,
+    move_results,
+    settings,
+    supervision,
+)
 from clustermgr.backends.pacemaker.acting.background import SingleTask, TaskSet
 from clustermgr.backends.pacemaker.acting.emptying import first_step, has_begun
 from clustermgr.backends.pacemaker.acting.migration_queue import (
@@ -33,7 +40,7 @@ from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
 from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS, EXISTS
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, parent_key, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, parent_key, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError, common_reason
@@ -168,6 +175,7 @@ class Pacemaker(MovingCluster):
     async def _clean_up(self, old_labels: Iterable[str], view: View, at: datetime) -> None:
         """Remove constraints of ended operations, and send waiting requests. Does nothing during a live migration: a
         change of the configuration makes Pacemaker plan again, which can end the migration."""
+        await supervision.renew(view, self._operations, self.transports[view.node], self._executor)
         # These were cancelled while they were being submitted. That failed, so they are in the queue again.
         for key in self._cancelled_moves & self._queue.queued.keys():
             await self.cancel(key)
@@ -301,7 +309,7 @@ class Pacemaker(MovingCluster):
         if self._has_to_wait(QueuedRequest(key, role, partial(self.stop_role, key, role, stopping)), view):
             return
         await self._clear_ended((role,), view)
-        until = self._cluster_time(view) + EXPIRES_AFTER
+        until = await supervision.new_expiry(view, self.transports[view.node])
         changes = [(overrides.stop_label(key), overrides.of_stop(unit, stopping), until, None)]
         handler = commands.HANDLERS[StopRole]
         command = StopRole(role)
