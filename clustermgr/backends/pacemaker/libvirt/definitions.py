@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.nodes import is_reliable
-from clustermgr.backends.pacemaker.state.overrides import Argv, keep_orphans
+from clustermgr.backends.pacemaker.state.overrides import ADDING, Argv, keep_orphans, labels, unmanaged_until
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.migration_transport import MigrationTransport
@@ -33,9 +33,6 @@ SHARED_PARAMETERS = (
 )  # fmt: skip
 """Parameters about the hosts of the cluster. A new machine gets the values that all other machines have."""
 
-ADDING = f"{CONSOLE_PREFIX}adding"
-"""The meta attribute of a machine that is unmanaged only because the console has not finished adding it."""
-
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]{0,127}")  # valid ids in Pacemaker's configuration
 
 
@@ -51,13 +48,22 @@ def against_joining(name: str, path: str, view: View) -> Message:
     return say("machine-is-a-role", role=duplicate) if duplicate else NOTHING
 
 
-def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_running: bool) -> Argv:
+def add_command(
+    name: str,
+    values: Mapping[str, str],
+    has_own_agent: bool,
+    is_running: bool,
+    hold: tuple[str, datetime] | None = None,
+) -> Argv:
     """Return the command that creates the resource with these parameters. A running machine is not managed yet, and a
-    stopped one stays off."""
+    stopped one stays off. With `hold`, a label and an expiry, the running machine is unmanaged only until then."""
     provider, agent = AGENTS[has_own_agent]
     resource = Element("primitive", {"id": name, "class": "ocf", "provider": provider, "type": agent})
     _pairs(resource, "instance_attributes", values)
     held = {"target-role": "Started", "is-managed": "false", ADDING: "true"}
+    if hold:
+        held = {"target-role": "Started", ADDING: hold[0]}
+        resource.append(unmanaged_until(*hold))
     state = held if is_running else {"target-role": "Stopped"}
     _pairs(resource, "meta_attributes", {"allow-migrate": "true", **state})
     operations = SubElement(resource, "operations")
@@ -71,7 +77,7 @@ def add_command(name: str, values: Mapping[str, str], has_own_agent: bool, is_ru
 def is_being_added(name: str, cib: Cib) -> bool:
     """Return whether the console has added the machine unmanaged, and it is still unmanaged."""
     meta = cib.definitions[name].meta if name in cib.definitions else {}
-    return ADDING in meta and parse_bool(meta.get("is-managed", "")) is False
+    return ADDING in meta and (parse_bool(meta.get("is-managed", "")) is False or meta[ADDING] in labels(cib))
 
 
 def manage_commands(name: str, is_running: bool, cib: Cib) -> tuple[Argv, ...]:

@@ -1,16 +1,19 @@
 """Makes a virtual machine a role, with ties to its volumes. A machine that is running continues.
 
 Such a machine is first added unmanaged and with a mark. Pacemaker manages it only when its scheduler would stop
-nothing. After an interruption, the mark shows that this last step is still to be taken.
+nothing. After an interruption, the mark shows that this last step is still to be taken. If no console takes it,
+Pacemaker manages the machine after some minutes, unless the cluster has rules that could stop a machine then.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 
 from clustermgr.backends.pacemaker.acting import commands
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.acting.stalls import Stalled
+from clustermgr.backends.pacemaker.forecasting.side_effects import can_displace
 from clustermgr.backends.pacemaker.libvirt import definitions, hosts, obstacles, offline
 from clustermgr.backends.pacemaker.libvirt.acting.adopting import shared_definition
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job, Work
@@ -18,19 +21,21 @@ from clustermgr.backends.pacemaker.libvirt.acting.membership import domain_in, r
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import needed
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import add_ties, view_without_migrations
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, new_expiry, require
 from clustermgr.backends.pacemaker.libvirt.mounted_volumes import nodes_with_file
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import machine_files
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state import overrides
 from clustermgr.backends.pacemaker.state.instances import is_unprobed
 from clustermgr.backends.pacemaker.state.nodes import is_reliable
 from clustermgr.backends.pacemaker.state.overrides import Argv
+from clustermgr.backends.pacemaker.state.owners import is_opt_in
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
+from clusters.domain.operations import ENDINGS, RUNNING, SUCCEEDED, Phase, Task
 from vms.domain.commands import AddMachine
 
 
@@ -38,14 +43,14 @@ from vms.domain.commands import AddMachine
 class Candidate:
     """A machine that can become a role. `host` runs it, or is "". `defining_nodes` have a definition of their own.
 
-    `creation` is the program that creates its resource.
+    `creation` returns the program that creates its resource, for the result of `_hold`.
     """
 
     config: str
     domain: Domain
     host: str
     defining_nodes: Sequence[str]
-    creation: Argv
+    creation: Callable[[tuple[str, datetime] | None], Argv]
 
 
 async def prepare(command: AddMachine, cluster: ManagedCluster) -> Work:
@@ -65,6 +70,8 @@ async def add(config: str, cluster: ManagedCluster, job: Job) -> Message:
         role = _role_of(config, cluster.view())
         if not definitions.is_being_added(role, cluster.view().cib):
             raise
+        programs = (overrides.unmanage_permanently(role, cluster.view().cib), *_end_of_hold(role, cluster.view()))
+        await cluster.pacemaker.start_operation(job.new_part_key("unmanage"), programs, lambda view: SUCCEEDED)
         raise Refused(say("added-unmanaged", machine=role, why=to_parameter([refused.message]))) from None
     finally:
         cluster.offers.expire()
@@ -107,7 +114,7 @@ async def _examine(config: str, cluster: ManagedCluster) -> Candidate:
     if has_own_agent and not running_on and domain.name not in view.cib.definitions:
         folder = offline.state_folder(values)
         require(await obstacles.against_old_memory(domain.name, f"{folder}/{domain.name}.state", nodes))
-    creation = definitions.add_command(domain.name, values, has_own_agent, bool(running_on))
+    creation = partial(definitions.add_command, domain.name, values, has_own_agent, bool(running_on))
     return Candidate(config, domain, next(iter(running_on), ""), defining_nodes, creation)
 
 
@@ -121,7 +128,7 @@ async def _add(machine: Candidate, cluster: ManagedCluster, job: Job) -> None:
         await hosts.output_of(cluster.transports[node], (*hosts.VIRSH, "undefine", "--keep-nvram", "--domain", name))
     files = machine_files(machine.config, (machine.domain, running), cluster.offers)
     require(await add_ties(name, files, not machine.host, cluster, job))
-    if cluster.view().cib.meta(name, definitions.ADDING):
+    if cluster.view().cib.meta(name, overrides.ADDING):
         await _manage(machine, cluster, job)
 
 
@@ -129,8 +136,9 @@ async def _create(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
     """Create the resource unless it exists, and wait until Pacemaker has looked for the machine on every node."""
     name = machine.domain.name
     view = await view_without_migrations(cluster, job) if machine.host else cluster.view()
+    hold = await _hold(cluster, job) if machine.host else None
     is_new = name not in view.cib.definitions
-    programs = (*definitions.forget_commands(name, view), machine.creation) if is_new else ()
+    programs = (*definitions.forget_commands(name, view), machine.creation(hold)) if is_new else ()
     start = partial(cluster.pacemaker.start_operation, goal=partial(_is_found, name, bool(machine.host)))
     try:
         await job.in_cluster("add", partial(start, programs=programs))
@@ -143,6 +151,22 @@ async def _create(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
         await job.in_cluster("add", partial(start, programs=()))
 
 
+async def _hold(cluster: ManagedCluster, job: Job) -> tuple[str, datetime] | None:
+    """Return label and expiry of the setting that keeps a running machine unmanaged, or None if it must not expire."""
+    view = cluster.view()
+    if is_opt_in(view.cib) or can_displace(view):
+        return None
+    key = job.part_key("hold")
+    # The setting is renewed while this operation is open.
+    await cluster.pacemaker.start_operation(key, (), lambda view: SUCCEEDED if job.task.phase in ENDINGS else RUNNING)
+    return f"{overrides.ADD_PREFIX}{key}", await new_expiry(cluster.pacemaker)
+
+
+def _end_of_hold(name: str, view: View) -> tuple[Argv, ...]:
+    label = view.cib.meta(name, overrides.ADDING)
+    return (overrides.delete(label),) if label in overrides.labels(view.cib) else ()
+
+
 async def _manage(machine: Candidate, cluster: ManagedCluster, job: Job) -> None:
     """Let Pacemaker manage the machine. One that was shut down in the meantime stays off."""
     name = machine.domain.name
@@ -150,6 +174,7 @@ async def _manage(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
     programs = definitions.manage_commands(name, bool(machine.host), view.cib)
     if definitions.is_being_added(name, view.cib):
         require(await cluster.pacemaker.harm_checks.against_programs(programs, view))
+    programs += _end_of_hold(name, view)
     start = partial(cluster.pacemaker.start_operation, programs=programs, goal=partial(_is_managed, name))
     await job.in_cluster("manage", start)
 
