@@ -121,3 +121,11 @@ class RecordedNode:
     def changes(self) -> list[tuple[str, ...]]:
         """Return the programs that change the cluster."""
         return [argv for argv in self.calls if argv[0] in ("cibadmin", "crm_resource", "crm_attribute")]
+
+
+def separately(argv: Sequence[str]) -> list[tuple[str, ...]]:
+    """Return the programs that one program runs together, or else that program."""
+    if "together" not in argv:
+        return [tuple(argv)]
+    words = iter(argv[4:])
+    return [tuple(next(words) for _ in range(call.count("$"))) for call in argv[2].split("&&")]

@@ -33,7 +33,7 @@ from clusters.domain.operations import Phase, Task
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskUse
 from clusters.domain.values.migration_transport import MigrationTransport
-from tests.backends.pacemaker.recordings import recorded_view
+from tests.backends.pacemaker.recordings import recorded_view, separately
 from vms.domain.commands import CreateMachine
 from vms.domain.items import VirtualMachine
 
@@ -252,7 +252,7 @@ class LibvirtSimulation:
     async def start_operation(
         self, key: str, programs: Iterable[tuple[str, ...]], goal: Callable[[View], Task], *rest: object
     ) -> None:
-        for argv in programs:
+        for argv in (argv for program in programs for argv in separately(program)):
             self.changes.append(" ".join(argv))
             if argv[:2] == ("cibadmin", "--create"):
                 self.add_role(argv[-1].partition('id="')[2].partition('"')[0], argv[-1])

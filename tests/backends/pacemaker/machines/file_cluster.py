@@ -18,7 +18,7 @@ from clusters.domain.commands import Command
 from clusters.domain.operations import ENDINGS, Phase, Task
 from tests.backends.pacemaker.machines.test_libvirt import machine_statistics
 from tests.backends.pacemaker.pacemaker_programs import NODES, operation_record
-from tests.backends.pacemaker.recordings import RecordedNode
+from tests.backends.pacemaker.recordings import RecordedNode, separately
 
 MAX_SECONDS = 120
 CONFIG = "/srv/first/web/web.xml"
@@ -103,6 +103,8 @@ class FileCluster:
         if argv[0] in ("cibadmin", "crm_resource") or "undefine" in argv:
             async with self._lock:
                 return await self._change(node, argv, stdin)
+        if "together" in argv:
+            return [await self.answer(node, program, "") for program in separately(argv)][-1]
         if "set-transport" in argv:
             await self.answer(node, ("crm_resource", *argv[4:]), "")
             return await self.answer(node, ("crm_resource", "--refresh"), "")

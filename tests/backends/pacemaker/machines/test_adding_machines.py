@@ -26,7 +26,7 @@ from clusters.domain.operations import Phase
 from clusters.domain.values.migration_transport import MigrationTransport
 from tests.backends.pacemaker.machines.test_libvirt import machine_statistics
 from tests.backends.pacemaker.pacemaker_programs import build_cib, needs_pacemaker, run_program
-from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script, text
+from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script, separately, text
 from vms.domain.commands import AddMachine, RefreshConfiguration, RemoveMachine
 
 FILE = "/srv/ClusterStorage/Volume1/new/new.xml"
@@ -58,7 +58,7 @@ def cluster(
 
 def changes_made(nodes: list[RecordedNode]) -> list[tuple[str, str]]:
     """Return node and program of each change."""
-    calls = [(node.node, argv) for node in nodes for argv in node.calls]
+    calls = [(node.node, argv) for node in nodes for call in node.calls for argv in separately(call)]
     return [(name, " ".join(argv)) for name, argv in calls if any(word in argv for word in CHANGING)]
 
 

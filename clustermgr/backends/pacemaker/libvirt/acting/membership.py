@@ -2,12 +2,12 @@
 
 from collections.abc import Mapping
 from functools import partial
+from itertools import chain, count
 
 from clustermgr.backends.pacemaker.acting import maintenance, removals
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
-from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.libvirt import definitions, hosts
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import require, trusted_view
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import new_expiry, require, trusted_view
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
@@ -15,9 +15,7 @@ from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state.instances import ACTIVE_STATES, MIGRATING
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER
-from clustermgr.backends.pacemaker.state.nodes import cluster_time
-from clustermgr.backends.pacemaker.state.overrides import KEEP_PREFIX, labels
+from clustermgr.backends.pacemaker.state.overrides import KEEP_PREFIX, Argv, labels
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
@@ -49,10 +47,20 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
     maintained = owner.id if owner and owner.maintenance is not True and removals.ignores_option(view) else ""
     if maintained and (migrating := next(filter(is_migrating, view.monitor.units), None)):
         raise Refused(say("role-is-moving", role=migrating.id))
-    until = cluster_time(view.monitor, wall_time()) + EXPIRES_AFTER
-    programs = definitions.remove_commands(command.role, key, until, maintained)
-    programs += maintenance.forget_on_absent_nodes(command.role, view)
+    keep, *removal = definitions.remove_commands(command.role, key, await new_expiry(cluster), maintained)
+    # If the console stopped between these steps, Pacemaker would stop the machine when its protection expires.
+    programs = (keep, _together(*removal, *maintenance.forget_on_absent_nodes(command.role, view)))
     await cluster.start_operation(key, programs, partial(_is_removed, command.role))
+
+
+def _together(*programs: Argv) -> Argv:
+    """Return one program that runs these in turn, also if the console stops. Their words stay arguments."""
+    places = count(1)
+    calls = []
+    for argv in programs:
+        words = [f'"${{{next(places)}}}"' for _word in argv]
+        calls.append(" ".join(words))
+    return ("sh", "-c", f"trap '' HUP PIPE; {' && '.join(calls)}", "together", *chain(*programs))
 
 
 async def refresh(key: str, command: RefreshConfiguration, cluster: PacemakerPort) -> str:
