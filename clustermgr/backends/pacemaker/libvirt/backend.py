@@ -43,7 +43,6 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     start_time,
     with_blackouts,
     with_errors,
-    with_host_state,
     with_machines,
     with_progress,
 )
@@ -234,7 +233,7 @@ class Libvirt:
         """Return the role with what its hosts report."""
         if misplaced := self._misplaced.get(role.id):
             return replace(role, status=misplaced.status, severity=CRITICAL, information=misplaced.information)
-        return with_host_state(role, contradictions[role.id]) if role.id in contradictions else role
+        return self._guests.with_host_state(role, contradictions[role.id]) if role.id in contradictions else role
 
     async def _interrupt(self, subjects: list[Subject], hosts: Mapping[str, Host], tasks: Mapping[str, Task]) -> None:
         """End what a user has cancelled or replaced, and what the cluster itself does not end."""
@@ -298,6 +297,7 @@ class Libvirt:
     def _read_event(self, line: str) -> bool:
         """Return whether an event needs a new observation. New devices need a new definition, too."""
         self._shutdowns.read_event(line)
+        self._guests.read_event(line)
         return self._host_queries.read_event(line) or is_relevant(line)
 
     # Commands

@@ -12,6 +12,7 @@ from clustermgr.backends.pacemaker.parsing.cib import ResourceOperation
 from clustermgr.backends.pacemaker.parsing.monitor import Failure, Fencing
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, parent_key, read_moves
+from clustermgr.backends.pacemaker.state.overrides import is_being_shut_down
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, LogEntry, Transition
@@ -37,6 +38,8 @@ def recorded_events(view: View, now: datetime) -> Iterator[LogEntry]:
     roles = {member.id: unit.id for unit in view.monitor.units for member in unit.members}
     cancelled = {move.role for move in read_moves(view.cib) if move.cancelled}
     for failure in view.monitor.failures:
+        if failure.task == "monitor" and is_being_shut_down(failure.resource, view.cib):
+            continue
         role = roles.get(failure.resource, failure.resource)
         event = _failure_event(failure, role, view, failure.at or now)
         is_cancelled = role in cancelled and failure.task.startswith("migrate")

@@ -5,13 +5,11 @@ from contextlib import suppress
 from types import TracebackType
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
-from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import PART, Job
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, new_expiry
+from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER
-from clustermgr.backends.pacemaker.state.nodes import cluster_time
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.messages import say
 from clusters.domain.operations import Phase, Task
@@ -21,30 +19,40 @@ MAX_WAIT_SECONDS = 120.0
 
 def has_pause(key: str, view: View) -> bool:
     """Return whether an earlier attempt of the job with this key has left a pause."""
-    return any(part.startswith(f"{key}{PART}pause") for part in overrides.labels(view.cib).values())
+    return any(part.startswith(f"{key}{PART}") for part in overrides.labels(view.cib).values())
+
+
+def can_ignore_failures(role: str, view: View) -> bool:
+    """Return whether `IgnoredFailures` has an effect. An attribute of the operation itself takes precedence, and the
+    operations of a template also belong to other machines."""
+    definition = definition_of(role, view)
+    return definition is not None and bool(definition.monitor_ids) and "monitor" not in definition.on_fail
 
 
 class MonitoringPause:
-    """A context in which the resource is in maintenance. It ends by itself if no console is running any more.
+    """A context in which the resource is in maintenance. That is no lock: the machine cannot leave its node, which may
+    shut down nevertheless. So callers check afterwards what became of the guest.
 
-    If it `outlasts_console`, a console that stops leaves it in place, for the next one to continue the job.
+    A console that stops leaves the pause for the next one, because libvirt continues its work. It then expires within
+    minutes (see `supervision`).
     """
 
-    def __init__(self, role: str, cluster: ManagedCluster, job: Job, *, outlasts_console: bool = False) -> None:
-        self._outlasts_console = outlasts_console
+    prefix = overrides.STOP_PREFIX
+    part = "pause"
+
+    def __init__(self, role: str, cluster: ManagedCluster, job: Job) -> None:
         self._role = role
         self._cluster = cluster
         self._job = job
-        self._key = job.new_part_key("pause")
-        self._label = overrides.stop_label(self._key)
+        self._key = job.new_part_key(self.part)
+        self._label = f"{self.prefix}{self._key}"
         self._has_ended = False
 
     async def __aenter__(self) -> None:
-        """Return when Pacemaker has stopped monitoring. Raises Refused if it does not."""
+        """Return when the setting applies. Raises Refused if it does not."""
         view = self._cluster.view()
-        paused = (overrides.Override(self._role, meta={"maintenance": "true"}),)
-        until = cluster_time(view.monitor, wall_time()) + EXPIRES_AFTER
-        program = overrides.create([(self._label, paused, until, None)], view.cib)
+        until = await new_expiry(self._cluster.pacemaker)
+        program = overrides.create([(self._label, [self._override(view)], until, None)], view.cib)
         # The operation stays open, because temporary settings of ended operations are deleted.
         await self._cluster.pacemaker.start_operation(self._key, (program,), self._task)
         try:
@@ -58,7 +66,7 @@ class MonitoringPause:
     async def __aexit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        if not (self._outlasts_console and isinstance(error, asyncio.CancelledError)):
+        if not isinstance(error, asyncio.CancelledError):
             await self._end()
 
     async def _end(self) -> None:
@@ -66,6 +74,9 @@ class MonitoringPause:
         await self._cluster.pacemaker.start_operation(
             self._job.new_part_key("resume"), (overrides.delete(self._label),), lambda view: Task(Phase.SUCCEEDED)
         )
+
+    def _override(self, view: View) -> overrides.Override:
+        return overrides.Override(self._role, meta={"maintenance": "true"})
 
     def _task(self, view: View) -> Task:
         return Task(Phase.SUCCEEDED if self._has_ended else Phase.RUNNING)
@@ -80,3 +91,23 @@ class MonitoringPause:
         unit = find_unit(view, self._role)
         is_new = self._label in overrides.labels(view.cib)  # an older observation may show an earlier pause
         return is_new and unit is not None and all(member.managed is False for member in unit.members)
+
+
+class IgnoredFailures(MonitoringPause):
+    """A context in which Pacemaker does not restart a guest that ends. It still moves the machine, and fails it over.
+
+    Not on-fail=stop: Pacemaker would then stop a guest that is still running, because of an old failure in its records
+    or a monitor script that fails during the shutdown.
+    """
+
+    prefix = overrides.SHUTDOWN_PREFIX
+    part = "shutdown"
+
+    def _override(self, view: View) -> overrides.Override:
+        definition = definition_of(self._role, view)
+        if definition is None:
+            raise Refused(say("role-unknown", role=self._role))
+        return overrides.Override(definition.id, monitor={"on-fail": "ignore"})
+
+    def _is_paused(self, view: View) -> bool:
+        return self._label in overrides.labels(view.cib)

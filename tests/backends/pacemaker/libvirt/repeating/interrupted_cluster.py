@@ -17,6 +17,7 @@ from clustermgr.backends.pacemaker.libvirt.acting import adding, copying
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
+from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_ending import GuestEnding
 from clustermgr.backends.pacemaker.libvirt.definitions import machines_of
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Image
 from clustermgr.backends.pacemaker.libvirt.offered_items import with_hardware
@@ -88,6 +89,7 @@ class InterruptedCluster(RealTools):
         self.libvirt = self.transports["node2"].libvirt
         self.harm_checks = SimpleNamespace(against_programs=_no_objection)
         self.harm = []
+        self.ending = GuestEnding("web")
         self.history = []  # the commands of the job, each with whether it has changed something
         self._lost, self._is_killed = 0, False
         self._parameters = {}  # by role: those with which Pacemaker has found or started its machine
@@ -152,7 +154,7 @@ class InterruptedCluster(RealTools):
             self._prepared[job] = self._prepared.get(job) or await adding.prepare(command, self.cluster)
             await self._prepared[job](job)
         elif isinstance(command, ShutDownMachine | TurnOffMachine):
-            await guest_shutdown.stop(command, self.cluster, job)
+            await guest_shutdown.stop(command, self.ending, self.cluster, job)
         else:
             await WORK[type(command)](command, self.cluster, job)
 

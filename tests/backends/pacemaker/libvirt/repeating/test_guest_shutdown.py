@@ -1,10 +1,12 @@
 """A requested shutdown never turns a guest off, and leaves the role to Pacemaker again."""
 
 import asyncio
+from contextlib import nullcontext
 
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting.stopping import guest_shutdown
+from clustermgr.backends.pacemaker.state.overrides import is_being_shut_down
 from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, say
 from tests.backends.pacemaker.libvirt.real_tools import needs_tools
@@ -60,7 +62,38 @@ async def test_a_console_that_stops_leaves_the_role_in_maintenance_for_the_next_
 
 
 async def test_one_observation_that_cannot_be_trusted_leaves_no_maintenance(cluster, monkeypatch):
-    reasons = iter([NOTHING, say("no-quorum")])  # before and after the pause is written
+    reasons = iter([NOTHING, NOTHING, NOTHING, say("no-quorum")])  # before and after the pause is written
     monkeypatch.setattr(cluster, "why_untrusted", lambda: next(reasons, NOTHING))
     await cluster.complete(ShutDownMachine("web"))
     assert [key for key in cluster.tasks if "pause" in key] == ["op-1-part-pause-1"]
+
+
+@pytest.mark.parametrize(("events", "is_killed"), [
+    (["web': Shutdown Finished after guest request", "web': Stopped Shutdown"], False),
+    (["web': Shutdown Finished after host request", "web': Stopped Shutdown"], True),
+    (["web': Stopped Failed", "web': Started Booted", "web': Shutdown Finished after guest request"], True),
+    (["db': Stopped Destroyed"], False),
+    (["web': Started Migrated", "web': Stopped Failed"], False),
+    (["web': Started Migrated", "web': Stopped Migrated", "web': Stopped Destroyed"], True),
+])  # fmt: skip
+async def test_the_shutdown_of_a_killed_guest_fails(cluster, events, is_killed):
+    for event in events:
+        cluster.ending.read_event(f"event 'lifecycle' for domain '{event}\n")
+    with pytest.raises(Refused, match="guest-killed") if is_killed else nullcontext():
+        await cluster.complete(ShutDownMachine("web"))
+    assert target_role(cluster) == "Stopped"
+
+
+@pytest.mark.parametrize(("attribute", "is_managed"), [("", True), ('on-fail="fence"', False)])
+async def test_the_role_stays_managed_if_its_monitor_can_be_overridden(cluster, monkeypatch, attribute, is_managed):
+    monitor = f'<operations><op id="check" name="monitor" interval="10s" {attribute}/></operations>'
+    cluster.execute(("cibadmin", "--modify", "--xml-text", f'<primitive id="web">{monitor}</primitive>'))
+    seen = []
+
+    def shut_down(name):
+        seen.append((cluster.is_watched(name), is_being_shut_down(name, cluster.view.cib)))
+        del cluster.libvirt.running[name]
+
+    monkeypatch.setattr(cluster.libvirt, "_shutdown", shut_down)
+    await cluster.complete(ShutDownMachine("web"))
+    assert (seen, target_role(cluster), cluster.view.cib.expiries) == ([(is_managed, is_managed)], "Stopped", {})

@@ -1,30 +1,43 @@
 """Shuts down a guest without ever turning it off.
 
 A stop by Pacemaker must end in time, or the node is fenced, so its agent turns off a slow guest. Here Pacemaker ignores
-the machine until the guest is off, and only then stops the role.
+the end of the guest, and only then stops the role.
 """
 
 import asyncio
 import contextlib
+from dataclasses import replace
 from functools import partial
 
-from clustermgr.backends.pacemaker.acting import start_stop
+from clustermgr.backends.pacemaker.acting import maintenance, start_stop
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jobs
-from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause, has_pause
+from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import (
+    IgnoredFailures,
+    MonitoringPause,
+    can_ignore_failures,
+    has_pause,
+)
+from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_ending import GuestEnding
+from clustermgr.backends.pacemaker.libvirt.machines import with_host_state
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.instances import is_unprobed
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.contract.backend import Refused, Unreachable
-from clusters.domain.commands import Command, StopRole
+from clusters.domain.commands import CleanUp, Command, StopRole
+from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.operations import SUCCEEDED
+from clusters.domain.operations import RUNNING, SUCCEEDED, Task
+from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import CHANGING, RoleStatus
 from vms.domain.commands import ShutDownMachine, TurnOffMachine
 from vms.domain.items import Power
 
-WAIT_MINUTES = 10  # Pacemaker does not restart or move the machine meanwhile
+WAIT_MINUTES = 10
 ASK_EVERY_SECONDS = 30.0  # a guest that is still starting misses the request
 POLL_SECONDS = 1.0
 
@@ -36,19 +49,36 @@ class GuestShutdowns:
         self._jobs = jobs
         self._cluster = cluster
         self._last_keys: dict[str, str] = {}  # by role
+        self._endings: dict[str, GuestEnding] = {}  # likewise
 
     def is_awaited(self, role: str) -> bool:
         return self._jobs.is_running(self._last_keys.get(role, ""))
 
+    def read_event(self, line: str) -> None:
+        for role, ending in list(self._endings.items()):
+            if self.is_awaited(role):
+                ending.read_event(line)
+            else:
+                del self._endings[role]
+
+    def with_host_state(self, role: Role, power: Power) -> Role:
+        """Return the role with the state that its host reports. The end of an awaited guest is no fault."""
+        if self.is_awaited(role.id) and power in (Power.OFF, Power.UNKNOWN):
+            return replace(role, status=RoleStatus.STOPPING, severity=CHANGING, information=NOTHING)
+        return with_host_state(role, power)
+
     async def begin(self, key: str, command: Command) -> bool:
         """Start the job of the command, or return False if it needs none. Raises Refused or Unreachable."""
+        if key in self._jobs:
+            return True
         if isinstance(command, ShutDownMachine):
-            if key not in self._jobs:
-                await _require_possible(key, command, self._cluster)
-                self._last_keys[command.role] = key
+            await _require_possible(key, command, self._cluster)
+            name = self._cluster.machine(command.role).name
+            self._endings[command.role] = GuestEnding(name, self._cluster.view().monitor.fencings)
+            self._last_keys[command.role] = key
         elif not (isinstance(command, TurnOffMachine) and self.is_awaited(command.role)):
             return False
-        self._jobs.begin(key, partial(stop, command, self._cluster))
+        self._jobs.begin(key, partial(stop, command, self._endings[command.role], self._cluster))
         return True
 
 
@@ -66,24 +96,55 @@ async def _require_possible(key: str, command: ShutDownMachine, cluster: Managed
         require(await cluster.pacemaker.harm_checks.against_command(stop_role, view, now))
 
 
-async def stop(command: ShutDownMachine | TurnOffMachine, cluster: ManagedCluster, job: Job) -> Message:
+async def stop(
+    command: ShutDownMachine | TurnOffMachine, ending: GuestEnding, cluster: ManagedCluster, job: Job
+) -> Message:
     """Shut the machine down. Or turn it off, while another job is waiting for its guest.
 
     libvirt cannot force a guest to shut down, so a forced shutdown is a normal one.
     """
     role = command.role
-    async with MonitoringPause(role, cluster, job, outlasts_console=True):
-        await _wait_until_off(role, "shutdown" if isinstance(command, ShutDownMachine) else "destroy", cluster, job)
+    request = "shutdown" if isinstance(command, ShutDownMachine) else "destroy"
+    stays_managed = can_ignore_failures(role, cluster.view())
+    pause = IgnoredFailures if stays_managed else MonitoringPause
+    async with pause(role, cluster, job):
+        await _wait_until_off(role, request, ending, cluster, job)
         job.report()
         # Before the pause ends: otherwise Pacemaker would take the machine for failed, and start it again.
         programs = tuple(start_stop.stop(role, cluster.view()))
         await cluster.pacemaker.start_operation(job.new_part_key("target"), programs, lambda view: SUCCEEDED)
-    has_stopped = partial(start_stop.stop_task, role)
-    await job.in_cluster("stop", lambda key: cluster.pacemaker.start_operation(key, (), has_stopped))
-    return NOTHING
+        if stays_managed:
+            await _complete_stop(role, cluster, job)
+    if not stays_managed:
+        await _complete_stop(role, cluster, job)
+    return _result(role, ending, cluster) if isinstance(command, ShutDownMachine) else NOTHING
 
 
-async def _wait_until_off(role: str, request: str, cluster: ManagedCluster, job: Job) -> None:
+async def _complete_stop(role: str, cluster: ManagedCluster, job: Job) -> None:
+    """Wait until the role has stopped. If its monitor has noticed the end of the guest, delete that failure."""
+    start = cluster.pacemaker.start_operation
+    await job.in_cluster("stop", partial(start, programs=(), goal=partial(start_stop.stop_task, role)))
+    if maintenance.cleanup_task(CleanUp(role), cluster.view()) is not SUCCEEDED:
+        programs = tuple(maintenance.clean_up(CleanUp(role), cluster.view()))
+        await job.in_cluster("clean", partial(start, programs=programs, goal=partial(_is_probed, role)))
+        await job.next_observation()
+
+
+def _is_probed(role: str, view: View) -> Task:
+    return RUNNING if any(is_unprobed(member, view) for member in start_stop.members(role, view)) else SUCCEEDED
+
+
+def _result(role: str, ending: GuestEnding, cluster: ManagedCluster) -> Message:
+    """Raise Refused if the machine has stopped without a shutdown of its guest."""
+    ending.read_view(cluster.view())
+    if ending.was_killed:
+        raise Refused(say("guest-killed", role=role))
+    if cluster.machine(role).vm.power is Power.SAVED:
+        raise Refused(say("guest-saved-instead", role=role))
+    return NOTHING if ending.has_shut_down else say("guest-end-not-seen", role=role)
+
+
+async def _wait_until_off(role: str, request: str, ending: GuestEnding, cluster: ManagedCluster, job: Job) -> None:
     """Raise Refused if the guest keeps running, or Cancelled."""
     now = asyncio.get_running_loop().time
     ask_at = now()
@@ -92,12 +153,15 @@ async def _wait_until_off(role: str, request: str, cluster: ManagedCluster, job:
         # If the pause ended because a node is slow to answer, Pacemaker would restart a guest that has just stopped.
         with contextlib.suppress(Unreachable):
             machine = cluster.machine(role)
-            if machine.vm.power in (Power.STARTING, Power.RESTORING):
-                job.report(cancellable=True)  # libvirt does not know it yet, but it is not off
-            elif not await _is_running(machine):
-                await job.next_observation()  # a migration may have been in progress when the pause began
-                if not await _is_running(cluster.machine(role)):
+            ending.read_view(cluster.view())
+            if machine.host:
+                ending.node = machine.host.node
+            if await _is_off(role, cluster):
+                await job.next_observation()  # a move may just have begun
+                if await _is_off(role, cluster):
                     return
+            elif request == "shutdown" and _is_changing(machine, cluster):
+                job.report(cancellable=True)
             elif now() >= ask_at:
                 await _ask(machine, request)
                 ask_at = now() + ASK_EVERY_SECONDS
@@ -106,6 +170,18 @@ async def _wait_until_off(role: str, request: str, cluster: ManagedCluster, job:
             raise Cancelled(say("guest-shutdown-not-awaited"))
         await asyncio.sleep(POLL_SECONDS)
     raise Refused(say("guest-keeps-running", minutes=WAIT_MINUTES))
+
+
+def _is_changing(machine: Machine, cluster: ManagedCluster) -> bool:
+    """Return whether Pacemaker starts, moves or looks for the machine. Its owner may not know it then."""
+    role = cluster.state().find(Role, machine.vm.id)
+    is_unsettled = role is not None and role.state in (RoleState.PENDING, RoleState.UNKNOWN)
+    return is_unsettled or machine.vm.power in (Power.STARTING, Power.RESTORING)
+
+
+async def _is_off(role: str, cluster: ManagedCluster) -> bool:
+    machine = cluster.machine(role)
+    return not _is_changing(machine, cluster) and not await _is_running(machine)
 
 
 async def _is_running(machine: Machine) -> bool:

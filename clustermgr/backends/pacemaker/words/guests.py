@@ -1,0 +1,32 @@
+"""Sentences about what became of a guest during a job, and about what prevents a job."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.presenters.words.sentences import Sentences
+
+SENTENCES = Sentences({
+    "guest-killed": lazy(
+        "%(role)s is off, but its guest was stopped before it had shut down: it was turned off, it crashed, or its "
+        "node failed. Check its file systems at the next start."
+    ),
+    "guest-saved-instead": lazy(
+        "The cluster saved %(role)s before its guest had shut down. Start it, and shut it down again."
+    ),
+    "guest-end-not-seen": lazy(
+        "%(role)s is off. The console could not see whether its guest completed the shutdown."
+    ),
+    "guest-ended-during-repair": lazy(
+        "%(role)s stopped during the repair. Check its node and its guest."
+    ),
+    "paused-by-storage-error": lazy(
+        "The virtual machine is paused, because its storage is full or has failed. Free up space or repair the "
+        "storage, then select Resume."
+    ),
+    "guest-not-resumed": lazy(
+        "%(role)s is not running after it was resumed. Check the log of libvirt on %(node)s."
+    ),
+    "definition-read-only": lazy(
+        "The console cannot change the definition of this virtual machine. Give the console's account write access to"
+        " the folder %(folder)s on the nodes."
+    ),
+})  # fmt: skip
