@@ -5,13 +5,16 @@ needs to return to one is in a file beside the definition, and the list of check
 stay with the machine on every node.
 """
 
+import asyncio
 import hashlib
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 from xml.etree.ElementTree import Element, tostring
 
+from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.acting import actions
 from clustermgr.backends.pacemaker.libvirt.acting.all_definitions import Described
@@ -26,21 +29,37 @@ from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
+from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import view_without_migrations
 from clustermgr.backends.pacemaker.libvirt.disk_formats import info_command
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import DiskFile, Hardware, read_hardware, source_path
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
-from clusters.contract.backend import Refused
+from clustermgr.backends.pacemaker.state.roles import is_wanted
+from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
-from clusters.domain.commands import StartRole
+from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain import libvirt_rules
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, RenameCheckpoint, TurnOffMachine
 from vms.domain.hardware import Checkpoint
 
 MEMORY_SECONDS = 3600.0  # for writing or reading the memory of a large machine
+LOST_ANSWER_SECONDS = 600.0
+# One program, which continues if the console stops. libvirt reverts one disk after the other, so a machine with several
+# ($3 is then its role) must not start elsewhere if its node fails meanwhile. It is in maintenance, and does not stop.
+REVERT = """
+trap '' HUP PIPE
+role=$3
+libvirt() { virsh --connect qemu:///system "$@" >/dev/null; }
+want() { [ -z "$role" ] || crm_resource --resource="$role" --meta -p target-role -v "$1" >/dev/null; }
+want Stopped || exit
+libvirt snapshot-revert "$1" "$2" --running --force
+code=$?
+if [ "$code" = 0 ] || libvirt domid "$1"; then want Started || code=$?; fi
+libvirt snapshot-delete "$1" "$2" --metadata && exit "$code"
+"""
 
 
 async def create(command: CreateCheckpoint, cluster: ManagedCluster, job: Job) -> Message:
@@ -68,6 +87,8 @@ async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> 
     if must_stop:
         turn_off = TurnOffMachine(command.role)
         await job.in_cluster("off", partial(actions.submit, command=turn_off, cluster=cluster.pacemaker))
+    elif not checkpoint.has_memory and _is_wanted(command.role, cluster):  # it must not start between two disks
+        await job.in_cluster("off", partial(cluster.pacemaker.submit, command=StopRole(command.role)))
     if command.keep_as or must_start or must_stop:  # these steps can take long, and the answers must be fresh
         await require_own_disks()
     if checkpoint.has_memory:
@@ -182,21 +203,59 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
 
     libvirt stops QEMU for this and starts it again. Pacemaker must not take that for a failure.
     """
+    await view_without_migrations(cluster, job)
     machine = cluster.machine(command.role)
     host = machine.running_host()
     top = await read_definition(machine, cluster)
+    hardware = await read_disks(top, cluster)
+    held = command.role if len(_with_snapshots(hardware)) > 1 else ""
     async with MonitoringPause(command.role, cluster, job):
-        await _redefine(machine, host, command.checkpoint, await read_disks(top, cluster), cluster)
-        revert = (*hosts.VIRSH, "snapshot-revert", machine.name, command.checkpoint, "--running", "--force")
         try:
-            await hosts.output_of(host, revert, deadline_s=MEMORY_SECONDS)
-        finally:
-            await _forget(machine, host, command.checkpoint)
+            await _redefine(machine, host, command.checkpoint, hardware, cluster)
+            revert = ("sh", "-c", REVERT, "snapshot-revert", machine.name, command.checkpoint, held)
+            hosts.require_success(host, hosts.VIRSH, await hosts.run(host, revert, deadline_s=MEMORY_SECONDS))
+        except Unreachable:
+            if held:
+                await _wait_for_revert(held, host, cluster, job)
+            raise
     present = (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", machine.name)
+    text = await hosts.output_of(host, present)
+    await _delete_host_definition(machine, host, text)
     # The settings are those of the checkpoint, but the list of checkpoints is the present one.
-    reverted = parsed(await hosts.output_of(host, present), machine.name)
+    reverted = parsed(text, machine.name)
     edits.copy_own(top, reverted)
     return reverted
+
+
+async def _wait_for_revert(role: str, host: Transport, cluster: ManagedCluster, job: Job) -> None:
+    """Wait for a program whose answer was lost. If the pause ended before it, Pacemaker would stop the machine."""
+    with suppress(TimeoutError):
+        async with asyncio.timeout(LOST_ANSWER_SECONDS):
+            await job.next_observation()  # may be older than the program
+            while True:
+                await job.next_observation()
+                with suppress(Unreachable):
+                    if _is_wanted(role, cluster) or host.node in cluster.nodes_down:
+                        return
+
+
+def _is_wanted(role: str, cluster: ManagedCluster) -> bool:
+    view = cluster.view()
+    unit = find_unit(view, role)
+    return unit is not None and any(is_wanted(unit, view.cib, member) for member in unit.members)
+
+
+async def _delete_host_definition(machine: Machine, host: Transport, text: str) -> None:
+    """Delete the definition that libvirt 11 stores on the node during a revert, unless the cluster uses that file.
+
+    libvirt still takes the machine for transient, and only undefines it after it was defined.
+    """
+    is_same_file = ("test", machine.config, "-ef", f"/etc/libvirt/qemu/{machine.name}.xml")
+    if (await hosts.run(host, is_same_file)).code == 1:
+        await hosts.output_of(host, (*hosts.VIRSH, "define", "/dev/stdin"), text)
+        await hosts.output_of(host, (*hosts.VIRSH, "undefine", "--keep-nvram", "--domain", machine.name))
+        if (await hosts.run(host, ("test", "-e", machine.config))).code == 1:  # by a link that only root can see
+            await hosts.write_file(host, machine.config, text)
 
 
 async def _delete_snapshot(machine: Machine, hardware: Hardware, identity: str, cluster: ManagedCluster) -> None:

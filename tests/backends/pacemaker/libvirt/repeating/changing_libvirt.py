@@ -44,6 +44,7 @@ class ChangingLibvirt:
     def __init__(self):
         self.running = {}  # definitions by name
         self.defined = {}
+        self.stray_definitions = set()  # libvirt 11 writes one at a revert, and reads it at its next start
         self.deaf = set()  # guests that ignore a shutdown
         self.turned_off = []
         self.snapshots = {}  # descriptions by name
@@ -114,6 +115,7 @@ class ChangingLibvirt:
     def _undefine(self, name):
         if self.defined.pop(name, None) is None:
             raise Error(f"failed to get domain '{name}'")
+        self.stray_definitions.discard(name)
 
     def _attach_device(self, name, file):
         device, top = element_of(self._stdin), self._machine(name)
@@ -189,6 +191,7 @@ class ChangingLibvirt:
     def _snapshot_revert(self, name, snapshot):
         self.running[name] = deepcopy(self._snapshot(snapshot).find("domain"))
         self._in_images(name, "-a", snapshot)
+        self.stray_definitions.add(name)
 
     def _snapshot_delete(self, name, snapshot):
         self._snapshot(snapshot)

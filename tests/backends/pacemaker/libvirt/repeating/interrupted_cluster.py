@@ -65,15 +65,16 @@ class Host:
         return self._cluster.carry_out(argv, lambda: self._run(argv, stdin))
 
     def _run(self, argv, stdin):
+        if "snapshot-revert" in argv and self._cluster.is_watched("web"):
+            self._cluster.harm.append("Pacemaker has seen the machine fail")
         if argv[0] == "virsh":
-            if "snapshot-revert" in argv and self._cluster.is_watched("web"):
-                self._cluster.harm.append("Pacemaker has seen the machine fail")
             return Finished(0, "", "") if "test:///default" in argv else self.libvirt.answer(argv, stdin)
         finished = self._cluster.execute(argv, stdin)
         if copying.START in argv:  # a copy that has ended takes the same number of commands each time
             self._cluster.execute(("flock", f"{argv[4]}.lock", "true"))
         if (log := self._cluster.programs / "virsh.log").exists():  # of a script
-            assert self.libvirt.answer(("virsh", *log.read_text().split()), "").code == 0
+            for line in log.read_text().splitlines():
+                assert self.libvirt.answer(("virsh", *line.split()), "").code == 0
             log.unlink()
         return finished
 

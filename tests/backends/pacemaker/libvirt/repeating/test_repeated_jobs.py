@@ -201,7 +201,7 @@ async def run(folder, job, situation, **interruption):
     await cluster.complete(command, **interruption)
     result = cluster.result()
     shutil.rmtree(folder)
-    assert (result != before, cluster.harm) == (True, [])
+    assert (result != before, cluster.harm, cluster.libvirt.stray_definitions) == (True, [], set())
     for name, running in cluster.libvirt.running.items():
         (stored,) = (element_of(text) for path, text in result.items() if path.endswith(f"/{name}.xml"))
         present = element_of(result[f"node2 running {name}"])
