@@ -12,6 +12,7 @@ from clusters.domain.state import State
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
+from vms.domain.libvirt_rules import PAUSED_BY_STORAGE
 from vms.domain.offline import refusal
 from vms.domain.sizing import shared_volumes
 from vms.domain.volumes import machines_on, unread_machines, volumes_of
@@ -32,9 +33,17 @@ def machine_condition(reason: Callable[[VirtualMachine], Message]) -> Check:
 
     def check(context: ActionContext, key: Key) -> Message:
         machine = context.state.find(VirtualMachine, key.id)
-        return GONE if machine is None else reason(machine)
+        why = GONE if machine is None else reason(machine)
+        if why.code in ("busy", "not-running") and _is_paused_by_storage(context, key):
+            return PAUSED_BY_STORAGE  # waiting does not help
+        return why
 
     return check
+
+
+def _is_paused_by_storage(context: ActionContext, key: Key) -> bool:
+    role = context.state.find(Role, key.id)
+    return role is not None and role.information == PAUSED_BY_STORAGE
 
 
 def in_state(*wanted: Power, otherwise: Message = NOTHING) -> Check:
@@ -63,7 +72,13 @@ def running(machine: VirtualMachine) -> Message:
     return _unless(machine, Power.RUNNING, otherwise=say("not-running"))
 
 
-paused = in_state(Power.PAUSED, otherwise=say("not-paused"))
+def paused(context: ActionContext, key: Key) -> Message:
+    """Other critical pauses do not count: after a failed post-copy migration, the guest would run twice."""
+    if _is_paused_by_storage(context, key):
+        return NOTHING
+    return in_state(Power.PAUSED, otherwise=say("not-paused"))(context, key)
+
+
 saved = in_state(Power.SAVED, otherwise=say("no-saved-state"))
 stopped = in_state(Power.OFF, Power.SAVED, otherwise=say("turn-off-first"))
 at_rest = in_state(*AT_REST)

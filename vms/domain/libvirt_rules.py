@@ -1,4 +1,4 @@
-"""What libvirt cannot do with checkpoints. The check of a request and its job ask the same functions."""
+"""What libvirt cannot do. The check of a request and its job ask the same functions."""
 
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -7,6 +7,8 @@ from vms.domain.hardware import Firmware
 from vms.domain.items import Power, VirtualMachine
 
 ON_A_HOST = frozenset({Power.RUNNING, Power.PAUSED})
+PAUSED_BY_STORAGE = say("paused-by-storage-error")
+"""The information of a role whose guest libvirt has paused. Unlike Hyper-V, it does not resume the guest itself."""
 
 
 def against_storage_move(*, is_on_host: bool, has_checkpoints: bool) -> Message:

@@ -29,9 +29,10 @@ PAUSED = 3
 # Reasons of the state "running".
 BOOTED = 1
 MIGRATED = 2
+STORAGE_ERROR = 5  # a reason of the state "paused"
 PAUSED_REASONS = {
     3: Power.SAVING,
-    5: Power.PAUSED_CRITICAL,  # storage error
+    STORAGE_ERROR: Power.PAUSED_CRITICAL,
     8: Power.STOPPING,
     10: Power.PAUSED_CRITICAL,  # the guest crashed
     11: Power.STARTING,
@@ -62,6 +63,7 @@ class Stats:
     assigned_mb: int | None = None  # its present memory; `memory_mb` is the maximum
     occupied_mb: int | None = None  # of the host's memory
     reported_s: int | None = None  # when the guest last reported its memory, in seconds since 1970
+    has_storage_error: bool = False  # it is paused for that reason
 
     def demand_at(self, at: datetime) -> int | None:
         """Return the demand. Without `<stats period>` a guest reports only when it starts, which soon says nothing."""
@@ -166,6 +168,7 @@ def _stats(name: str, values: dict[str, str]) -> Stats:
         _mb(parse_number(values.get("balloon.current"))),
         _mb(_occupied(values)),
         parse_number(values.get("balloon.last-update")),
+        has_storage_error=state == PAUSED and reason == STORAGE_ERROR,
     )
 
 

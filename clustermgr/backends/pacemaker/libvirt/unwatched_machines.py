@@ -14,6 +14,7 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import CRITICAL, NORMAL, RoleStatus
 from vms.domain.items import Power
+from vms.domain.libvirt_rules import PAUSED_BY_STORAGE
 
 NOT_PROBED = "resource-not-probed"
 
@@ -28,6 +29,9 @@ def with_findings(subjects: list[Subject], hosts: Mapping[str, Host], state: Sta
 def _corrected(subject: Subject, hosts: Mapping[str, Host]) -> Subject:
     role = subject.role
     name = subject.domain_name
+    stats = hosts[role.owner].machines.get(name) if role.owner in hosts else None
+    if stats and stats.has_storage_error and role.state is RoleState.ONLINE:  # the agent takes it for running
+        return replace(subject, role=replace(role, information=PAUSED_BY_STORAGE))
     if subject.domain is None or not (role.status == RoleStatus.MOVE_BLOCKED or role.information.code == NOT_PROBED):
         return subject  # until the definition was read, the machine may have another name
     powers = {node: host.machines[name].power for node, host in hosts.items() if name in host.machines}

@@ -3,13 +3,14 @@
 Pacemaker's agents accept a paused machine as running.
 """
 
+import asyncio
 from collections.abc import Mapping
 from typing import Any
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import proven_users
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_files, exists
-from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Stats, read_domstats
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
 from clustermgr.backends.pacemaker.observing.queries import program_error
 from clusters.contract.backend import Refused
@@ -18,6 +19,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from vms.domain.commands import DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
 from vms.domain.items import Power, VirtualMachine
+from vms.domain.libvirt_rules import PAUSED_BY_STORAGE
 
 PROGRAMS: Mapping[type, tuple[str, tuple[Power, ...]]] = {
     PauseMachine: ("suspend", (Power.PAUSED,)),
@@ -26,6 +28,7 @@ PROGRAMS: Mapping[type, tuple[str, tuple[Power, ...]]] = {
 }
 """The command of `virsh`, and the states in which a repeated command has nothing left to do."""
 COMMANDS = (*PROGRAMS, DeleteSavedState)
+RETRY_WRITE_SECONDS = 2.0  # QEMU repeats the failed write, and pauses the guest again if that fails too
 
 
 def refusal(command: type, role: str, cluster: ManagedCluster) -> Message:
@@ -45,11 +48,26 @@ async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
         argv = (*hosts.VIRSH, word, "--domain", machine.name)
         finished = await hosts.run(host, argv)
         if finished.code != 0:
-            query = (*hosts.VIRSH_READ, "domstats", "--nowait", "--state", machine.name)
-            stats = read_domstats((await hosts.run(host, query)).out).get(machine.name)
+            stats = await _read_stats(machine)
             if stats is None or stats.power not in reached:
                 raise Refused(program_error(host.node, argv, finished).message)
+        if isinstance(command, ResumeMachine) and machine.vm.power is Power.PAUSED_CRITICAL:
+            await _require_resumed(machine)
     await cluster.pacemaker.start_operation(key, (), _done)
+
+
+async def _require_resumed(machine: Machine) -> None:
+    await asyncio.sleep(RETRY_WRITE_SECONDS)
+    stats = await _read_stats(machine)
+    if stats and stats.has_storage_error:
+        raise Refused(PAUSED_BY_STORAGE)
+    if stats is None or stats.power is not Power.RUNNING:
+        raise Refused(say("guest-not-resumed", role=machine.vm.id, node=machine.running_host().node))
+
+
+async def _read_stats(machine: Machine) -> Stats | None:
+    query = (*hosts.VIRSH_READ, "domstats", "--nowait", "--state", machine.name)
+    return read_domstats((await hosts.run(machine.running_host(), query)).out).get(machine.name)
 
 
 async def _delete_saved_state(machine: Machine, cluster: ManagedCluster) -> None:
