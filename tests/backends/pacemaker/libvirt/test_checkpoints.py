@@ -131,3 +131,12 @@ async def test_a_raw_disk_that_was_added_later_does_not_prevent_the_deletion(sim
     (checkpoint,) = simulation.update("web").checkpoints
     assert (await simulation.do(DeleteCheckpoint("web", checkpoint.id), "op-2")).phase is Phase.SUCCEEDED
     assert not [argv for _node, argv in simulation.ran if "/raw.img" in argv]
+
+
+async def test_saved_memory_is_not_restored_over_reverted_disks(simulation: LibvirtSimulation) -> None:
+    await simulation.do(CreateCheckpoint("web", "first"))
+    simulation._set_parameter("web", "snapshot", str(simulation.volumes["one"]))
+    simulation.touch(f"{simulation.volumes['one']}/web.state")
+    (checkpoint,) = simulation.update("web", power=Power.SAVED).checkpoints
+    assert (await simulation.do(ApplyCheckpoint("web", checkpoint.id), "op-2")).phase is Phase.SUCCEEDED
+    assert "one/web.state" not in simulation.files()

@@ -28,6 +28,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.definition_files import (
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result, delete_unneeded, proven_users
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
+from clustermgr.backends.pacemaker.libvirt.acting.power import delete_saved_state
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import view_without_migrations
 from clustermgr.backends.pacemaker.libvirt.disk_formats import info_command
@@ -94,6 +95,8 @@ async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> 
     if checkpoint.has_memory:
         top = await _revert(command, cluster, job)
     else:
+        if machine.saved:  # the next start would restore that memory over disks that no longer fit it
+            await delete_saved_state(replace(machine, host=None), cluster)
         top = await read_definition(machine, cluster)
         await _change_images(await read_disks(top, cluster), "-a", checkpoint.id, cluster)
     edits.set_own(top, "applied-by", [mark])

@@ -41,7 +41,7 @@ async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
     """Carry out the command. Raises Refused or Unreachable."""
     machine = cluster.machine(command.subject.id)
     if isinstance(command, DeleteSavedState):
-        await _delete_saved_state(machine, cluster)
+        await delete_saved_state(machine, cluster)
     else:
         host = machine.running_host()
         word, reached = PROGRAMS[type(command)]
@@ -70,7 +70,7 @@ async def _read_stats(machine: Machine) -> Stats | None:
     return read_domstats((await hosts.run(machine.running_host(), query)).out).get(machine.name)
 
 
-async def _delete_saved_state(machine: Machine, cluster: ManagedCluster) -> None:
+async def delete_saved_state(machine: Machine, cluster: ManagedCluster) -> None:
     if machine.host is not None or not machine.saved:
         raise Refused(say("no-saved-state"))
     if await exists(machine.saved, cluster):  # not if the command is repeated
