@@ -120,7 +120,7 @@ def commit(
     # Compare before the transaction begins, because its lock makes every request of this cluster wait.
     stored = snapshots.current(cluster_id)
     observed, changes = _compared(stored.state, observation, (*possible_causes, *updated))
-    due_changes = [change for change in changes if pace.is_due(change, now)]
+    due_changes = [change for change in changes if pace.is_due(change, now, updated)]
     roles = roles_in_question(stored.state, observed, due_changes)
     found = identities.examine(cluster_id, stored.seq, stored.state, observed, roles, (*possible_causes, *updated))
     content = _Content(due_changes, updated)

@@ -3,10 +3,13 @@
 Nothing is lost: a postponed change is still a difference from the stored state, so the next observation finds it again.
 """
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 
+from clusters.domain.items import Limits
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import ItemChange
+from clusters.domain.operations import OPEN, Operation
 from clusters.domain.times import pauses
 from clusters.ledger import mapping
 
@@ -33,10 +36,12 @@ class Pace:
         """The number of the last commit that contained only progress."""
         self._written: dict[Key, datetime] = {}
 
-    def is_due(self, change: ItemChange, now: datetime) -> bool:
-        """Return whether the change may be written now."""
+    def is_due(self, change: ItemChange, now: datetime, updated: Iterable[Operation] = ()) -> bool:
+        """Return whether the change may be written now, together with these operations."""
         if not is_volatile(change):
             return True
+        if change.key.kind == Limits.kind and any(operation.status not in OPEN for operation in updated):
+            return True  # otherwise the next request would be refused because of the operation that has ended
         measure = mapping.of(change.key.kind).volatile[0]
         has_changed = getattr(change.before, measure) != getattr(change.after, measure)
         return has_changed and self._has_waited(change.key, now)

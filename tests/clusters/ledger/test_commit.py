@@ -9,11 +9,12 @@ from django.core.management import call_command
 from django.db import transaction
 
 from clusters.contract.backend import Observation, Source
-from clusters.domain.commands import MoveRole
+from clusters.domain.commands import MoveRole, StopRole
 from clusters.domain.items import Limits, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Level, LogEntry, Transition
 from clusters.domain.messages import say
+from clusters.domain.operations import Status
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.ledger import changes_since, lease, ledger, positions, snapshots
@@ -111,6 +112,18 @@ def test_progress_is_written_at_most_once_a_second(books: LedgerWriter) -> None:
     books.see(WEB)
     numbers = [books.see(replace(WEB, progress=int(10 * second)), at=after(second)) for second in (1, 1.4, 1.9, 2)]
     assert [number is not None for number in numbers] == [True, False, False, True]
+
+
+def test_limits_are_written_with_the_end_of_an_operation(books: LedgerWriter, alice) -> None:
+    def limits(reason: str) -> Limits:
+        return Limits("role/web01", refuses=(("delete-vm", say(reason)),))
+
+    books.see(WEB, limits("turn-off-first"))
+    services.request(books.cluster, StopRole("web01"), alice)
+    (operation,) = ledger.open_operations(books.cluster.pk)
+    books.see(WEB, limits("role-is-moving"), at=after(1))
+    books.see(WEB, limits("not-running"), at=after(1.1), decided=(replace(operation, status=Status.SUCCEEDED),))
+    assert list(snapshots.current(books.cluster.pk).state.all(Limits)) == [limits("not-running")]
 
 
 def test_details_of_progress_are_written_only_with_a_new_percentage(books: LedgerWriter) -> None:
