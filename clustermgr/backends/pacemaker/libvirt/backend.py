@@ -192,6 +192,8 @@ class Libvirt:
         self._host_queries.owners = {subject.domain_name: subject.role.owner for subject in subjects}
         self._host_queries.node_ids = ids
         hosts, errors = await self._hosts_at_once.gather(unreachable)
+        for node, host in hosts.items():
+            self._offers.notice_machines(node, host.machines.keys() - self._host_queries.owners.keys())
         found = find_misplaced(subjects, _by_id(hosts, ids, started_at), view) if view else {}
         if view and found.keys() - self._misplaced.keys():
             try:

@@ -85,6 +85,7 @@ class Offers:
         self._formats: Formats = None
         self._changed: dict[str, str] = {}  # the last change of each definition file that was read
         self._known = frozenset[str]()  # the definition files of roles at the last reading
+        self._outside: dict[str, set[str]] = {}  # by node: the names of its machines that are no roles
         self._transports = transports
         self._now = now
         self._read_at = LONG_AGO
@@ -100,6 +101,12 @@ class Offers:
         self._read_at = LONG_AGO
         for path in images:
             self.images.pop(path, None)
+
+    def notice_machines(self, node: str, outside: set[str]) -> None:
+        """Read everything again if the node reports other machines outside the cluster than before."""
+        if self._outside.get(node, outside) != outside:
+            self.expire()
+        self._outside[node] = outside
 
     def begin(
         self, volumes: Mapping[str, str], readers: Sequence[str], known: Collection[str], formats: Formats = None

@@ -12,6 +12,7 @@ import pytest
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt import definitions
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.obstacles import STATE_OPTIONS as KEPT_BESIDE
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER
@@ -28,6 +29,7 @@ from tests.backends.pacemaker.machines.test_libvirt import machine_statistics
 from tests.backends.pacemaker.pacemaker_programs import build_cib, needs_pacemaker, run_program
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script, separately, text
 from vms.domain.commands import AddMachine, RefreshConfiguration, RemoveMachine
+from vms.domain.items import UnclusteredMachine
 
 FILE = "/srv/ClusterStorage/Volume1/new/new.xml"
 UUID = "0b3c1e9a-5d3f-4a53-9b57-6f8f9b1b7a11"
@@ -345,3 +347,16 @@ async def test_refreshing_never_uses_the_definition_of_another_machine() -> None
     backend, nodes = cluster(node_answers={"node1": {("cat", "--", path): Finished(0, NEW, ""), dump: other}})
     assert await refusal_code(backend, RefreshConfiguration("vm1")) == "another-machine-there"
     assert changes_made(nodes) == []
+
+
+async def test_a_machine_that_was_defined_on_a_node_is_listed_at_once() -> None:
+    backend, nodes = cluster()
+    await backend.observe("")
+    await backend._offers.finish()
+    dump = (*VIRSH_READ, "dumpxml", "--inactive", "--domain", "new")
+    outputs = {DOMSTATS: machine_statistics("new"), PERSISTENT_MACHINES: "new\n", dump: NEW}
+    outputs[*VIRSH_READ, "capabilities"] = "<capabilities/>"
+    nodes[1].answers |= {argv: Finished(0, output, "") for argv, output in outputs.items()}
+    await backend.observe("")
+    await backend._offers.finish()
+    assert [one.config for one in (await backend.observe("")).state.all(UnclusteredMachine)] == ["node2:new"]
