@@ -3,12 +3,27 @@
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
+from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware
 from vms.domain.items import Power, VirtualMachine
 
 ON_A_HOST = frozenset({Power.RUNNING, Power.PAUSED})
 PAUSED_BY_STORAGE = say("paused-by-storage-error")
 """The information of a role whose guest libvirt has paused. Unlike Hyper-V, it does not resume the guest itself."""
+READ_ONLY = "definition-read-only"
+"""The code of the remark of a machine whose definition file the console may not replace."""
+IN_CLUSTER = ("priority", "offline_action")
+"""The settings that are not in that file."""
+
+
+def against_changing_definition(machine: VirtualMachine | None) -> Message:
+    remarks = machine.remarks if machine else ()
+    return next((remark for remark in remarks if remark.code == READ_ONLY), NOTHING)
+
+
+def against_settings(machine: VirtualMachine, command: SetMachine) -> Message:
+    in_cluster = tuple((name, text) for name, text in command.values if name in IN_CLUSTER)
+    return NOTHING if command == SetMachine(command.role, in_cluster) else against_changing_definition(machine)
 
 
 def against_storage_move(*, is_on_host: bool, has_checkpoints: bool) -> Message:
@@ -25,6 +40,8 @@ def storage_move_refusal(state: State, machine: VirtualMachine) -> Message:
     """Return why the job would refuse to move the machine's disks, or NOTHING."""
     if Trait.MACHINE_FILES not in state.cluster.traits:
         return NOTHING
+    if reason := against_changing_definition(machine):
+        return reason
     return against_storage_move(is_on_host=machine.power in ON_A_HOST, has_checkpoints=bool(machine.checkpoints))
 
 

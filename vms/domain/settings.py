@@ -8,9 +8,10 @@ from typing import Any
 from clusters.domain.commands import Command, Values
 from clusters.domain.commands.role_settings import against_values
 from clusters.domain.items import Disk, Role
+from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from vms.domain import sizing
+from vms.domain import libvirt_rules, sizing
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware, NewDisk, SecureBoot
 from vms.domain.items import (
@@ -58,6 +59,8 @@ def _refusals(
     state: State, machine: VirtualMachine, command: SetMachine, wanted: Mapping[str, Any]
 ) -> Iterator[Message]:
     fields = {name: value for name, value in wanted.items() if name != "priority"}
+    if not Refusals(state).everything:  # of a read-only cluster, the console stores the tags itself
+        yield libvirt_rules.against_settings(machine, command)
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():

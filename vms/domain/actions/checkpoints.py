@@ -20,7 +20,7 @@ from vms.domain.windows.disks_on_shares import share_warnings
 
 WHICH = Question("checkpoint", AnswerKind.TEXT)
 HARDWARE = tuple(field for field, topic in comparison.FIELDS.items() if topic is Topic.HARDWARE)
-HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints)
+HAS_CHECKPOINTS = first(when.has_quorum, when.role_not_moving, vm.has_checkpoints, vm.changeable)
 
 
 def _hypervisor_allows(context: ActionContext, key: Key) -> Message:
@@ -48,7 +48,7 @@ ACTIONS = (
             also_changes={"checkpoints": (), "disks": ()},
         ),
         make=create,
-        check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup, _hypervisor_allows),
+        check=first(when.has_quorum, when.role_not_moving, vm.at_rest, vm.no_backup, vm.changeable, _hypervisor_allows),
         effects=lambda state, key: (
             say("checkpoint-takes-space"),
             *writes.space_warnings(state, CreateCheckpoint(key.id)),

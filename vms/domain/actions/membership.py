@@ -168,7 +168,7 @@ ACTIONS = (
         icon="trash",
         sends=CommandRow(RemoveAnswerFile, side_effects=covered("role"), deletes=None, also_changes={"dvd": ()}),
         make=lambda key, answers: RemoveAnswerFile(key.id),
-        check=first(when.has_quorum, when.role_not_moving, vm.no_backup, _not_saved),
+        check=first(when.has_quorum, when.role_not_moving, vm.no_backup, vm.changeable, _not_saved),
         effects=lambda state, key: (say("answer-file-is-deleted"),),
         applies=_has_answer_file,
         submenu=REMOVE,
@@ -207,7 +207,7 @@ ACTIONS = (
             DeleteMachine, side_effects=covered("role"), deletes=protections.deleted, also_changes={REMOVED: ()}
         ),
         make=lambda key, answers: DeleteMachine(key.id),
-        check=first(when.has_quorum, when.role_not_moving, vm.stopped, vm.no_backup),
+        check=first(when.has_quorum, when.role_not_moving, vm.stopped, vm.no_backup, vm.changeable),
         effects=deletion_effects,
         applies=is_machine,
         submenu=REMOVE,

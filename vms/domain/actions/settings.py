@@ -28,6 +28,7 @@ from vms.domain import conditions as vm
 from vms.domain.actions import cloning, goals, machine_losses
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.items import OfflineAction, VirtualMachine
+from vms.domain.libvirt_rules import against_changing_definition
 from vms.domain.replicas import guards
 from vms.domain.setting_rows import MACHINE_SETTINGS, OFFLINE_ACTION
 
@@ -55,7 +56,12 @@ def may_have_drift(context: ActionContext, key: Key) -> Message:
 def repair_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return what the repair of a machine corrects."""
     machine = state.find(VirtualMachine, key.id)
-    return (*(say(f"repair-{code}") for code in machine.repairs), say("repair-needs-no-restart")) if machine else ()
+    if machine is None:
+        return ()
+    effects = [say(f"repair-{code}") for code in machine.repairs]
+    if obstacle := against_changing_definition(machine):  # the corrections in the cluster are possible nevertheless
+        effects.append(obstacle)
+    return (*effects, say("repair-needs-no-restart"))
 
 
 def is_repairable(state: State, key: Key) -> bool:

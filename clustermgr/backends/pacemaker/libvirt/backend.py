@@ -220,6 +220,7 @@ class Libvirt:
         vm = self._own_changes.with_former_drift(vm, before)
         parameters = subject.definition.params if subject.definition else {}
         vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
+        vm = replace(vm, remarks=(*vm.remarks, *self._storage.remarks(parameters.get("config", ""))))
         return with_repairs(vm, subject, running, ties, self._offers)
 
     def _readers(self, unreachable: Container[str]) -> list[str]:

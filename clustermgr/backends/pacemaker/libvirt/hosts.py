@@ -3,6 +3,7 @@
 import asyncio
 import re
 from collections.abc import Container, Iterable, Mapping, Sequence
+from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
 from clustermgr.backends.pacemaker.observing.queries import program_error
@@ -11,6 +12,7 @@ from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Finished, Transport
 from clusters.domain.messages import say
 from vms.domain.items import Power
+from vms.domain.libvirt_rules import READ_ONLY
 
 VIRSH_READ = ("virsh", "--readonly", "--connect", "qemu:///system")
 VIRSH = ("virsh", "--connect", "qemu:///system")
@@ -118,7 +120,11 @@ async def write_file(transport: Transport, path: str, text: str) -> None:
 
 async def prepare_replacement(transport: Transport, path: str, text: str) -> None:
     """Write the new content of a file beside it, with the same owner and permissions."""
-    await output_of(transport, ("cp", "--preserve=mode,ownership", "--no-target-directory", "--", path, f"{path}{NEW}"))
+    copy = ("cp", "--preserve=mode,ownership", "--no-target-directory", "--", path, f"{path}{NEW}")
+    finished = await run(transport, copy)
+    if finished.code != 0 and "Permission denied" in finished.err:
+        raise Refused(say(READ_ONLY, folder=str(PurePosixPath(path).parent)))
+    require_success(transport, copy, finished)
     await output_of(transport, ("tee", "--", f"{path}{NEW}"), text)
     await output_of(transport, ("sync", "--", f"{path}{NEW}"))
 

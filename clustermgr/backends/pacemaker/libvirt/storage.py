@@ -20,7 +20,8 @@ from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Source
 from clusters.contract.ssh.errors import TimedOut, TransportError
 from clusters.contract.ssh.transport import Transport
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say
+from vms.domain.libvirt_rules import READ_ONLY
 
 DEADLINE_SECONDS = 8.0
 WAIT_SECONDS = 2.0  # how long an observation waits for the storage
@@ -53,6 +54,7 @@ class Storage:
         self._missing: set[str] = set()  # files that do not exist in their folder, which was readable
         self._listed: dict[str, datetime] = {}  # by memory file
         self._local: dict[str, tuple[datetime, bool]] = {}  # by folder
+        self._read_only: set[str] = set()  # folders in which the account cannot replace a file
         self._failures: Counter[str] = Counter()  # by path, since the last success
         self._reading: dict[str, asyncio.Task[None]] = {}  # by host; late reads continue
         self._troubles: dict[str, tuple[datetime, TransportError]] = {}  # by host
@@ -76,6 +78,11 @@ class Storage:
     def is_local(self, folder: str) -> bool:
         """Return whether the folder is known to be on a disk of the node itself."""
         return self._local.get(folder, (LONG_AGO, False))[1]
+
+    def remarks(self, path: str) -> tuple[Message, ...]:
+        """Return that the console's account cannot replace this configuration, if that is known."""
+        folder = str(PurePosixPath(path).parent)
+        return (say(READ_ONLY, folder=folder),) if folder in self._read_only else ()
 
     def forget(self, path: str, text: str = "") -> None:
         """Read that configuration again, because it was replaced. Until then it is `text`, or unknown."""
@@ -180,8 +187,15 @@ class Storage:
             await self._locate(host, str(PurePosixPath(path).parent))
 
     async def _locate(self, host: Transport, folder: str) -> None:
-        """Find out from time to time on which file system the folder is."""
-        if self._now() - self._local.get(folder, (LONG_AGO, False))[0] > FOLDER_AGE:
+        """Find out from time to time on which file system the folder is, and whether the account may write there."""
+        is_due = self._now() - self._local.get(folder, (LONG_AGO, False))[0] > FOLDER_AGE
+        if folder.startswith("/") and (is_due or folder in self._read_only):
+            found = await host.run(("find", "-H", folder, "-maxdepth", "0", "!", "-writable"), DEADLINE_SECONDS)
+            if found.out == f"{folder}\n":
+                self._read_only.add(folder)
+            elif found.code == 0:
+                self._read_only.discard(folder)
+        if is_due:
             result = await host.run(("df", "--output=fstype", "--", folder), DEADLINE_SECONDS)
             kinds = result.out.split()[1:] if result.code == 0 else []
             self._local[folder] = self._now(), bool(kinds) and not SHARED_FILE_SYSTEMS & set(kinds)

@@ -27,7 +27,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import update_ties
 from clustermgr.backends.pacemaker.libvirt.disk_formats import format_of_unused, info_command
 from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, share_with_qemu
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image
 from clustermgr.backends.pacemaker.libvirt.xml import adapter_edits
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
@@ -45,6 +45,7 @@ from clusters.domain.commands import SetRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
+from vms.domain.libvirt_rules import IN_CLUSTER, against_settings
 from vms.domain.setting_rows import READERS
 from vms.domain.vlans import OPEN_VSWITCH
 
@@ -52,7 +53,6 @@ LIVE = frozenset({"notes", "tags", "dvd", "memory_min_mb"})
 """Settings that need no restart. Dynamic memory does not either, within the maximum of the present run."""
 MEMORY = ("memory_max_mb", "memory_mb")
 IN_DEFINITION = (*MEMORY, *edits.SETTERS)
-IN_CLUSTER = ("priority", "offline_action")
 RELEASE_CHECKS = 10
 RELEASE_CHECK_SECONDS = 1.0
 ALREADY_REQUESTED = "in the process of unplug"
@@ -62,6 +62,7 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
     """Change a machine. A repeated command changes only what is not changed yet."""
     wanted = _wanted(command)
     machine = cluster.machine(command.role)
+    require(against_settings(machine.vm, command))
     change = _Change(machine, cluster, await read_definition(machine, cluster), await read_running(machine))
     if wanted.keys() & {*IN_DEFINITION}:  # they come last, and must not fail after the devices have changed
         await accepted_text(machine, change.with_values(wanted), cluster)

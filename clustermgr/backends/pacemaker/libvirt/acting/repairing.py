@@ -8,15 +8,17 @@ from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Repa
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS, needed
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import files_of, missing_ties, volume_names
 from clustermgr.backends.pacemaker.libvirt.machines import Subject
-from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties, machine_files
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import RepairMachine
 from vms.domain.items import VirtualMachine
+from vms.domain.libvirt_rules import READ_ONLY
 
 
 def with_repairs(
@@ -37,13 +39,20 @@ async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> M
     machine = cluster.machine(command.role)
     work = Repair(machine, cluster, job, await read_definition(machine, cluster), await read_running(machine))
     done = []
+    obstacle = NOTHING
     for correction in CORRECTIONS:
         resource = definition_of(command.role, cluster.view())
         missing = missing_ties(command.role, files_of(machine.config, work.top, work.running, cluster), cluster.view())
         parameters = resource.params if resource else {}
         seen = Situation(read_domain(edits.write_definition(work.top)), parameters, bool(missing))
         if correction.is_needed(seen):
-            await correction.apply(work)
-            await work.store()
+            try:
+                await correction.apply(work)
+                await work.store()
+            except Refused as refused:
+                if refused.message.code != READ_ONLY:
+                    raise
+                obstacle = refused.message  # the corrections in the cluster do not need the file
             done.append(correction.code)
+    require(obstacle)
     return say("repaired", what=",".join(done)) if done else NOTHING
