@@ -157,8 +157,12 @@ async def _hold(cluster: ManagedCluster, job: Job) -> tuple[str, datetime] | Non
     if is_opt_in(view.cib) or can_displace(view):
         return None
     key = job.part_key("hold")
-    # The setting is renewed while this operation is open.
-    await cluster.pacemaker.start_operation(key, (), lambda view: SUCCEEDED if job.task.phase in ENDINGS else RUNNING)
+
+    def renewal(view: View) -> Task:
+        """The job has a message only after a node did not respond. It must not prevent a failover then."""
+        return SUCCEEDED if job.task.phase in ENDINGS or job.task.message else RUNNING
+
+    await cluster.pacemaker.start_operation(key, (), renewal)
     return f"{overrides.ADD_PREFIX}{key}", await new_expiry(cluster.pacemaker)
 
 
