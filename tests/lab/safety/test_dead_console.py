@@ -10,6 +10,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.acting import supervision
 from clustermgr.backends.pacemaker.backend import Pacemaker
+from clustermgr.backends.pacemaker.libvirt.acting import checkpoints
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.options import transports
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
@@ -45,7 +46,9 @@ def add_machine(lab, monkeypatch):
     lab.wait_until(lambda: all_joined(lab))
     lab.run("exec", "node1", "cibadmin", "--delete-all", "--force", "--xpath", "//*[starts-with(@id,'console-')][rule]")
     for name in names:
-        lab.run("exec", "node1", "virsh", "destroy", name, exit_codes=(0, 1))
+        lab.run("exec", "node1", "crm_resource", "--resource", name, "--meta", "-p", "target-role", "-v", "Stopped")
+        for node in lab.runs(name, "node1", *OTHERS):  # the stop would wait for a deaf guest
+            lab.run("exec", node, "virsh", "destroy", name, exit_codes=(0, 1))
         lab.run("rm-vm", name)
         lab.run("exec", "node1", "virsh", "undefine", name, exit_codes=(0, 1))
 
@@ -94,10 +97,6 @@ async def checkpoint_of(name, backend):
     return machine(await backend.observe(""), name).checkpoints[0].id
 
 
-def kill_guest(lab, name, signal, node="node1"):
-    lab.run("exec", node, "sh", "-c", f"kill -{signal} $(cat /run/libvirt/qemu/{name}.pid)")
-
-
 async def shutdown(lab, backend):
     await die_during(lab, commands.ShutDownMachine("web"), "shutdown --domain")
 
@@ -141,7 +140,9 @@ async def test_the_machine_fails_over(lab, add_machine, connect, job):
     lab.wait_until(lambda: len(lab.runs("web", *OTHERS)) == 1)
 
 
-async def test_a_machine_with_several_disks_stays_off_if_its_node_fails_during_a_revert(lab, add_machine, connect):
+async def test_a_machine_with_several_disks_stays_off_if_its_node_fails_during_a_revert(
+    lab, add_machine, connect, monkeypatch
+):
     add_machine("web")
     second = f"{VOLUME}/web/second.qcow2"
     lab.run("exec", "node1", "qemu-img", "create", "-q", "-f", "qcow2", second, "16M")
@@ -154,7 +155,7 @@ async def test_a_machine_with_several_disks_stays_off_if_its_node_fails_during_a
     await do(backend, "undisturbed", apply)
     assert read_cib(lab.cib()).meta("web", "target-role") == "Started"
     assert "web.xml" not in lab.run("exec", "node1", "ls", "/etc/libvirt/qemu")
-    kill_guest(lab, "web", "STOP")  # libvirt waits for its end
+    monkeypatch.setattr(checkpoints, "REVERT", checkpoints.REVERT.replace("--force", "--force; sleep 100"))
     await backend.submit("disturbed", apply)
     await until(backend, lambda seen: read_cib(lab.cib()).meta("web", "target-role") == "Stopped")
     await backend.close()
@@ -172,7 +173,7 @@ async def test_a_shutdown_is_renewed_lets_the_machine_move_and_fails_if_the_gues
     (first,) = read_cib(lab.cib()).expiries.values()
     assert move_machine(lab, "web", "node2")
     await until(backend, lambda seen: max(read_cib(lab.cib()).expiries.values()) > first)
-    kill_guest(lab, "web", "TERM", "node2")  # as an unmount does
+    lab.run("exec", "node2", "sh", "-c", "kill $(cat /run/libvirt/qemu/web.pid)")  # as an unmount does
     task = (await until(backend, ended("slow")))[-1].tasks["slow"]
     assert (task.phase, task.message.code) == (Phase.FAILED, "guest-killed")
 

@@ -71,10 +71,10 @@ async def test_one_observation_that_cannot_be_trusted_leaves_no_maintenance(clus
 @pytest.mark.parametrize(("events", "is_killed"), [
     (["web': Shutdown Finished after guest request", "web': Stopped Shutdown"], False),
     (["web': Shutdown Finished after host request", "web': Stopped Shutdown"], True),
-    (["web': Stopped Failed", "web': Started Booted", "web': Shutdown Finished after guest request"], True),
+    (["web': Stopped Failed", "web': Shutdown Finished after guest request", "web': Stopped Shutdown"], True),
     (["db': Stopped Destroyed"], False),
     (["web': Started Migrated", "web': Stopped Failed"], False),
-    (["web': Started Migrated", "web': Stopped Migrated", "web': Stopped Destroyed"], True),
+    (["web': Stopped Migrated", "web': Started Migrated", "web': Stopped Destroyed"], True),
 ])  # fmt: skip
 async def test_the_shutdown_of_a_killed_guest_fails(cluster, events, is_killed):
     for event in events:

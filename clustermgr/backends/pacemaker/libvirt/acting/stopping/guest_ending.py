@@ -3,14 +3,15 @@
 libvirt forgets a machine of the cluster when it ends, so only its events say how.
 """
 
-from dataclasses import dataclass
+from collections import Counter
+from dataclasses import dataclass, field
 
 from clustermgr.backends.pacemaker.parsing.monitor import Fencing
 from clustermgr.backends.pacemaker.parsing.node_views import View
 
 BY_GUEST = "Shutdown Finished after guest request"
-# The first one follows a signal to QEMU, such as that of an unmount.
-KILLED = ("Shutdown Finished after host request", "Stopped Destroyed", "Stopped Failed", "Stopped Crashed")
+# libvirt also reports the first one after a signal to QEMU, such as that of an unmount.
+ENDS = ("Stopped Shutdown", "Stopped Destroyed", "Stopped Failed", "Stopped Crashed")
 
 
 @dataclass(slots=True)
@@ -20,24 +21,27 @@ class GuestEnding:
     name: str
     earlier_fencings: tuple[Fencing, ...] = ()
     node: str = ""
-    has_shut_down: bool = False
-    was_killed: bool = False
-    has_second_process: bool = False  # during a live migration, at whose end one of the two stops
+    has_lost_node: bool = False
+    events: Counter[str] = field(default_factory=Counter)  # counted, because those of two nodes come in any order
+
+    @property
+    def has_shut_down(self) -> bool:
+        return BY_GUEST in self.events
+
+    @property
+    def was_killed(self) -> bool:
+        """Whether a process has ended that was neither shut down nor the target of a failed live migration."""
+        failed_migrations = max(0, self.events["Started Migrated"] - self.events["Stopped Migrated"])
+        ends = sum(self.events[event] for event in ENDS)
+        return self.has_lost_node or ends > self.events[BY_GUEST] + failed_migrations
 
     def read_event(self, line: str) -> None:
-        event = line.partition(f"'lifecycle' for domain '{self.name}': ")[2].strip()
-        if event == BY_GUEST:
-            self.has_shut_down = True
-        elif event == "Started Migrated":
-            self.has_second_process = True
-        elif self.has_second_process:
-            self.has_second_process = not event.startswith("Stopped")
-        elif event in KILLED and not self.has_shut_down:
-            self.was_killed = True
+        if event := line.partition(f"'lifecycle' for domain '{self.name}': ")[2].strip():
+            self.events[event] += 1
 
     def read_view(self, view: View) -> None:
         """Notice the loss of its node, which sends no event."""
         new = (fencing for fencing in view.monitor.fencings if fencing not in self.earlier_fencings)
         is_fenced = any(fencing.target == self.node and fencing.status == "success" for fencing in new)
         if is_fenced and not self.has_shut_down:
-            self.was_killed = True
+            self.has_lost_node = True
