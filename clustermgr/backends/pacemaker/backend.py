@@ -33,7 +33,7 @@ from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
 from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS, EXISTS
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
 from clustermgr.backends.pacemaker.state import overrides
-from clustermgr.backends.pacemaker.state.moves import EXPIRES_AFTER, MoveConstraint, MoveKind, parent_key, read_moves
+from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, lease_end, parent_key, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError, common_reason
@@ -100,6 +100,7 @@ class Pacemaker(MovingCluster):
             self._executor.trusted_node = ""
             raise Unreachable(common_reason(errors))
         chosen = replace(chosen, view=await self._failure_output.with_output(chosen.view, self.transports))
+        await self._compare_clocks(chosen.view)
         before = self._state
         self._store(chosen, answers)
         view = chosen.view
@@ -306,7 +307,7 @@ class Pacemaker(MovingCluster):
         if self._has_to_wait(QueuedRequest(key, role, partial(self.stop_role, key, role, stopping)), view):
             return
         await self._clear_ended((role,), view)
-        until = self._cluster_time(view) + EXPIRES_AFTER
+        until = lease_end(self._cluster_time(view))
         changes = [(overrides.stop_label(key), overrides.of_stop(unit, stopping), until, None)]
         handler = commands.HANDLERS[StopRole]
         command = StopRole(role)

@@ -2,7 +2,8 @@
 
 import asyncio
 from collections.abc import Callable, Iterable
-from datetime import UTC, datetime
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
 
 from clustermgr.backends.pacemaker.acting.executor import Executor
 from clustermgr.backends.pacemaker.forecasting.forecasting import forecast
@@ -17,9 +18,10 @@ from clustermgr.backends.pacemaker.observing.observer import Observer
 from clustermgr.backends.pacemaker.observing.source_status import SourceStatus
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
 from clustermgr.backends.pacemaker.state.instances import with_several_owners
-from clustermgr.backends.pacemaker.state.moves import read_moves
+from clustermgr.backends.pacemaker.state.moves import MAX_CLOCK_DIFFERENCE, read_moves
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
 from clustermgr.backends.pacemaker.state.snapshot import build_state
+from clustermgr.backends.pacemaker.supervision import leases
 from clusters.contract.backend import Answer, Question, Refused, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -27,6 +29,7 @@ from clusters.domain.commands import StartNode
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 
+CLOCKS_COMPARED_EVERY = timedelta(minutes=1)
 NOTIFYING_NODES = 2  # every node reports every change; the second takes over if the first fails
 
 
@@ -52,6 +55,8 @@ class ObservedCluster:
         self._source_status = SourceStatus(self.transports)
         self._state = State()
         self._is_observed = False
+        self._clock_offset = timedelta()
+        self._clocks_compared_at: datetime | None = None
 
     @property
     def view(self) -> View | None:
@@ -84,7 +89,18 @@ class ObservedCluster:
         self._state = build_state(chosen, answers, self._name, self._state)
 
     def _cluster_time(self, view: View) -> datetime:
-        return cluster_time(view.monitor, self._now())
+        return cluster_time(view.monitor, self._now() + self._clock_offset)
+
+    async def _compare_clocks(self, view: View) -> None:
+        """Measure how far the cluster's clock is ahead, if Pacemaker does not report its time."""
+        last = self._clocks_compared_at
+        if view.monitor.at or (last and abs(self._now() - last) < CLOCKS_COMPARED_EVERY):
+            return
+        self._clocks_compared_at = self._now()
+        with suppress(Unreachable):
+            if reported := await leases.cluster_clock(view, self.transports[view.node]):
+                offset = reported - self._now()
+                self._clock_offset = offset if abs(offset) > MAX_CLOCK_DIFFERENCE else timedelta()
 
     def why_untrusted(self, command: type | None = None) -> Message:
         """Return why the last observation cannot be trusted, for that kind of command if there is one, or NOTHING."""

@@ -122,3 +122,11 @@ class RecordedNode:
         """Return the programs that change the cluster, without the block that precedes all moves."""
         changes = [argv for argv in self.calls if argv[0] in ("cibadmin", "crm_resource", "crm_attribute")]
         return [argv for argv in changes if "console-block-" not in argv[-1]]
+
+
+def separately(argv: Sequence[str]) -> list[tuple[str, ...]]:
+    """Return the programs that one program runs together, or else that program."""
+    if "together" not in argv:
+        return [tuple(argv)]
+    words = iter(argv[4:])
+    return [tuple(next(words) for _ in range(call.count("$"))) for call in argv[2].split("&&")]

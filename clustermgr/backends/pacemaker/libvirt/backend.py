@@ -43,7 +43,6 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     source_name,
     start_time,
     with_blackouts,
-    with_host_state,
     with_machines,
     with_progress,
 )
@@ -193,6 +192,8 @@ class Libvirt:
         self._host_queries.owners = {subject.domain_name: subject.role.owner for subject in subjects}
         self._host_queries.node_ids = ids
         hosts, errors = await self._hosts_at_once.gather(unreachable)
+        for node, host in hosts.items():
+            self._offers.notice_machines(node, host.machines.keys() - self._host_queries.owners.keys())
         found = find_misplaced(subjects, _by_id(hosts, ids, started_at), view) if view else {}
         if view and found.keys() - self._misplaced.keys():
             try:
@@ -219,6 +220,7 @@ class Libvirt:
         vm = self._own_changes.with_former_drift(vm, before)
         parameters = subject.definition.params if subject.definition else {}
         vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
+        vm = replace(vm, remarks=(*vm.remarks, *self._storage.remarks(parameters.get("config", ""))))
         return with_repairs(vm, subject, running, ties, self._offers)
 
     def _readers(self, unreachable: Container[str]) -> list[str]:
@@ -234,7 +236,7 @@ class Libvirt:
         """Return the role with what its hosts report."""
         if misplaced := self._misplaced.get(role.id):
             return replace(role, status=misplaced.status, severity=CRITICAL, information=misplaced.information)
-        return with_host_state(role, contradictions[role.id]) if role.id in contradictions else role
+        return self._guests.with_host_state(role, contradictions[role.id]) if role.id in contradictions else role
 
     async def _interrupt(self, subjects: list[Subject], hosts: Mapping[str, Host], tasks: Mapping[str, Task]) -> None:
         """End what a user has cancelled or replaced, and what the cluster itself does not end."""
@@ -298,6 +300,7 @@ class Libvirt:
     def _read_event(self, line: str) -> bool:
         """Return whether an event needs a new observation. New devices need a new definition, too."""
         self._shutdowns.read_event(line)
+        self._guests.read_event(line)
         return self._host_queries.read_event(line) or is_relevant(line)
 
     # Commands

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import PurePosixPath
 
 from clustermgr.backends.answer_file import no_password
@@ -13,6 +14,7 @@ from clustermgr.backends.pacemaker.libvirt.offline import definition_of, state_f
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
+from clustermgr.backends.pacemaker.supervision import leases
 from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
@@ -156,6 +158,12 @@ def trusted_view(cluster: PacemakerPort) -> View:
         raise Unreachable(reason)
     assert cluster.view
     return cluster.view
+
+
+async def new_expiry(cluster: PacemakerPort) -> datetime:
+    """Return when a temporary setting of a job expires, unless it is renewed. Raises Unreachable."""
+    view = trusted_view(cluster)
+    return await leases.new_expiry(view, cluster.transports[view.node])
 
 
 def require(reason: Message) -> None:

@@ -23,8 +23,8 @@ from clustermgr.backends.pacemaker.parsing.document import (
     parse_seconds,
     parse_xml,
 )
-from clustermgr.backends.pacemaker.parsing.expiries import Expiry, read_expiries
 from clustermgr.backends.pacemaker.parsing.fencing_levels import FencingLevel, read_fencing_levels
+from clustermgr.backends.pacemaker.parsing.lifetimes import read_expiries
 from clustermgr.backends.pacemaker.parsing.locations import RESOURCE_TAGS, Location, read_locations
 from clustermgr.backends.pacemaker.parsing.node_bans import STEERING_PREFIX, NodeBan, read_node_bans
 
@@ -56,6 +56,7 @@ class Definition:
     utilization: dict[str, int | None] = field(default_factory=dict)  # required capacity of the node
     migration_id: str = ""  # id of its migrate_to operation, or of its template's
     migration_timeout_s: int | None = None
+    monitor_ids: tuple[str, ...] = ()  # of its own monitor operations
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,7 +120,7 @@ class Cib:
     node_bans: tuple[NodeBan, ...] = ()  # not among the locations
     temporary: frozenset[str] = frozenset()  # ids of the console's temporary attribute sets, operations and options
     fencing_levels: tuple[FencingLevel, ...] = ()
-    expiries: dict[str, Expiry] = field(default_factory=dict)  # of the console's settings
+    expiries: dict[str, datetime] = field(default_factory=dict)  # of temporary sets, by id of the date expression
     schema: str = ""  # such as "pacemaker-3.9"
 
     def meta(self, resource: str, name: str) -> str:
@@ -301,6 +302,7 @@ def _definition(element: Element, parent: str, template: Element | None) -> Defi
         utilization=read_numbers(element, "utilization", template),
         migration_id=migration.get("id", ""),
         migration_timeout_s=parse_seconds(migration.get("timeout")),
+        monitor_ids=tuple(op.get("id", "") for op in element.iterfind("operations/op[@name='monitor']")),
     )
 
 

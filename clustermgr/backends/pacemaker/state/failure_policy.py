@@ -129,9 +129,9 @@ def can_be_blocked(resource: str, cib: Cib) -> bool:
 
 def on_failed_migration(resource: str, view: View) -> str:
     """Return the reaction to a live migration that fails now."""
-    now = view.monitor.at
-    ends = [expiry.end for identity, expiry in view.cib.expiries.items() if identity.startswith(BLOCK_PREFIX)]
-    if now and any(now < end for end in ends) and can_be_blocked(resource, view.cib):
+    now = view.monitor.at  # not all versions report it; a console that observes also renews
+    ends = [end for identity, end in view.cib.expiries.items() if identity.startswith(BLOCK_PREFIX)]
+    if any(now is None or now < end for end in ends) and can_be_blocked(resource, view.cib):
         return "block"
     return on_fail(resource, "migrate_to", view.cib)
 

@@ -125,15 +125,13 @@ def _read_move(location: Location, cib: Cib) -> MoveConstraint | None:
     label = LABEL.fullmatch(location.id)
     if not label or not location.node:
         return None
-    until = cib.expiries.get(f"{location.id}-until")
-    lease = cib.expiries.get(f"{location.id}-lease")
     return MoveConstraint(
         key=label[3],
         role=location.resource,
         node=location.node,
         kind=MoveKind(label[1]),
         away=label[2] == "from",
-        until=until.end if until else location.until,
-        lease=lease.end if lease else None,
+        until=cib.expiries.get(f"{location.id}-until", location.until),
+        lease=cib.expiries.get(f"{location.id}-lease"),
         withdrawn=location.score == 0,
     )

@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.acting.waiting import START_GRACE, is_anythin
 from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state import emptying, overrides
+from clustermgr.backends.pacemaker.state import emptying
 from clustermgr.backends.pacemaker.state.failure_policy import can_be_blocked
 from clustermgr.backends.pacemaker.state.moves import (
     EXPIRES_AFTER,
@@ -30,7 +30,7 @@ from clustermgr.backends.pacemaker.state.moves import (
 )
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.remarks import busy_roles
-from clustermgr.backends.pacemaker.supervision import migration_block, migrations, renewals
+from clustermgr.backends.pacemaker.supervision import leases, migration_block, migrations
 from clustermgr.backends.pacemaker.supervision.migrations import Migration
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import CleanUp
@@ -191,16 +191,16 @@ class Supervisor:
 
     def _upkeep(self, view: View, at: datetime) -> list[Argv]:
         """Return the programs that renew what is needed, and delete the block if it is not."""
+        renewals = self._renewal(view, at)
         is_unused = self._now() - self._needed_at > START_GRACE.total_seconds()
         if migration_block.is_written(self._label, view.cib):
             if is_unused or migration_block.is_dangerous(view):
-                return [migration_block.delete(self._label)]
+                return [*renewals, migration_block.delete(self._label)]
         elif self._open_bans(view) and migration_block.is_useful(view) and not migration_block.is_dangerous(view):
-            return [migration_block.write(self._label, at)]
-        return self._renewal(view, at)
+            return [*renewals, migration_block.write(self._label, at)]
+        return renewals
 
     def _renewal(self, view: View, at: datetime) -> list[Argv]:
         labels = [self._label, *(ban.id for ban in self._open_bans(view))]
         labels += [move.id for move in self._own_moves(view) if move.key not in self._operations.ended]
-        expiring = renewals.due(labels, view.cib, at)
-        return [overrides.merge(renewals.patch(expiring, at))] if expiring else []
+        return leases.renewals({*labels, *leases.of_jobs(view, self._operations)}, view, at)

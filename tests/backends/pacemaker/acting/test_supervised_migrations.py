@@ -153,7 +153,7 @@ async def test_a_renewal_pins_the_migrating_machine_and_leaves_other_consoles_al
     cluster.migrate("web", RC_PENDING)
     await cluster.observe()
     cib = cluster.view().cib
-    soon = {identity for identity, expiry in cib.expiries.items() if expiry.end < ago(1) + LEASE}
+    soon = {identity for identity, expiry in cib.expiries.items() if expiry < ago(1) + LEASE}
     assert soon == {"console-quick-to-other-1-lease", "console-quick-to-other-1--meta-0-until"}
     own = [move for move in read_moves(cib) if move.role == "web"]
     assert [(move.away, move.node) for move in own] == [(True, "node1"), (False, "node2")]
