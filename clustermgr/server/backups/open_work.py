@@ -3,6 +3,7 @@
 Each function returns the lines that `restore` prints.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
@@ -14,6 +15,7 @@ from clustermgr.bulk.services.following import end_after_restore
 from clustermgr.connections.domain import step_results
 from clustermgr.connections.models import ActionTestRun
 from clustermgr.connections.services import action_tests
+from clustermgr.maintenance.domain.patching.restarting import left_off
 from clustermgr.maintenance.domain.patching.run import RESTORED, hold
 from clustermgr.maintenance.domain.validation.run import abandon
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
@@ -32,15 +34,25 @@ from clusters.operations import approvals
 
 Row = TypeVar("Row", bound=StoredRun)
 
+MAX_NAMED_OPERATIONS = 5
+"""For each cluster. More are only counted, because a bulk edit has hundreds."""
+
 
 def end_operations_as_unknown(restore: Restore) -> Iterator[str]:
     """End queued operations in this way, too: they may have been sent after the backup."""
     message = codec.encode(say("open-in-backup"))
+    names_by_cluster: defaultdict[str, list[str]] = defaultdict(list)
     for row in Operation.objects.filter(status__in=list(OPEN)).select_related("cluster").order_by("pk"):
         number = ledger.next_seq(row.cluster_id)
         rows = Operation.objects.filter(pk=row.pk)
         end_operations(rows, status=Status.UNKNOWN, message=message, ended_at=restore.now, seq=number)
-        yield f"{row.cluster.slug}: the operation {legible(str(row))} does not continue. Its result is unknown."
+        names_by_cluster[row.cluster.slug].append(legible(str(row)))
+    for slug, names in names_by_cluster.items():
+        if len(names) > MAX_NAMED_OPERATIONS:
+            yield f"{slug}: {len(names)} operations do not continue. Their results are unknown."
+        else:
+            for name in names:
+                yield f"{slug}: the operation {name} does not continue. Its result is unknown."
 
 
 def end_bulk_edits(restore: Restore) -> Iterator[str]:
@@ -53,8 +65,12 @@ def end_bulk_edits(restore: Restore) -> Iterator[str]:
 
 def hold_patching_runs(restore: Restore) -> Iterator[str]:
     for row in _not_known_as_ended(PatchingRun, restore):
-        if not patching.RUNS.change(row, partial(hold, why=RESTORED)).has_ended:
+        run = patching.RUNS.change(row, partial(hold, why=RESTORED))
+        if not run.has_ended:
             yield f"{row.cluster.slug}: patching run {row.pk} is paused. Check the nodes, then resume or stop it."
+        for shutdown in left_off(run):
+            machine = legible(shutdown.machine.name)
+            yield f"{row.cluster.slug}: patching run {row.pk} may have left {machine} off. Check that machine."
 
 
 def hold_patching_schedules(restore: Restore) -> Iterator[str]:
