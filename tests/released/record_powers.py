@@ -19,7 +19,9 @@ from tests.released.test_folders import unpacked
 from tests.support.console_process import Console
 
 HERE = Path(__file__).parent
-WITH_LIMITED_RIGHTS = ("a0be2a18", "80b4ba48")
+WITH_LIMITED_RIGHTS = ("a0be2a18", "80b4ba48", "6792e27e")
+STORED_RELEASES = {"6792e27e": 104}
+"""Since version 1.4, a right stores the version in which it was given."""
 LIMITS = {"cluster": "", "node": "AMS-HV02", "tag": "web", "machine": "BUILD-01"}
 SETS = ("use", "operate-machines", "operate")
 
@@ -32,23 +34,32 @@ def released_console(commit, folder):
     console = unpacked(commit, folder)
     if commit in WITH_LIMITED_RIGHTS:
         for kind, action_set in product(LIMITS, SETS):
-            add_right(console, f"{action_set}-{kind}", kind, action_set)
+            add_right(console, f"{action_set}-{kind}", kind, action_set, STORED_RELEASES.get(commit))
     return console
 
 
-def add_right(console, username, kind, action_set):
-    """Store an account with a limited right for the cluster amsterdam, in the tables of version 1.2 or 1.3."""
+def add_right(console, username, kind, action_set, release=None):
+    """Store an account with a limited right for the cluster amsterdam, in the tables of a released version."""
     with closing(sqlite3.connect(console.folder / "console.sqlite3")) as database, database:
         user = database.execute(
             "INSERT INTO auth_user (username, password, is_superuser, is_staff, is_active, first_name, last_name,"
             " email, date_joined) VALUES (?, '!', 0, 0, 1, '', '', '', '2026-12-27 10:00:00')",
             (username,),
         ).lastrowid
-        database.execute(
-            "INSERT INTO clusters_limitedpermission (user_id, limit_kind, limit_value, action_set, actions, cluster_id)"
-            " SELECT ?, ?, ?, ?, '[]', id FROM clusters_cluster WHERE slug = 'amsterdam'",
-            (user, kind, LIMITS[kind], action_set),
-        )
+        (cluster,) = database.execute("SELECT id FROM clusters_cluster WHERE slug = 'amsterdam'").fetchone()
+        row = {
+            "user_id": user,
+            "cluster_id": cluster,
+            "limit_kind": kind,
+            "limit_value": LIMITS[kind],
+            "action_set": action_set,
+            "actions": "[]",
+        }
+        if release:
+            row["release"] = release
+        columns = ", ".join(row)
+        values = ", ".join(f":{column}" for column in row)
+        database.execute(f"INSERT INTO clusters_limitedpermission ({columns}) VALUES ({values})", row)  # noqa: S608
 
 
 def powers_in(console):

@@ -3,33 +3,50 @@
 import html
 import json
 import re
+from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import quote
 
 from django.conf import settings
 from django.contrib.auth.models import User
 from django.test import Client
+from django.utils import timezone
 
 from tests.support.responses import text
+
+GAP = " … "
+"""In an expected text, this stands for up to 200 characters."""
+STORED_AT = {"6792e27e": datetime(2026, 12, 31, 15, 48, tzinfo=UTC)}
+"""Readings and previews expire, so these pages are opened with the clock set to that time."""
 
 
 def print_missing(commit, folder):
     """Print a line for each text that a page lacks. `folder` has the unpacked archive."""
     settings.HISTORY_DAYS = 36_500  # the data has fixed dates
-    secrets = Path(folder, "secrets.json")
-    tokens = json.loads(secrets.read_text(encoding="utf-8"))["tokens"] if secrets.exists() else {}
+    if commit in STORED_AT:
+        timezone.now = lambda: STORED_AT[commit]
+    file = Path(folder, "secrets.json")
+    secrets = json.loads(file.read_text(encoding="utf-8")) if file.exists() else {}
     wanted = json.loads(Path(__file__).with_name(f"{commit}-pages.json").read_text(encoding="utf-8"))
     browsers = {}
+    for name, cookie in secrets.get("screens", {}).items():
+        browsers[name] = Client(SERVER_NAME="localhost")
+        browsers[name].cookies.load(cookie)
     for place, texts in wanted.items():
         name, path = ("admin", place) if place.startswith("/") else place.split(":", 1)
         if path.startswith("/api/"):
-            shown = _answer(path, tokens[name])
+            shown = _answer(path, secrets["tokens"][name])
         else:
             browsers[name] = browsers.get(name) or _signed_in(name)
             shown = _page(browsers[name], path)
         for choices in ([one] if isinstance(one, str) else one for one in texts):
-            if not any(choice in shown for choice in choices):
+            if not any(_contains(shown, choice) for choice in choices):
                 print(f"{place}: {' or '.join(choices)}")
+
+
+def _contains(shown: str, expected: str) -> bool:
+    parts = [re.escape(part) for part in expected.split(GAP)]
+    return re.search(".{0,200}?".join(parts), shown) is not None
 
 
 def _signed_in(name):

@@ -10,15 +10,17 @@ from tests.support.collected_files import add_static_files
 from tests.support.console_process import Console
 from tests.support.migrated_database import with_database
 
-*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48"
+*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48", "6792e27e"
 LAST_SEALS = {
     "a0be2a18": "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26",
     "80b4ba48": "190:cd81419a.b0b84d9b917372a00d4ea9714f21c44327c7bff268e737f0e2c6ca980dcaebf0",
+    "6792e27e": "371:dd8933a8.d9d54b8573ac2878d8f6188e74c12848b0f8eea96f552fe6cd8e8d7db1622ed6",
 }
 COMMANDS = {
     "e4b3dc7e": [["rotatekeys"]],
     "a0be2a18": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["a0be2a18"]], ["copycluster", "essen"]],
     "80b4ba48": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["80b4ba48"]]],
+    "6792e27e": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["6792e27e"]]],
 }
 """They must succeed. `rotatekeys` fails if it cannot decrypt a stored key, password or address."""
 

@@ -24,7 +24,12 @@ def lines_of(powers):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "commit",
-    [*(pytest.param(old, marks=pytest.mark.thorough) for old in ("f341888", "e4b3dc7e")), "a0be2a18", "80b4ba48"],
+    [
+        *(pytest.param(old, marks=pytest.mark.thorough) for old in ("f341888", "e4b3dc7e")),
+        "a0be2a18",
+        "80b4ba48",
+        "6792e27e",
+    ],
 )
 def test_an_upgrade_changes_no_powers(commit, tmp_path):
     console = released_console(commit, tmp_path)

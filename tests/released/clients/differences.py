@@ -44,6 +44,15 @@ DIFFERENCES = (
         "Since 1.3.0, reading fails while a cluster does not answer. Scripts rely on that not to act on old data. "
         "-AllowOldData and the module of 1.2.0 give the former warning.",
     ),
+    Difference(
+        "6792e27e",
+        BOTH,
+        "powershell/test_versions.py",
+        "test_an_upgrade_keeps_the_former_module_and_the_newest_is_the_default",
+        "At index 0 diff: '0.1.0 1.4.0 1.5.0 ",
+        "The test lists the installed folders, and each version adds one. "
+        "Today's test of that name also imports the module as 1.4.0.",
+    ),
 )
 
 

@@ -6,6 +6,7 @@ Only the address https://console.example is replaced. The console gets the clust
 import json
 import subprocess
 import sys
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -25,7 +26,6 @@ from tests.support.console_process import Console
 from tests.support.migrated_database import with_database
 
 MAX_SECONDS = 3600
-FIRST, SECOND = COMMITS
 NOT_RUN = {
     "ccon machines create": "only names a command",
     "ccon watch --kind incident --json | ./to-ticket": "never ends; a released test has it",
@@ -36,6 +36,7 @@ NOT_RUN = {
     "ansible-galaxy collection install clients/ansible    # only in a checkout": "the test installs the collection",
     "Unblock-File ClusterConsole.zip    # on Windows": "needs Windows",
     "Expand-Archive ClusterConsole.zip ($env:PSModulePath -split [IO.Path]::PathSeparator)[0] -Force": "installs",
+    "Import-Module ClusterConsole -RequiredVersion 0.1.0": "needs a new session; a released test has it",
 }
 MADE_UP_IDS = ("incidents acknowledge 812", "operations show 17", "operations cancel 17")  # these may be refused
 SMALL = {"sample": "sized", "profile": "2025", "nodes": 3, "machines": 3, "node_names": "HV01 HV02 HV03"}
@@ -123,6 +124,7 @@ def run_statements(statements, clients, served, folder, *first):
 
 
 def powershell(released, clients, served, folder, monkeypatch):
+    (folder / "Restart-Hosts.ps1").write_text("Get-ClusterNode | Suspend-ClusterNode -Drain -Wait\n")
     statements = examples.powershell_statements(examples.pages(released, "powershell"))
     return run_statements(statements, clients, served, folder)
 
@@ -132,14 +134,20 @@ def get_help(released, clients, served, folder, monkeypatch):
     return run_statements(examples.powershell_help(released), clients, served, folder, first)
 
 
-RUNS = [
-    *((FIRST, clients, run, "small") for clients in (RELEASED, TODAY) for run in (ccon, ansible, powershell)),
-    *((SECOND, clients, run, "demo") for clients in (RELEASED, TODAY) for run in (ccon, ansible)),
-    *((SECOND, clients, powershell, "small") for clients in (RELEASED, TODAY)),
-    (FIRST, RELEASED, curl, "small"),
-    (SECOND, RELEASED, curl, "demo"),
-    (SECOND, TODAY, get_help, "demo"),  # with the released module, a released test runs them
-]
+def runs_of(commit: str) -> Iterator[tuple[str, str, Callable[..., dict[str, str]], str]]:
+    """Yield the cases of a commit. The examples of the first one were not written for the demo, and it has no help."""
+    is_first = commit == COMMITS[0]
+    site = "small" if is_first else "demo"
+    for clients in (RELEASED, TODAY):
+        yield commit, clients, ccon, site
+        yield commit, clients, ansible, site
+        yield commit, clients, powershell, "small"
+    yield commit, RELEASED, curl, site
+    if not is_first:
+        yield commit, TODAY, get_help, "demo"  # with the released module, a released test runs them
+
+
+RUNS = [run for commit in COMMITS for run in runs_of(commit)]
 
 
 @programs.needs_powershell

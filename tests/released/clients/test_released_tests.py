@@ -17,6 +17,7 @@ from tests.support.source_code import ROOT
 
 MAX_SECONDS = 3600
 TESTS = "tests/clients/"
+EVERY_TEST = "clients or not clients"  # since 1.4.0, an empty expression leaves out the tests of the clients
 PARTS = {
     "api": ("test_",),
     "ansible": ("ansible_collection/",),
@@ -60,7 +61,7 @@ def run_tests(tree, places, *options):
     files = [TESTS + name for name in names if name.startswith(places) and name not in LEFT_OUT]
     results = tree.with_name("results.json")
     command = [
-        sys.executable, "-m", "pytest", "-q", "--tb=short", "-m", "", "--continue-on-collection-errors",
+        sys.executable, "-m", "pytest", "-q", "--tb=short", "-m", EVERY_TEST, "--continue-on-collection-errors",
         f"--timeout={MAX_SECONDS}", f"--basetemp={tree.with_name('temporary')}",
         "-p", plugin.stem, f"--console={ROOT}", f"--results={results}", *options, *files,
     ]  # fmt: skip
