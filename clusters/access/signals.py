@@ -5,9 +5,9 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.signals import user_logged_in, user_logged_out
 from django.db.models.signals import m2m_changed, post_delete, post_save
 
-from clusters.access import company_accounts, session_keys, sessions, signin
+from clusters.access import company_accounts, session_keys, sessions, signin, tokens
 from clusters.extending import on
-from clusters.models import DirectoryGroup, GroupGrant, LimitedPermission
+from clusters.models import Cluster, DirectoryGroup, GroupGrant, LimitedPermission
 
 RECEIVERS = (
     on(user_logged_in, signin.remember_password_entry),
@@ -22,4 +22,5 @@ RECEIVERS = (
     on(post_save, sessions.check_pages_on_group_change, sender=LimitedPermission),
     on(post_delete, sessions.check_pages_on_group_change, sender=LimitedPermission),
     on(m2m_changed, sessions.check_pages_on_group_change, sender=get_user_model().groups.through),
+    on(post_save, tokens.forget_reused_id, sender=Cluster),
 )

@@ -21,7 +21,7 @@ from clusters.domain.requests.scopes import included
 from clusters.domain.times import pauses
 from clusters.ledger import notify
 from clusters.ledger.database.faults import stored_if_possible
-from clusters.models import ApiToken
+from clusters.models import ApiToken, Cluster
 
 FORMAT = re.compile(r"ccon_([0-9a-f]{12})_([0-9a-f]{64})")
 DEFAULT_LIFETIME = timedelta(days=90)
@@ -115,6 +115,19 @@ def _remember_use(token: ApiToken, address: str, now: datetime) -> None:
     if use:
         with stored_if_possible(f"The use of the token {token.key} from {plain or 'an unknown address'}"):
             ApiToken.objects.filter(pk=token.pk).update(**use)
+
+
+def forget_reused_id(instance: Cluster, created: bool, raw: bool, **also: object) -> None:
+    """Receiver of signals about clusters: keep a token for a removed cluster from reaching a new one with its id.
+
+    After a move to another database, ids continue from the highest one in use, so that of a removed cluster can return.
+    """
+    if raw or not created:
+        return
+    for pk, cluster_ids in ApiToken.objects.values_list("pk", "clusters"):
+        if cluster_ids and instance.pk in cluster_ids:
+            remaining = [cluster_id for cluster_id in cluster_ids if cluster_id != instance.pk]
+            ApiToken.objects.filter(pk=pk).update(clusters=remaining)
 
 
 def _digest(secret: str) -> str:

@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters.access import permissions, tokens
 from clusters.domain.commands import StopRole
 from clusters.domain.requests.scopes import Scope, included
-from clusters.models import ApiToken, Grant
+from clusters.models import ApiToken, Cluster, Grant
 from clusters.operations import services
 from tests.support.api_client import ApiClient
 
@@ -28,6 +28,15 @@ def test_a_token_shows_its_account_and_permissions(api):
     assert (me["account"], me["scopes"], me["superuser"]) == ("alice", ["read", "act", "destroy"], False)
     assert permissions_of(api) == {"ams": "operator"}
     assert api.text[-64:] not in str(list(ApiToken.objects.values()))
+
+
+def test_a_token_for_a_removed_cluster_does_not_reach_a_new_one_with_the_same_id(api):
+    kept = Cluster.objects.get(slug="ams")
+    reused_id = kept.pk + 100
+    ApiToken.objects.update(clusters=[kept.pk, reused_id])
+    kept.save()
+    Cluster.objects.create(pk=reused_id, slug="later", name="Later", backend="simulator")
+    assert ApiToken.objects.get().clusters == [kept.pk]
 
 
 def test_a_session_is_no_token(api):
