@@ -26,7 +26,7 @@ QUESTIONS = (
 
 
 def test_a_new_database_has_the_same_tables_and_rows_as_one_that_was_migrated_step_by_step(tmp_path):
-    with _empty_database() as new, _empty_database() as old:
+    with empty_database() as new, empty_database() as old:
         migrate_step_by_step(tmp_path, old)
         for address in (new, old):
             Console(tmp_path, DATABASE_URL=address).manage("migrate", "--verbosity", "0")
@@ -34,7 +34,7 @@ def test_a_new_database_has_the_same_tables_and_rows_as_one_that_was_migrated_st
 
 
 @contextmanager
-def _empty_database():
+def empty_database():
     name = f"empty_{uuid4().hex}"
     address = os.environ["DATABASE_URL"]
     with psycopg.connect(address, autocommit=True) as server:

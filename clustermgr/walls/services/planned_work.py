@@ -10,9 +10,10 @@ from clusters.ledger import ledger, notify
 from clusters.models import Ledger
 
 
-def show_change(sender: object, instance: Silence, **also: object) -> None:
+def show_change(sender: object, instance: Silence, raw: bool = False, **also: object) -> None:
     """Receiver of signals about silences: update the open pages of the cluster after this transaction."""
-    transaction.on_commit(partial(_update_pages, instance.cluster_id))
+    if not raw:  # `loaddata` must not change the rows that it loads
+        transaction.on_commit(partial(_update_pages, instance.cluster_id))
 
 
 def _update_pages(cluster_id: int) -> None:
