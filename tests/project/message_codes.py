@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from clustermgr.alerts.services.transport import UNCONFIRMED as UNCONFIRMED_ALERT
-from clustermgr.backends.pacemaker.libvirt import obstacles
+from clustermgr.backends.pacemaker.libvirt import hosts, obstacles
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS
 from clustermgr.backends.pacemaker.state import nodes
 from clusters.contract.ssh import errors
@@ -54,6 +54,7 @@ TABLES: dict[str, tuple[str, ...]] = {
     "clustermgr.backends.simulator.roles.failures": (),
     "clustermgr.backends.simulator.roles.status": ("creating", "cloning", "moving-storage"),
     "clustermgr.backends.pacemaker.libvirt.obstacles": tuple(obstacles.STATE_OPTIONS.values()),
+    "clustermgr.backends.pacemaker.libvirt.hosts": (hosts.READ_ONLY,),
     "vms.domain.drift": (*drift.CODES.values(), "changed-setting"),
 }  # fmt: skip
 """Codes that modules pass to `say` in a variable. Transport errors and outcomes are found where they are created."""

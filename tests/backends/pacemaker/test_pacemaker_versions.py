@@ -44,7 +44,7 @@ def test_the_same_configuration_has_the_same_state(version: str, name: str) -> N
 def test_names_in_any_language_are_read_from_the_configuration(version: str) -> None:
     cib, stamp, status = (text(f"{version}/{OTHER}.{kind}.xml") for kind in ("cib", "stamp", "status"))
     read = read_cib(cib)
-    assert read == read_cib(example_clusters.text(f"{OTHER}.cib.xml"))
+    assert read == replace(read_cib(example_clusters.text(f"{OTHER}.cib.xml")), schema="pacemaker-3.7")
     assert with_status(replace(read, operations={}), read_stamp(stamp), status) == read
 
 
