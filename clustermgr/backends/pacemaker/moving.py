@@ -16,6 +16,7 @@ from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state import fencing, overrides
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, read_moves
+from clustermgr.backends.pacemaker.supervision.migrations import in_progress
 from clustermgr.backends.pacemaker.supervision.supervisor import Supervisor
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.errors import TransportError
@@ -120,7 +121,8 @@ class MovingCluster(ObservedCluster):
         if self.chosen is None or not self.chosen.trusted:
             return {}
         migrations = move_cancellation.migrations_to_abort(self.chosen.view)
-        return {key: role for key, role in migrations.items() if self._operations.is_own(key)}
+        ended = self._operations.ended
+        return {key: role for key, role in migrations.items() if self._operations.is_own(key) and key not in ended}
 
     def _open_move(self, role: str) -> MoveConstraint | None:
         if self.chosen is None:
@@ -135,12 +137,11 @@ class MovingCluster(ObservedCluster):
         return self._supervisor.own_migrations(view).get(role)
 
     def _cancel_for_fencing(self, view: View) -> None:
-        """Cancel this console's live migrations if a node has to be fenced: Pacemaker waits for running actions."""
-        nodes = ", ".join(node.name for node in view.monitor.nodes if fencing.is_awaited(node, view))
-        if not nodes:
-            return
+        """Cancel this console's live migrations if a node is lost: its fencing and its roles wait for them."""
         for move in self._supervisor.own_migrations(view).values():
-            if move.key not in self._cancelled_moves and not move_results.against_aborting(move, view):
+            began = next(one.began for one in in_progress(view) if one.role == move.role)
+            nodes = ", ".join(fencing.lost_since(began, view))
+            if nodes and move.key not in self._cancelled_moves and not move_results.against_aborting(move, view):
                 self._cancelled_moves.add(move.key)
                 self._cancellation_reasons[move.key] = say("cancelled-for-fencing", nodes=nodes)
 

@@ -132,10 +132,10 @@ def disposable_cluster(lab):
                 ask(verb, host=node)
         for name in HOMES:
             machines.delete(volume(), name)
-        lab.wait_until(_has_formed)
+        lab.wait_until(has_formed)
         lab.settle()
 
 
-def _has_formed():
+def has_formed():
     report = attempt(WITNESS, "crm_mon", "-1", "--output-as=xml")
     return report.count('online="true"') == len(HOSTS) and 'pending="true"' not in report and 'quorum="true"' in report

@@ -10,11 +10,12 @@ from clusters.domain.incidents.problems import find_problems
 from clusters.domain.operations import Phase
 from tests.lab.cluster.files import AGENT
 from tests.lab.cluster.plan import HOSTS
-from tests.lab.conftest import UNLIMITED, move_machine
+from tests.lab.conftest import UNLIMITED, move_machine, owner_node
 from tests.lab.guest_console import Guest
+from tests.lab.lab_cluster import MACHINES
 from tests.lab.machines.test_cancelled_migrations import SLOW, check_unaffected, is_migrating, start_slow_migration
 from tests.lab.machines.test_machine_actions import do, is_clean, machine, names
-from tests.lab.safety.outages import attempt
+from tests.lab.safety.outages import attempt, has_formed
 from tests.lab.test_backend import ended, until
 from vms.domain.commands import CancelMigration, LiveMigrate, RepairMachine
 
@@ -51,6 +52,22 @@ async def test_a_renewal_does_not_interrupt_a_migration_whose_target_pacemaker_h
     assert task.phase is Phase.SUCCEEDED, task
 
 
+async def test_a_guest_that_has_arrived_despite_a_failure_is_not_started_twice(lab, backend):
+    await backend.observe("")
+    false_failure = '/^"$REAL" "$@"$/i [ "$1" != migrate_to ] || { "$REAL" "$@"; exit 1; }'
+    lab.run("exec", "node1", "sed", "--in-place=.good", false_failure, AGENT)
+    guest = Guest(lab, "vm1")
+    try:
+        await backend.submit("arrives", LiveMigrate("vm1", (await names(backend))["node3"]))
+        await result(backend, "arrives")
+        await until(backend, is_clean(lab))
+    finally:
+        lab.run("exec", "node1", "mv", f"{AGENT}.good", AGENT)
+    assert lab.runs("vm1", *HOSTS) == [owner_node(lab, "vm1")] == ["node3"]
+    assert "<failure " not in attempt("node3", "crm_mon", "-1", "--output-as=xml")
+    assert guest.output().is_uninterrupted
+
+
 async def test_a_migration_of_a_drain_can_be_cancelled(lab, backend):
     ids, guest, process = await names(backend), Guest(lab, "vm1"), process_of("vm1", "node1")
     lab.run("exec", "node1", "virsh", "migrate-setspeed", "vm1", SLOW)
@@ -63,8 +80,28 @@ async def test_a_migration_of_a_drain_can_be_cancelled(lab, backend):
     assert process_of("vm1", "node1") == process
 
 
-@pytest.mark.parametrize("is_drain", [False, True], ids=["migration", "drain"])
-async def test_fencing_does_not_wait_for_a_migration_of_the_console(lab, backend, repaired, is_drain):
+def arrange_coordinator(lab, is_node1):
+    """Restart Pacemaker on the coordinator until the wanted node has taken over. The oldest member wins."""
+    for _ in range(2 * len(HOSTS)):
+        coordinator = lab.run("exec", "node3", "crmadmin", "--dc_lookup", "--quiet").strip()
+        if (coordinator == "node1") is is_node1:
+            return
+        lab.run("exec", coordinator, "systemctl", "restart", "pacemaker")
+        lab.wait_until(has_formed)
+        lab.settle()
+        for name, node in MACHINES.items():
+            assert move_machine(lab, name, node)
+            lab.run("exec", node, "crm_resource", "--clear", "--resource", name)
+    pytest.fail("the wanted node was not elected")
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize(("is_drain", "is_coordinator"), [(False, True), (False, False), (True, False)])
+async def test_a_failover_does_not_wait_for_a_migration_of_the_console(
+    lab, backend, repaired, is_drain, is_coordinator
+):
+    """A new coordinator fences at once, but requests the migration a second time."""
+    arrange_coordinator(lab, is_coordinator)
     ids, process = await names(backend), process_of("vm2", "node2")
     lab.run("exec", "node2", "virsh", "migrate-setspeed", "vm2", SLOW)
     await backend.submit("slow", PauseNode(ids["node2"]) if is_drain else LiveMigrate("vm2", ids["node3"]))
@@ -72,7 +109,7 @@ async def test_fencing_does_not_wait_for_a_migration_of_the_console(lab, backend
     lab.run("power-off", "node1")
     observations = await until(backend, ended("slow"))
     assert observations[-1].tasks["slow"].message.code == ("drain-held" if is_drain else "cancelled-for-fencing")
-    assert "fencing-waits" in str([find_problems(seen.state) for seen in observations])
+    assert is_coordinator or "fencing-waits" in str([find_problems(seen.state) for seen in observations])
     await until(backend, lambda _: bool(lab.runs("vm1", "node2", "node3")))
     if is_drain:
         await do(backend, "resume", ResumeNode(ids["node2"], Failback.NONE))

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clustermgr.backends.pacemaker.state import emptying, fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
-from clustermgr.backends.pacemaker.state.instances import real_owners
+from clustermgr.backends.pacemaker.state.instances import is_blocked_by_migration, real_owners
 from clustermgr.backends.pacemaker.state.nodes import blocked_on_target, drain_state, is_reliable, why_down
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.staying_roles import endangered_roles, really_on
@@ -132,7 +132,11 @@ def delete_failures(resource: str) -> Argv:
 
 def delete_old_migrations(role: str, view: View) -> Iterator[Argv]:
     """Return the programs that delete records of earlier migrations on other nodes. They must run first, or Pacemaker
-    2.1.5 assumes an unfinished migration and restarts the virtual machine."""
+    2.1.5 assumes an unfinished migration and restarts the virtual machine.
+
+    After a failed migration, all other nodes look for the machine again. It may have arrived on one nevertheless, and
+    Pacemaker would start a second copy on the source.
+    """
     unit = find_unit(view, role)
     # A node with Corosync but without Pacemaker is reported as online. A refresh would wait for its answer in vain.
     active = {node.name for node in view.monitor.nodes if is_reliable(node, view)}
@@ -140,7 +144,8 @@ def delete_old_migrations(role: str, view: View) -> Iterator[Argv]:
         # After a failed migration, Pacemaker reports the machine on its target, too.
         other_nodes = active - {view.cib.node_names.get(node, node) for node in real_owners(member, view)}
         old = {done.node for done in view.cib.operations.get(member.id, ()) if done.task == "migrate_to"}
-        for node in sorted(other_nodes & old):
+        refreshed = other_nodes if is_blocked_by_migration(member, view) else other_nodes & old
+        for node in sorted(refreshed):
             yield ("crm_resource", "--refresh", f"--resource={member.id}", f"--node={node}")
         if old - active:
             yield from forget_on_absent_nodes(member.id, view)

@@ -95,6 +95,8 @@ def cancellation_task(move: MoveConstraint, ended: Mapping[str, Task], view: Vie
 
 
 def migrations_to_abort(view: View) -> dict[str, str]:
-    """Return live migrations that the hypervisor has to cancel: operation key -> role."""
-    cancelled = (move for move in read_moves(view.cib) if move.cancelled and not move.withdrawn)
-    return {move.key: move.role for move in cancelled if move_results.has_started(move, view)}
+    """Return live migrations that the hypervisor has to cancel: operation key -> role.
+
+    Pacemaker's state does not count, because it hides a migration that a new coordinator has started again.
+    """
+    return {move.key: move.role for move in read_moves(view.cib) if move.cancelled}

@@ -5,6 +5,7 @@ starts.
 """
 
 from collections.abc import Mapping
+from datetime import datetime
 
 from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.monitor import Fencing, ReportedNode
@@ -45,9 +46,21 @@ def failed_attempts(node: ReportedNode, view: View) -> list[Fencing]:
     return [attempt for attempt in attempts[:last_success] if attempt.status == "failed"]
 
 
+def is_due(node: ReportedNode, view: View) -> bool:
+    """Return whether the node has to be fenced, and nothing shows that this cannot work."""
+    return node.unclean is True and is_enabled(view) and not lacks_device(view) and not failed_attempts(node, view)
+
+
 def is_awaited(node: ReportedNode, view: View) -> bool:
-    """Return whether the node has to be fenced, and Pacemaker has not tried that yet."""
-    if node.unclean is not True or not is_enabled(view) or lacks_device(view):
-        return False
+    """Return whether fencing is due, and Pacemaker has not begun it."""
     has_begun = any(attempt.target == node.name and attempt.status == "pending" for attempt in view.monitor.fencings)
-    return not has_begun and not failed_attempts(node, view)
+    return is_due(node, view) and not has_begun
+
+
+def lost_since(moment: datetime, view: View) -> list[str]:
+    """Return the names of the nodes whose fencing is due, or has succeeded after that moment."""
+    lost = {node.name for node in view.monitor.nodes if is_due(node, view)}
+    for attempt in view.monitor.fencings:
+        if attempt.status == "success" and attempt.completed and attempt.completed.replace(microsecond=0) > moment:
+            lost.add(attempt.target)
+    return sorted(lost)

@@ -10,7 +10,7 @@ SENTENCES = Sentences({
         "%(nodes)s. Run the script from the page Connection on each, then repair the virtual machine again."
     ),
     "cancelled-for-fencing": lazy(
-        "The console cancelled the live migration, because Pacemaker could not fence %(nodes)s while it ran. The "
+        "The console cancelled the live migration, because it delayed the fencing or failover of %(nodes)s. The "
         "virtual machine continues to run on its node."
     ),
     "fencing-waits": lazy(

@@ -40,7 +40,11 @@ def view(tmp_path):
 
 def test_the_target_of_the_failed_migration_forgets_its_own_earlier_one(view):
     assert view.monitor.by_id["web"].members[0].nodes == ("2", "3")
-    expected = [("crm_resource", "--refresh", "--resource=web", "--node=node2"), CLEAN_UP]
+    expected = [
+        ("crm_resource", "--refresh", "--resource=web", "--node=node1"),
+        ("crm_resource", "--refresh", "--resource=web", "--node=node2"),
+        CLEAN_UP,
+    ]
     assert [*maintenance.clean_up(CleanUp("web"), view)] == [*start_stop.start("web", view)][:-1] == expected
 
 
@@ -48,6 +52,7 @@ def test_a_node_that_has_only_corosync_is_not_asked(view):
     """Pacemaker reports it as online and pending, and would wait for its answer in vain."""
     nodes = tuple(replace(node, pending=node.name == "node2") for node in view.monitor.nodes)
     view = replace(view, node="node2", monitor=replace(view.monitor, nodes=nodes))
-    forget, clean_up = maintenance.clean_up(CleanUp("web"), view)
+    refresh, forget, clean_up = maintenance.clean_up(CleanUp("web"), view)
+    assert refresh[-1] == "--node=node1"
     assert (forget[0], forget[-1], clean_up) == ("cibadmin", "//node_state[@id='2']//lrm_resource[@id='web']", CLEAN_UP)
     assert maintenance.other_node(FenceNode("1"), view) == "3"

@@ -364,6 +364,7 @@ async def test_the_constraint_of_a_failed_move_is_removed_before_its_failure() -
     assert [argv[1] for node in nodes for argv in node.changes()] == [
         "--delete-all",
         "--refresh",  # the target has the record of an earlier migration
+        "--refresh",
         "--cleanup",
         "--resource=vm1",
     ]

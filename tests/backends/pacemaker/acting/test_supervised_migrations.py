@@ -44,7 +44,7 @@ class Cluster:
     async def change(self, argv, accepted_codes=()):
         if "--cleanup" in argv:
             self.cleaned.append(argv[-1].partition("=")[2])
-        else:
+        elif "--refresh" not in argv:
             run_program(self.cib, self._folder, *argv)
             self.cib = (self._folder / "cib.xml").read_text()
 

@@ -99,6 +99,7 @@ async def test_the_constraint_is_withdrawn_before_the_failure_is_cleaned_up() ->
     assert 'score="0"' in withdrawal[-1]
     assert rest == [
         ("crm_resource", "--refresh", "--resource=vm1", "--node=node2"),
+        ("crm_resource", "--refresh", "--resource=vm1", "--node=node3"),
         ("crm_resource", "--cleanup", "--resource=vm1"),
     ]
 

@@ -250,3 +250,14 @@ def test_the_offline_action_can_be_changed_without_a_restart(folder: Path) -> No
     assert "<version>1.1</version>" in metadata
     assert '<parameter name="offline_action" reloadable="1">' in metadata
     assert run(folder, "reload-agent") == ""
+
+
+@pytest.mark.parametrize(("first", "target", "second"), [(0, "node2", 0), (0, "node3", 1), (1, "node2", 1)])
+def test_a_migration_that_is_requested_twice_runs_once(folder: Path, first: int, target: str, second: int) -> None:
+    (folder / "guest").unlink()
+    (folder / "resource.d/heartbeat/VirtualDomain").write_text(f"#!/bin/sh\necho called\nexit {first}\n")
+    attempt(folder, "migrate_to", {"CRM_meta_migrate_target": "node2"})
+    repeated = attempt(folder, "migrate_to", {"CRM_meta_migrate_target": target})
+    assert (repeated.returncode, repeated.stdout) == (second, "")
+    attempt(folder, "monitor")  # the probe after a clean-up
+    assert attempt(folder, "migrate_to", {"CRM_meta_migrate_target": target}).stdout == "called\n"
