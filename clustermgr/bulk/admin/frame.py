@@ -13,6 +13,8 @@ from django.utils.translation import gettext as _
 from clustermgr.bulk.presenters.parts import LISTS
 from clusters.presenters.sheets.sheets import csv_text
 
+FORMS = ("form", "move")
+
 
 def render(request: HttpRequest, kind: str, template: str, title: str, content: Mapping[str, object]) -> HttpResponse:
     """`kind` says to which list the page belongs."""
@@ -23,7 +25,15 @@ def render(request: HttpRequest, kind: str, template: str, title: str, content: 
         "list_title": _("Virtual machines") if kind == "vm" else _("Roles"),
         **content,
     }
-    return TemplateResponse(request, f"bulk/{template}.html", context)
+    response = TemplateResponse(request, f"bulk/{template}.html", context)
+    if template in FORMS:
+        response.add_post_render_callback(_keep_in_history)  # after the administration has set its own header
+    return response
+
+
+def _keep_in_history(response: HttpResponse) -> None:
+    """The forms answer a POST request. With `no-store`, the browser's Back button would lead to an error page."""
+    response["Cache-Control"] = "private, no-cache"
 
 
 def download(name: str, lines: Iterable[Sequence[str]]) -> HttpResponse:

@@ -40,3 +40,15 @@ def test_a_corrected_file_is_previewed_and_applied_with_all_columns(sign_in):
     pages.confirm(page)
     pages.ends_with(page, "Done")
     pages.undo(page, "Done")
+
+
+def test_the_back_button_of_the_browser_returns_to_what_was_entered(sign_in):
+    page = sign_in()
+    pages.open_form(page, "APP-TEST-02")
+    for how, value in (("set", "6"), ("increase", "1")):
+        pages.preview(page, memory_mb=(how, value))
+        page.go_back()
+        expect(page.locator("[name=how-memory_mb]")).to_have_value(how)
+        expect(page.locator("[name=value-memory_mb]")).to_have_value(value)
+        page.go_forward()
+        page.get_by_role("link", name="Back to the form").click()
