@@ -27,10 +27,13 @@ def main(suite: str, arguments: Sequence[str]) -> int:
     options = parser.parse_args(arguments)
     for name in options.names:
         if name not in steps:
+            for other, its_steps in SUITES.items():
+                if any(step.name == name for step in its_steps):
+                    parser.error(f"The step '{name}' belongs to {COMMANDS[other]}.")
             parser.error(f"There is no step '{name}'. Choose from: {', '.join(steps)}")
     names = list(dict.fromkeys(options.names or steps))
     if options.list:
-        _print_table([results.load(folder / name) or Result(name, outcome=NOT_RUN) for name in names])
+        _print_table([results.load(folder / name) or Result(name, outcome="no result") for name in names])
         return 0
 
     runner = Runner(folder, by_name=bool(options.names))
