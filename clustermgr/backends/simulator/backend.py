@@ -81,7 +81,8 @@ class Partner(Protocol):
 class Simulator:
     """One simulated cluster. `build` creates it in its first state; `clock` is the wall clock in seconds, `zone` the
     time zone of the hours that administrators set (P13). Checkpoints are `checkpoint_s` apart. `complete` adds to
-    each observed state what the engine does not simulate. One observation adds at most `max_step_s`."""
+    each observed state what the engine does not simulate. One observation adds at most `max_step_s`. If the
+    cluster `catches_up`, the first one also adds the time by which it is behind the wall clock, within that limit."""
 
     def __init__(
         self,
@@ -94,6 +95,7 @@ class Simulator:
         complete: Callable[[State], State] = lambda state: state,
         partner: Partner | None = None,
         max_step_s: float = MAX_STEP_SECONDS,
+        catches_up: bool = False,
     ) -> None:
         self._build = build
         self._tables = tables
@@ -104,6 +106,7 @@ class Simulator:
         self._complete = complete
         self._partner = partner
         self._max_step_s = max_step_s
+        self._catches_up = catches_up
         self._has_unsaved_news = False
         self._engine: Engine | None = None
         self._recovery: asyncio.Task[Engine] | None = None
@@ -214,6 +217,9 @@ class Simulator:
         # After a slow recovery, a checkpoint is due soon, because another crash would repeat it.
         unsaved = MAX_REPEATED + 1 if self._observed_at - began > SLOW_RECOVERY_SECONDS else 1
         self._saved_count = engine.journal.count + engine.timeline.count - unsaved
+        behind_s = (datetime.now(UTC) - engine.moment()).total_seconds()
+        if self._catches_up and engine.facts.cluster.speed == 1 and 0 < behind_s <= self._max_step_s:
+            self._observed_at -= behind_s
         return engine
 
     def _listen(self, partner: Partner, engine: Engine) -> None:

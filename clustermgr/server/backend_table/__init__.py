@@ -92,7 +92,11 @@ def create_simulator(
     if idle := cluster.options.get("idle_machine"):  # only `loaddemo` sets it
         build = partial(samples.with_idle_machine, build, idle)
     storage = SimulatorStorage(SimulatorStore(cluster.pk))
-    return Simulator(build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses(), partner, max_step_s)
+    # A demo cluster stands still while the others are created, and while the server starts.
+    catches_up = cluster.demo_loaded_at is not None and clock is time.monotonic
+    return Simulator(
+        build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses(), partner, max_step_s, catches_up
+    )
 
 
 class SimulatorStorage:

@@ -2,6 +2,7 @@ from datetime import UTC, timedelta
 from itertools import pairwise
 
 import pytest
+from asgiref.sync import async_to_sync
 from django.core.management import call_command
 from django.utils import timezone
 
@@ -9,6 +10,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import composing
 from clustermgr.rehearsals.domain.results import Obstacle, Verdict
 from clustermgr.rehearsals.models import DrillRun
+from clustermgr.server.backend_table import create_simulator
 from clustermgr.server.backend_table.rehearsals import MACHINES, run_all
 from clusters.domain.keys import Key
 from clusters.domain.operations import Status
@@ -17,6 +19,7 @@ from clusters.ledger.readings import recorder
 from clusters.ledger.readings import stored as readings
 from clusters.ledger.simulator_store import CHECKPOINT
 from clusters.models import Blob, Cluster, Incident, Ledger, LogEntry, Operation, Transition
+from clusters.operations import services
 
 pytestmark = pytest.mark.django_db(transaction=True)
 STORY = ["live-migrate", "pause-node", "resume-node", "inject-fault", "clear-fault"]
@@ -90,3 +93,12 @@ def test_the_demo_of_the_first_start_has_the_right_time() -> None:
     assert before - timedelta(minutes=17) < incident.began_at < incident.ended_at < now
     failure = Transition.objects.filter(kind="node", key="AMS-HV04").earliest("at")
     assert abs(failure.at - incident.began_at) < timedelta(minutes=1)
+
+
+@pytest.mark.parametrize("is_demo", [True, False])
+def test_a_demo_cluster_makes_up_for_the_start_of_the_server(is_demo) -> None:
+    now = timezone.now()
+    began = (now - timedelta(seconds=30)).isoformat()
+    options = {"sample": "utrecht", "began": began, **({"loaded": began} if is_demo else {})}
+    backend = create_simulator(services.add_cluster("utrecht", "UTR", "simulator", options))
+    assert (async_to_sync(backend.observe)("").at > now - timedelta(seconds=1)) is is_demo
