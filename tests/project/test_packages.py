@@ -16,7 +16,7 @@ PROJECT = tomllib.loads(TEXT)["project"]
 EXTRAS = PROJECT["optional-dependencies"]
 RUNTIME, TEST, DEV = PROJECT["dependencies"], EXTRAS["test"], EXTRAS["dev"]
 OPTIONAL = EXTRAS["ldap"] + EXTRAS["kerberos"]
-OWN = {*EVERYTHING, "ccon", "clients"}
+OWN = {*EVERYTHING, "ccon", "clients", "steps"}
 OTHER_NAMES = {
     "PIL": "pillow",
     "allauth": "django-allauth",
