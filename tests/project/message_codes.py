@@ -55,6 +55,7 @@ TABLES: dict[str, tuple[str, ...]] = {
     "clustermgr.backends.simulator.roles.status": ("creating", "cloning", "moving-storage"),
     "clustermgr.backends.pacemaker.libvirt.obstacles": tuple(obstacles.STATE_OPTIONS.values()),
     "clustermgr.backends.pacemaker.libvirt.hosts": (hosts.READ_ONLY,),
+    "clustermgr.backends.pacemaker.libvirt.storage": (hosts.READ_ONLY,),
     "vms.domain.drift": (*drift.CODES.values(), "changed-setting"),
 }  # fmt: skip
 """Codes that modules pass to `say` in a variable. Transport errors and outcomes are found where they are created."""

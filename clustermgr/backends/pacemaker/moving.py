@@ -16,7 +16,6 @@ from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state import fencing, overrides
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, read_moves
-from clustermgr.backends.pacemaker.supervision.migrations import in_progress
 from clustermgr.backends.pacemaker.supervision.supervisor import Supervisor
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.errors import TransportError
@@ -136,11 +135,11 @@ class MovingCluster(ObservedCluster):
             return None
         return self._supervisor.own_migrations(view).get(role)
 
-    def _cancel_for_fencing(self, view: View) -> None:
+    def _cancel_for_fencing(self, view: View, at: datetime) -> None:
         """Cancel this console's live migrations if a node is lost: its fencing and its roles wait for them."""
         for move in self._supervisor.own_migrations(view).values():
-            began = next(one.began for one in in_progress(view) if one.role == move.role)
-            nodes = ", ".join(fencing.lost_since(began, view))
+            # Not the time of Pacemaker's record, which a new coordinator writes again after the fencing.
+            nodes = ", ".join(fencing.lost_since(move.requested_at or at, view))
             if nodes and move.key not in self._cancelled_moves and not move_results.against_aborting(move, view):
                 self._cancelled_moves.add(move.key)
                 self._cancellation_reasons[move.key] = say("cancelled-for-fencing", nodes=nodes)
@@ -152,7 +151,7 @@ class MovingCluster(ObservedCluster):
 
     async def _supervise(self, view: View, at: datetime) -> None:
         """Continue cancellations, and keep up the temporary settings. After a failure, the next observation retries."""
-        self._cancel_for_fencing(view)
+        self._cancel_for_fencing(view, at)
         with contextlib.suppress(TransportError, Refused):
             if any(move.key in self._cancelled_moves for move in self._supervisor.own_migrations(view).values()):
                 await self._supervisor.pin(view)

@@ -281,6 +281,7 @@ ELSEWHERE = {
     "found-run-cancelled", "found-never-observed", "found-paths-unknown", "found-failover-failed",
     "found-failover-cancelled", "found-user-deleted", "found-even-votes-without-witness",
     "found-fewer-failures-survived", "found-machines-not-read", "found-no-heartbeat-settings", "found-untied-machines",
+    "found-permanent-block",
 }  # fmt: skip
 """Messages that other tests check."""
 

@@ -6,7 +6,7 @@ with `virsh`, over the connections of the Pacemaker backend. The commands for vi
 
 import asyncio
 import contextlib
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Container, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
@@ -35,6 +35,7 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     Subject,
     blackouts_of,
     contradictions,
+    definition_files,
     forecast_machines,
     machine,
     memory_file,
@@ -145,7 +146,7 @@ class Libvirt:
         volumes = offered_items.shared_volumes(observation.state)
         domains = [subject.domain for subject in subjects]
         formats = configured_formats(domains) if all(domains) else None
-        self._offers.begin(volumes, self._readers(unreachable), self._definition_files(subjects), formats)
+        self._offers.begin(volumes, self._readers(unreachable), definition_files(subjects), formats)
         if subjects and (view := self._cluster.view):
             transport = used_transport(view, self._cluster.migration_transport)
             self._offers.migrations.begin(self._readers(unreachable), transport)
@@ -228,9 +229,6 @@ class Libvirt:
         first = self._cluster.view.node if self._cluster.view else ""
         reachable = (node for node in self._cluster.transports if node not in unreachable)
         return sorted(reachable, key=lambda node: node != first)
-
-    def _definition_files(self, subjects: Iterable[Subject]) -> set[str]:
-        return {subject.definition.params.get("config", "") for subject in subjects if subject.definition}
 
     def _corrected(self, contradictions: Mapping[str, Power], role: Role) -> Role:
         """Return the role with what its hosts report."""

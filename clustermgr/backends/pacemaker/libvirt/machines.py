@@ -328,3 +328,7 @@ def origins(machines: Iterable[VirtualMachine], state: State) -> dict[Key, str]:
 
 def source_name(node: str) -> str:
     return f"libvirt {node}"
+
+
+def definition_files(subjects: Iterable[Subject]) -> set[str]:
+    return {subject.definition.params.get("config", "") for subject in subjects if subject.definition}

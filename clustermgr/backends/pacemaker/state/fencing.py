@@ -58,9 +58,9 @@ def is_awaited(node: ReportedNode, view: View) -> bool:
 
 
 def lost_since(moment: datetime, view: View) -> list[str]:
-    """Return the names of the nodes whose fencing is due, or has succeeded after that moment."""
+    """Return the names of the nodes whose fencing is due, or has succeeded since that moment."""
     lost = {node.name for node in view.monitor.nodes if is_due(node, view)}
     for attempt in view.monitor.fencings:
-        if attempt.status == "success" and attempt.completed and attempt.completed.replace(microsecond=0) > moment:
+        if attempt.status == "success" and attempt.completed and attempt.completed >= moment:
             lost.add(attempt.target)
     return sorted(lost)

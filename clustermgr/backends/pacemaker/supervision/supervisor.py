@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.acting.waiting import START_GRACE, is_anythin
 from clustermgr.backends.pacemaker.observing.queries import EXISTS, query_node
 from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan
 from clustermgr.backends.pacemaker.parsing.node_views import View
-from clustermgr.backends.pacemaker.state import emptying
+from clustermgr.backends.pacemaker.state import emptying, fencing
 from clustermgr.backends.pacemaker.state.failure_policy import can_be_blocked
 from clustermgr.backends.pacemaker.state.moves import (
     EXPIRES_AFTER,
@@ -166,6 +166,8 @@ class Supervisor:
         """Return whether Pacemaker may still be working on what the console has requested."""
         if self._own_moves(view) or self._open_bans(view) or self._to_clean_up():
             return True
+        if any(fencing.is_due(node, view) for node in view.monitor.nodes):
+            return True  # a new coordinator does not know the migrations in progress yet
         return bool(busy_roles(view.monitor)) or is_anything_migrating(view)
 
     def _to_clean_up(self) -> list[Migration]:

@@ -12,6 +12,7 @@ from clusters.domain.operations import Phase
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.loop_workers import hold_until
 from tests.backends.windows.acting.two_machines import VM, codes, command, in_lab, lab_with
+from tests.support.jumping_time import tick
 from vms.domain.commands import (
     CreateCheckpoint,
     LiveMigrate,
@@ -89,7 +90,7 @@ async def kill_after(console, cmdlet, make_command):
 
 
 async def stay_away(console):
-    await asyncio.sleep(ABSENCE_SECONDS)
+    await tick(ABSENCE_SECONDS)
     console.store.changes = {"is_overdue": True}
 
 
@@ -204,7 +205,7 @@ async def test_an_operation_succeeds_only_if_its_guest_was_not_killed(action, no
         key = await kill_after(console, *OF_GUESTS[action])
         lab.run("run 400s" if node == "has not failed" else POWER_CUT)
         lab.run(POWER_BACK if node == "has returned" else "run 400s")
-        await asyncio.sleep(800)
+        await tick(800)
         task = await console.end(key)
     assert (task.phase is Phase.SUCCEEDED) == (node == "has not failed"), task
     assert task.message.code != "windows-procedure-failed"
