@@ -144,7 +144,9 @@ def delete_old_migrations(role: str, view: View) -> Iterator[Argv]:
         # After a failed migration, Pacemaker reports the machine on its target, too.
         other_nodes = active - {view.cib.node_names.get(node, node) for node in real_owners(member, view)}
         old = {done.node for done in view.cib.operations.get(member.id, ()) if done.task == "migrate_to"}
-        refreshed = other_nodes if is_blocked_by_migration(member, view) else other_nodes & old
+        refreshed = other_nodes & old
+        if is_blocked_by_migration(member, view):
+            refreshed |= other_nodes - {node.name for node in view.monitor.nodes if node.guest_resource}
         for node in sorted(refreshed):
             yield ("crm_resource", "--refresh", f"--resource={member.id}", f"--node={node}")
         if old - active:
