@@ -11,7 +11,7 @@ pytestmark = pytest.mark.slow
 
 START_TAG = re.compile(r"<[a-z](?:\{%.*?%\}|\{\{.*?\}\}|[^<>])*+>")
 TOKEN = re.compile(r"\{%\s*(\w+).*?%\}|\{\{.*?\}\}|.")
-VALUE = re.compile(r"""=(["'])(?:\{%.*?%\}|\{\{.*?\}\}|(?!\1).)*+\1""")
+VALUE = re.compile(r"""="(?:\{%.*?%\}|\{\{.*?\}\}|[^"])*"|='(?:\{%.*?%\}|\{\{.*?\}\}|[^'])*'""")
 
 
 def has_glued_attributes(tag):
