@@ -165,7 +165,7 @@ def _version(page):
 
 
 def _style_sheet(page):
-    return re.search(r"/static/clusters/css/frame/base\.\w+\.css", page)[0]
+    return re.search(r"/static/clusters/css/frame/console\.\w+\.css", page)[0]
 
 
 def _directly(process, path):
