@@ -196,7 +196,8 @@ def test_a_warning_says_when_a_failed_stop_fences_the_node(
 def test_a_warning_says_when_a_failed_live_migration_restarts_the_guest(
     on_fail: str, defaults: str, reaction: str, tmp_path: Path
 ) -> None:
-    cib = failing_move("migrate_to", on_fail, True, defaults)
+    # With a newer schema, the console's temporary block replaces the defaults.
+    cib = failing_move("migrate_to", on_fail, True, defaults).replace("pacemaker-3.9", "pacemaker-3.3")
     plan = after_failure("migrate_to", cib, tmp_path).split("Transition Summary")[1]
     assert next((line.split()[1] for line in plan.splitlines() if " vm " in line), "") == reaction
     assert ("migration-fails-reboots" in shown_codes("vm", cib, tmp_path)) is (reaction in ("Recover", "Stop"))
@@ -212,3 +213,9 @@ def test_a_resource_shows_the_warnings_of_its_role(tmp_path: Path) -> None:
     inside = cluster_state(failing_move("stop", ""), tmp_path).find(Resource, "vm")
     assert inside
     assert "stop-fails-fences" in codes(inside.failing)
+
+
+@pytest.mark.parametrize(("on_fail", "is_warned"), [("", False), ("restart", True)])
+def test_only_a_setting_of_the_machine_overrides_the_temporary_block(on_fail, is_warned, tmp_path) -> None:
+    (role, *_) = cluster_state(failing_move("migrate_to", on_fail, fencing=False), tmp_path).all(Role)
+    assert ("migration-fails-reboots" in {message.code for message in role.failing}) is is_warned
