@@ -12,9 +12,11 @@ from clusters.domain.requests.forecast_impact import added_by
 from clusters.domain.values.impact import ANY_MACHINE, NO_HARM, Impact, impact_json, read_impact
 from clusters.domain.values.traits import Trait
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.values import NOT_READ
 from tests.support.small_cluster import FILES, VM, WEB, cluster
 from vms.domain.commands import SetMachine, TurnOffMachine
-from vms.domain.items import OfflineAction
+from vms.domain.items import UNKNOWN_OFFLINE_ACTION, OfflineAction
+from vms.presenters.move_kinds import OF_MACHINES
 
 PACEMAKER = (Trait.ALWAYS_DRAINS, Trait.PLACES_CONTINUOUSLY, Trait.MAINTENANCE, Trait.MACHINE_FILES)
 TURNS_OFF = replace(VM, offline_action=OfflineAction.TURN_OFF)
@@ -89,3 +91,8 @@ def test_a_forecast_adds_only_what_the_dialog_cannot_know():
 def test_an_unread_threshold_does_not_promise_a_live_migration(traits, grade):
     state = cluster(replace(WEB, priority=1000), traits=traits)
     assert Assessment([commands.PauseNode("N1")], state).impact.grade("role/web", "down") == grade
+
+
+def test_the_move_dialog_does_not_call_an_unknown_offline_action_save():
+    state = cluster(replace(VM, warnings=(UNKNOWN_OFFLINE_ACTION,)))
+    assert OF_MACHINES["move-machine"].setting(state, "web") == NOT_READ

@@ -30,14 +30,17 @@ def _quick_migration(state: State, keys: Sequence[Key]) -> str:
 def _move(state: State, keys: Sequence[Key]) -> str:
     if len(keys) > 1:
         return _("Uses the offline action of each.")
-    if state.find(VirtualMachine, keys[0].id) is None:
+    machine = state.find(VirtualMachine, keys[0].id)
+    if machine is None or not machine.is_offline_action_known:
         return _("The offline action has not been read.")
     return _("Uses the offline action: %(action)s.") % {"action": _offline_action(state, keys[0].id)}
 
 
 def _offline_action(state: State, role: str) -> str:
     machine = state.find(VirtualMachine, role)
-    return choice_label("action", str(machine.offline_action.value)) if machine else str(values.NOT_READ)
+    if machine is None or not machine.is_offline_action_known:
+        return str(values.NOT_READ)
+    return choice_label("action", str(machine.offline_action.value))
 
 
 OF_MACHINES = {

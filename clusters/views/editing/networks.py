@@ -73,7 +73,7 @@ def changes(request: UserRequest, visit: Visit) -> HttpResponse:
     network = _network(request, state)
     stored = stored_settings(state, network)
     summary = summarize(state, network, _posted(request.POST, stored, SEEN), _posted(request.POST, stored))
-    return render(request, "clusters/networks/_networkchanges.html", {"summary": summary})
+    return render(request, "clusters/networks/_networkchanges.html", {"summary": summary, "is_update": True})
 
 
 @cluster_form_command

@@ -25,7 +25,6 @@ BY_OFFLINE_ACTION = {
     OfflineAction.SHUT_DOWN_FORCED: Down.FORCED,
     OfflineAction.TURN_OFF: Down.POWER_CUT,
 }
-DEFAULT_THRESHOLD = 2000
 RUNS_SOON = (Power.RUNNING, Power.STARTING, Power.RESTORING)
 FROZEN = (Power.PAUSED, Power.PAUSED_CRITICAL)
 
@@ -57,14 +56,7 @@ def _by_drain(state: State, role: Role, machine: VirtualMachine) -> Down | None:
         return None if is_live else _by_offline_action(machine)
     if machine.power in FROZEN:
         return _by_offline_action(machine)
-    is_live = is_drained_live(state, role) and not _may_be_below_threshold(state, role)
-    return None if is_live else Down.PAUSED
-
-
-def _may_be_below_threshold(state: State, role: Role) -> bool:
-    """While `MoveTypeThreshold` is unread, the default of Windows counts: it quick migrates below medium priority."""
-    is_unread = Trait.WINDOWS in state.cluster.traits and "MoveTypeThreshold" not in dict(state.cluster.properties)
-    return is_unread and role.priority < DEFAULT_THRESHOLD
+    return None if is_drained_live(state, role) else Down.PAUSED
 
 
 def _migrates_when_settled(state: State, role: Role) -> bool:

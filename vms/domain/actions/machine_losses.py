@@ -19,6 +19,9 @@ from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine
 from vms.domain.live_changes import waits_for_start
 from vms.domain.setting_rows import READERS
 
+DEFAULT_THRESHOLD = "2000"
+"""Counts on Windows while `MoveTypeThreshold` is unread: a drain quick migrates below medium priority."""
+
 
 def moves_live(state: State, role: Role) -> bool:
     """Return whether the cluster live migrates the role when it moves it by itself."""
@@ -28,7 +31,8 @@ def moves_live(state: State, role: Role) -> bool:
 
 def is_drained_live(state: State, role: Role) -> bool:
     """Return the same for the time when the machine of the role runs."""
-    threshold = dict(state.cluster.properties).get("MoveTypeThreshold", "")
+    default = DEFAULT_THRESHOLD if Trait.WINDOWS in state.cluster.traits else ""
+    threshold = dict(state.cluster.properties).get("MoveTypeThreshold", default)
     if Refusals(state).reason(LiveMigrate, key_of(role)):
         return False
     return not threshold.isdecimal() or drain_method(role.priority, int(threshold)) is MoveMethod.LIVE

@@ -1,5 +1,6 @@
 """The page with the settings of networks, and the operations that it requests."""
 
+import re
 from dataclasses import replace
 
 from django.test import Client
@@ -7,8 +8,9 @@ from django.urls import reverse
 
 from clusters.domain import codec
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
-from clusters.domain.items import Limits, Network, Role
+from clusters.domain.items import Limits, Network, Resource, Role
 from clusters.domain.messages import say
+from clusters.domain.states import ResourceState
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
@@ -96,3 +98,12 @@ def test_a_part_that_the_cluster_cannot_change_has_the_reason(alice: Client, bob
     assert "The cluster has no quorum." in page
     assert 'name="seen-' not in page
     assert "You have read-only access to this cluster." in bob.get(PAGE).content.decode()
+
+
+def test_a_warning_that_has_only_just_appeared_is_not_confirmed(alice: Client, cluster: Cluster) -> None:
+    address = Resource("address", "Address", role="dc-02", type="ip-address", state=ResourceState.ONLINE)
+    sample_cluster.store(cluster, instead=(address,))
+    changed = UNCHANGED | {"use": "cluster"}
+    assert re.search(r'name="impact" value="[^"]+"\s+disabled', alice.post(CHANGES, changed).text)
+    assert 'name="impact" value=""' in alice.get(PAGE).text
+    assert alice.post(PAGE, changed | {"impact": ""}).status_code == 409
