@@ -5,6 +5,7 @@ from django.urls import URLPattern, URLResolver, include, path
 from clusters.presenters.downloads.offered import DOWNLOADS
 from clusters.views import (
     columns,
+    dashboard,
     dependencies,
     documents,
     downloads,
@@ -64,6 +65,10 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("clusters/<slug:slug>/network-settings/changes/", networks.changes, name="network-changes"),
     path("clusters/<slug:slug>/node-answers/", board.answers, name="node-answers"),
     path("clusters/<slug:slug>/node-matches/", board.matches, name="node-matches"),
+    path("dashboard/processors/", dashboard.processors_of_all, name="start-processors"),
+    path("dashboard/load/", dashboard.load_of_all, name="start-load"),
+    path("clusters/<slug:slug>/dashboard/processors/", dashboard.processors, name="overview-processors"),
+    path("clusters/<slug:slug>/dashboard/load/", dashboard.load, name="overview-load"),
     path("clusters/<slug:slug>/processors/", board.processors, name="processors"),
     path("clusters/<slug:slug>/quorum/", quorum.page, name="quorum"),
     path("clusters/<slug:slug>/quorum/command/", quorum.as_command, name="quorum-command"),

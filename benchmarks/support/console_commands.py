@@ -43,7 +43,7 @@ from clusters.live.list_window import ROW_TOKENS
 from clusters.live.regions import EVERY_KIND, REGIONS, PageRegion, Region, View, by_name, presented
 from clusters.models import Cluster, Ledger
 from clusters.presenters.lists.page import list_page
-from clusters.presenters.pages.all_clusters import present_card
+from clusters.presenters.pages.cluster_row import present_row
 
 GROUP = "plain"
 
@@ -55,7 +55,7 @@ def one_line(slug: str, audience: Audience) -> View:
 
 
 REGIONS.plus_new(
-    by_name(Region("line", "clusters/start/_line.html", EVERY_KIND, presented("card", present_card)))
+    by_name(Region("line", "clusters/start/_row.html", EVERY_KIND, presented("row", present_row)))
 ).install()
 page_views.OWN_VIEWS.plus_new({"bench": one_line}).install()
 
@@ -199,7 +199,7 @@ class Commands:
 
 def _fragment(cluster: int) -> str:
     found = Cluster.objects.get(pk=cluster)
-    return render_to_string("clusters/start/_line.html", {"cluster": found, "card": present_card(found)})
+    return render_to_string("clusters/start/_row.html", {"cluster": found, "row": present_row(found)})
 
 
 def _served(path: str, times: int) -> float:

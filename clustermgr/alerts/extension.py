@@ -7,12 +7,14 @@ from django.db.models.signals import post_save
 
 from clustermgr.alerts import admin, words
 from clustermgr.alerts.presenters import handover, search
+from clustermgr.alerts.presenters.planned_work import planned_silences
 from clustermgr.alerts.services import rules
 from clusters.access.signin import ALARMS
 from clusters.domain.audit.events import AuditEvent
 from clusters.extending import Extension, on
 from clusters.incidents.thresholds import THRESHOLD_READERS
 from clusters.models import AuditEntry
+from clusters.presenters.lists.planned_work import PLANNERS
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.search.places import CONSOLE_PAGES
 from clusters.presenters.words.sentences import catalogue_plus
@@ -37,6 +39,7 @@ EXTENSION = Extension(
     rules=(THRESHOLD_READERS.plus(rules.changed_thresholds), ALARMS.plus(_report_sign_in)),
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
     pages=(
+        PLANNERS.plus(planned_silences),
         FURTHER_SECTIONS.plus(handover.silences_section),
         CONSOLE_PAGES.plus(*search.PAGES, at=3),  # after Handover
     ),

@@ -11,6 +11,7 @@ from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, Validat
 from clustermgr.maintenance.presenters.patching.answer import send_report
 from clustermgr.maintenance.presenters.patching.handover import patching_section
 from clustermgr.maintenance.presenters.patching.open_run import expected_back, open_patching
+from clustermgr.maintenance.presenters.patching.planned_work import planned_patching
 from clustermgr.maintenance.presenters.validation.last_result import validation_fact
 from clustermgr.maintenance.services import audit, patching, retention, schedules
 from clusters.domain import codec
@@ -25,8 +26,9 @@ from clusters.operations.availability import UPDATING_REFUSALS
 from clusters.operations.retention import OLD_ROWS
 from clusters.operations.verdicts import NODES_IN_WORK
 from clusters.presenters.lists.planned_restarts import RESTARTS_OF_RUNS
+from clusters.presenters.lists.planned_work import PLANNERS
+from clusters.presenters.pages.cluster_facts import FURTHER_FACTS
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
-from clusters.presenters.pages.overview import FURTHER_FACTS
 from clusters.presenters.pages.patching_link import PATCHING_LINKS
 
 EXTENSION = Extension(
@@ -51,6 +53,7 @@ EXTENSION = Extension(
         PATCHING_LINKS.plus(open_patching),
         RESTARTS_OF_RUNS.plus(expected_back),
         FURTHER_FACTS.plus(validation_fact),
+        PLANNERS.plus(planned_patching),
         FURTHER_SECTIONS.plus(patching_section, at=0),  # before the silenced alerts
     ),
     signals=(

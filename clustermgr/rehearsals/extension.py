@@ -13,7 +13,7 @@ from clusters.ledger.changes_since import CHANGING_ROWS
 from clusters.live.page_views import BREAK_REGIONS, LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.presenters.pages.added_panels import BREAK_PANELS
-from clusters.presenters.pages.overview import FURTHER_FACTS
+from clusters.presenters.pages.cluster_facts import FURTHER_FACTS
 
 EXTENSION = Extension(
     stored=(CHANGING_ROWS.plus_new({incidents.KIND: DrillRun}), *codec.classes_plus(Report)),

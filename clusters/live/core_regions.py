@@ -27,7 +27,7 @@ from clusters.presenters.editing.sites import present_sites
 from clusters.presenters.editing.start_order import present_start_order
 from clusters.presenters.incidents.listing import parse_filter, present_incidents
 from clusters.presenters.operations.pane import Tray, tray
-from clusters.presenters.pages.all_clusters import ClusterCards, present_cards, present_start
+from clusters.presenters.pages.all_clusters import ClusterRows, present_rows, present_start
 from clusters.presenters.pages.break_panel import power_cut, present_panel
 from clusters.presenters.pages.dependency_report import present_dependencies
 from clusters.presenters.pages.handover import present_handover
@@ -79,7 +79,7 @@ def _power_cut(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapp
 
 
 _start = presented("start", lambda clusters: present_start(all_clusters(clusters)))
-_cards = presented("shown", lambda clusters: present_cards(all_clusters(clusters)))
+_rows = presented("shown", lambda clusters: present_rows(all_clusters(clusters)))
 _incident = stored_row("incident", Incident.objects, present_incident)
 
 
@@ -105,13 +105,12 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
     )
 
 
-def _split_cards(context: Mapping[str, Any]) -> Split:
+def _split_rows(context: Mapping[str, Any]) -> Split:
     """Split the start page into its clusters. While they keep their places, only changed ones are sent."""
-    shown: ClusterCards = context["shown"]
-    shape = tuple(card.line.slug for card in shown.cards), tuple(row.slug for row in shown.rows)
-    cards = (("clusters/start/_line.html", "card", card) for card in shown.cards)
+    shown: ClusterRows = context["shown"]
+    shape = shown.load_href, tuple(row.slug for row in shown.rows)
     rows = (("clusters/start/_row.html", "row", row) for row in shown.rows)
-    return Split(("clusters/start/_clusters.html", "shown", shown), shape, (*cards, *rows))
+    return Split(("clusters/start/_clusters.html", "shown", shown), shape, tuple(rows))
 
 
 def _rendered_on_change(name: str, template: str, variable: str, present: Callable[[Any], object]) -> Region:
@@ -137,7 +136,7 @@ CORE_REGIONS = by_name(
     Region("tree", "clusters/frame/_treeitem.html", EVERY_KIND, _tree, split=_split_tree),
     Region("start-strip", "clusters/start/_startstrip.html", EVERY_KIND, _start, personal=True),
     Region("start-head", "clusters/start/_starthead.html", EVERY_KIND, _start, personal=True),
-    Region("start-clusters", "clusters/start/_clusters.html", EVERY_KIND, _cards, personal=True, split=_split_cards),
+    Region("start-clusters", "clusters/start/_clusters.html", EVERY_KIND, _rows, personal=True, split=_split_rows),
     Region("overview", "clusters/overview/_overview.html", EVERY_KIND, presented("overview", present_overview)),
     Region(
         "details", "clusters/details/_details.html", EVERY_KIND, _details, otherwise="clusters/details/_nodetails.html"

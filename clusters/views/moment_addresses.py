@@ -14,7 +14,9 @@ PAGES = LISTS | {"cluster", "role", "node", "configuration", "quorum", "dependen
 PARTS = frozenset(
     {"branch", "selection", "menu", "menu-root", "node-matches", "list-sheet", "move-sheet", "pools-sheet"}
 )
-READINGS = frozenset({"readings", "usage", "node-roles", "processors", "balancing"})
+READINGS = frozenset(
+    {"readings", "usage", "node-roles", "processors", "balancing", "overview-processors", "overview-load"}
+)
 """Their `at` says which readings a page has, so the moment has another name."""
 OF_READINGS = "moment"
 OWN_MOMENT = ("copy", "compare", "timebar", "look-back")

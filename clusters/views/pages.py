@@ -18,7 +18,7 @@ from clusters.presenters.lists.column_choices import choices
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
-from clusters.presenters.pages.all_clusters import present_cards
+from clusters.presenters.pages.all_clusters import present_rows
 from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.pages.first_steps import present_first_steps
 from clusters.presenters.pages.overview import present_overview
@@ -39,7 +39,7 @@ def start(request: UserRequest) -> HttpResponse:
     audience = permissions.audience(request.user)
     context["copies"] = [(copy, origin_of(copy, audience)) for copy in readable if copy.is_copy]
     context |= {"off": selectors.disabled_clusters(request.user), "crumbs": (Crumb(_("All clusters")),)}
-    context["shown"] = present_cards(all_clusters(readable))
+    context["shown"] = present_rows(all_clusters(readable))
     context["first_steps"] = present_first_steps(request.user, audience, readable)
     context["expiring_tokens"] = list(token_lists.expiring_for(request.user, timezone.now()))
     return render(request, "clusters/start/start.html", context)
@@ -48,7 +48,7 @@ def start(request: UserRequest) -> HttpResponse:
 @require_safe
 @cluster_page
 def cluster(request: UserRequest, visit: Visit) -> HttpResponse:
-    """Show the page of a cluster: quorum, core resources and properties."""
+    """Show the overview of a cluster."""
     context = {
         "overview": present_overview(visit.cluster),
         "kind": "cluster",

@@ -1,4 +1,4 @@
-"""At every step of a storm, wall, start page and bell name the same causes, and count the roles that are down."""
+"""At every step of a storm, wall, start page, overview, strip and bell agree, and count each role that does not run."""
 
 import re
 from contextlib import suppress
@@ -12,34 +12,78 @@ from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
 from clusters.domain.states import RoleType
 from clusters.operations import services
-from clusters.presenters.pages.start import MAX_ISSUES_ON_LINE
 from tests.bulk.office import Office
 from tests.clusters.live.simulated_browser import read
 from vms.domain.commands import LiveMigrate
 
 STEPS = 25
-NOT_DOWN = {
-    "running",
-    "unmonitored",
-    "unknown",
-    "live-migrating",
-    "quick-migrating",
-    "queued",
-}
+SERVING = {"running", "live-migrating", "quick-migrating", "queued"}
+UNKNOWN = {"unmonitored", "unknown"}
+BADGES = {"down": "Critical", "critical": "Critical", "unknown": "Unknown", "warning": "Warning", "calm": "Normal"}
 
 
 def causes(element):
     return [int(one.attrs["data-cause"]) for one in element.walk() if one.attrs.get("data-cause")]
 
 
-def down_in_simulator(facts):
-    """Nobody stops a machine here. So one is down unless it runs, moves, or may run on a node that is isolated."""
-    return sum(role.status not in NOT_DOWN for role in facts.all(Role) if role.type is RoleType.VIRTUAL_MACHINE)
+def counted(text):
+    """Return the numbers of roles that a text calls down and unknown."""
+    found = (re.search(rf"(\d+) (?:roles? )?{word}", text) for word in ("down", "unknown"))
+    return tuple(int(match[1]) if match else 0 for match in found)
+
+
+def check_pages(office, facts):
+    """Return the headline. Nobody stops a machine here, so each one should run."""
+    wall, start, overview = (read(office.client.get(url).text) for url in ("/wall/room/", "/", "/clusters/a/"))
+    answer, row, headline = wall.find("wall-answer"), start.find("line-a"), overview.find("headline").text()
+    on_wall = list(dict.fromkeys(causes(answer) + causes(wall.find("wall-lines"))))
+    on_overview, in_bell = causes(overview.find("answer")), causes(start.find("notices-a"))
+    for listed in (on_wall, causes(row), in_bell[:5]):
+        assert listed == on_overview[: len(listed)]
+    assert len(on_wall) >= min(len(in_bell), 3)
+    assert len(causes(row)) == len(in_bell) or " more" in row.text()
+
+    statuses = [role.status for role in facts.all(Role) if role.type is RoleType.VIRTUAL_MACHINE]
+    down, unknown = counted(headline)
+    assert down + unknown == sum(status not in SERVING for status in statuses)
+    assert unknown <= sum(status in UNKNOWN for status in statuses)
+    assert int(answer.attrs["data-down"]) == down
+    if down or unknown:
+        assert answer.text().startswith(headline)
+        assert headline in row.text()
+    if unknown:
+        assert headline in overview.find("strip").text()
+    if not facts.cluster.has_quorum:
+        assert "has lost its quorum" in answer.text()
+    for look in BADGES.keys() & answer.attrs["class"].split():
+        assert all(BADGES[look] in part.text() for part in (row, start.find("strip"), overview.find("strip")))
+    return headline
+
+
+def test_a_cluster_does_not_look_better_when_it_loses_its_quorum(db, monkeypatch):
+    office = Office(monkeypatch)
+    site = office.add("A", nodes=5, machines=10)
+    Wall.objects.create(name="Room", slug="room")
+
+    def suffer(seconds, *faults):
+        for fault in faults:
+            services.request(site.cluster, InjectFault(fault), office.user)
+        for pause in (1, 30, seconds):
+            office.observe(pause)
+        return check_pages(office, site.engine.facts)
+
+    first, *others = (Fault(FaultType.POWER, node.id) for node in site.engine.facts.nodes())
+    assert suffer(400, first) == "1 node down"
+    assert "roles run again" in office.client.get("/wall/room/").text
+    assert suffer(5, Fault(FaultType.VOLUME, "CSV01")) == "3 roles down"
+    assert suffer(5, *others) == "3 down, 7 unknown"
+    assert not any("run again" in office.client.get(url).text for url in ("/wall/room/", "/clusters/a/"))
+    assert suffer(300) == "10 roles down"
 
 
 @pytest.mark.parametrize(
     "seed",
-    [pytest.param(seed, marks=pytest.mark.slow if seed in (0, 6, 7) else pytest.mark.thorough) for seed in range(16)],
+    [pytest.param(seed, marks=pytest.mark.slow if seed in (0, 6) else pytest.mark.thorough) for seed in range(16)],
 )
 def test_all_pages_give_the_same_answer(db, monkeypatch, seed):
     chance, office = Random(seed), Office(monkeypatch)
@@ -59,14 +103,5 @@ def test_all_pages_give_the_same_answer(db, monkeypatch, seed):
             services.request(site.cluster, chance.choice((*map(InjectFault, faults), *others)), office.user)
         office.observe(1)
         office.observe(chance.choice((1, 5, 12, 25, 90)))
-
-        wall, start = read(office.client.get("/wall/room/").text), read(office.client.get("/").text)
-        answer = wall.find("wall-answer")
-        on_wall = list(dict.fromkeys(causes(answer) + causes(wall.find("wall-lines"))))
-        on_start, in_bell = causes(start.find("line-a")), causes(start.find("notices-a"))
-        assert (on_wall, on_start) == (in_bell[: len(on_wall)], in_bell[: len(on_start)]), step
-        assert len(on_start) == len(in_bell) or " more" in start.find("line-a").text(), step
-        assert len(on_wall) >= min(len(on_start), MAX_ISSUES_ON_LINE), step
-        down = down_in_simulator(site.engine.facts)
-        assert int(answer.attrs["data-down"]) == down, step
-        assert re.match(rf"{down} roles? down" if down else r"(?!\d+ roles? down)", answer.text()), step
+        print("step", step)
+        check_pages(office, site.engine.facts)

@@ -15,6 +15,7 @@ from clustermgr.walls.presenters.work import MOVING, moving_text
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
+from clusters.presenters.lists.down import headline
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.words.counts import count_text
 
@@ -52,28 +53,18 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
     if not findings:
         moving = _count(summaries, tuple(MOVING)) if settings.shows_moves else 0
         why = moving_text(moving) if moving else _totals(summaries)
-        return Answer("work" if moving else "calm", _("Nothing is down"), why, facts, upcoming, down, None)
+        return Answer("work" if moving else "calm", headline(None, 0, 0), why, facts, upcoming, down, None)
     first = findings[0]
-    return Answer(first.look, _headline(findings, down), _why(first), facts, upcoming, down, first.cause)
+    return Answer(first.look, _headline(findings, down, clusters), _why(first), facts, upcoming, down, first.cause)
 
 
-def _headline(findings: Sequence[Finding], down: int) -> str:
-    match findings[0].harm:
-        case Harm.ROLES_DOWN:
-            return roles_down_text(down)
-        case Harm.CRITICAL if findings[0].is_node_down:
-            nodes = sum(finding.is_node_down for finding in findings)
-            return ngettext("%(count)s node down", "%(count)s nodes down", nodes) % {"count": nodes}
-        case Harm.CRITICAL:
-            return _("Critical")
-        case Harm.UNKNOWN:
-            return _("UNKNOWN")
-        case _:
-            return _("No role is down")
-
-
-def roles_down_text(count: int) -> str:
-    return ngettext("%(count)s role down", "%(count)s roles down", count) % {"count": count}
+def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:
+    first = findings[0]
+    if first.harm is Harm.CRITICAL:  # the unknown roles of another cluster would seem to be its effect
+        clusters = [cluster for cluster in clusters if cluster.pk == first.cluster]
+    unknown = sum(summarize(cluster).unknown_roles for cluster in clusters)
+    nodes = sum(finding.is_node_down for finding in findings) if first.is_node_down else 0
+    return headline(first.harm, down, unknown, nodes)
 
 
 def _why(finding: Finding) -> str:

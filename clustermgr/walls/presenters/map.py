@@ -7,21 +7,22 @@ from enum import IntEnum
 
 from django.utils.translation import gettext as _
 
-from clustermgr.walls.presenters.answer import roles_down_text
 from clustermgr.walls.presenters.columns import Piece, columns, moves, node_looks, role_names
 from clustermgr.walls.presenters.problems import named_down
 from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import of_cluster
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.items import Disk, Role
-from clusters.domain.states import DiskState, DiskUse
+from clusters.domain.states import DiskState
 from clusters.domain.values.role_statuses import CRITICAL
+from clusters.domain.verdicts.totals import volumes_by_fullness
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import down_roles
+from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.summary import ClusterSummary, summarize
-from clusters.presenters.pages.start import nodes_up
+from clusters.presenters.pages.cluster_counts import nodes_up
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.states import node_word
 
@@ -77,13 +78,15 @@ def _pieces(cluster: Cluster, settings: WallSettings, detail: Detail) -> tuple[P
     first = next(iter(of_cluster(cluster, settings).findings), None)
     down = down_roles(cluster)
     caption, tone = _caption(summary)
+    counted = down_or_unknown(len(down), summary.unknown_roles)
+    names_all = down and not summary.unknown_roles and names.may_name(Role.kind)
     data = {
         "id": cluster.pk,
         "name": names.of_cluster,
         "look": first.look if first else "calm",
         "tone": tone,
-        "caption": f"{roles_down_text(len(down))}. {caption}" if down else caption,
-        "named": f"{named_down(down, names)} {caption}" if down and names.may_name(Role.kind) else "",
+        "caption": f"{counted}. {caption}" if counted else caption,
+        "named": f"{named_down(down, names)} {caption}" if names_all else "",
         "short": _short(summary, first.harm) if first else "",
         "isOld": summary.contact.old or summary.never_responded,
         "interval": summary.contact.every_s or DEFAULT_INTERVAL_SECONDS,
@@ -113,7 +116,7 @@ def _caption(summary: ClusterSummary) -> tuple[str, str]:
 def _short(summary: ClusterSummary, harm: Harm) -> str:
     """Return the few words of a card."""
     words = {
-        Harm.ROLES_DOWN: roles_down_text(summary.down_roles),
+        Harm.ROLES_DOWN: summary.headline,
         Harm.CRITICAL: _("Critical"),
         Harm.UNKNOWN: _("No response") if summary.contact.old else _("Unknown"),
         Harm.WARNING: _("Warning"),
@@ -136,8 +139,8 @@ def _asides(summary: ClusterSummary, names: WallNames, settings: WallSettings) -
     known = {node.id for node in summary.nodes}
     if settings.shows_roles and (count := sum(n for node, n in summary.roles_on.items() if node not in known)):
         yield {"text": _("Without a node: %(roles)s") % {"roles": count_text("roles", count)}}
-    used = {disk: round(disk.space.percent) for disk in disks if disk.space and disk.use is not DiskUse.WITNESS}
-    if settings.shows_capacity and used:
-        disk = max(used, key=used.__getitem__)
-        figures = {"volume": names.of_object(Disk.kind, disk.id, disk.name), "percent": used[disk]}
-        yield {"text": _("Fullest volume: %(volume)s, %(percent)s %%") % figures, "percent": used[disk]}
+    fullest = next(iter(volumes_by_fullness(disks)), None)
+    if settings.shows_capacity and fullest and fullest.space:
+        percent = round(fullest.space.percent)
+        figures = {"volume": names.of_object(Disk.kind, fullest.id, fullest.name), "percent": percent}
+        yield {"text": _("Fullest volume: %(volume)s, %(percent)s %%") % figures, "percent": percent}

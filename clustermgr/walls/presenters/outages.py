@@ -7,12 +7,12 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import accumulate
 
-from clustermgr.walls.presenters.clocks import wall_time
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.incident import SETTLED, UNOBSERVED, IncidentOutcome
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster, Incident
 from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import failure_title
 
 CANDIDATES = 3

@@ -1,27 +1,28 @@
 """What is wrong in one cluster, in the words of a wall. The core decides what is wrong, and in which order."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clustermgr.walls.presenters.clocks import wall_time
 from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.settings import WallSettings
-from clusters.domain.incidents.harm import Harm, rank
+from clusters.domain.incidents.harm import Harm
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
-from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.causes import Cause, open_causes, restarting
+from clusters.presenters.lists.causes import Cause, restarting
+from clusters.presenters.lists.clocks import wall_time
+from clusters.presenters.lists.doubts import DOUBT, doubt_title
 from clusters.presenters.lists.down import MAX_NAMES, are_down, failure_title
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.pages.attention import silence_title
 from clusters.presenters.words.names import names_of
 
 
@@ -34,8 +35,15 @@ def problems(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
         for issue in summary.issues
     ]
     if summary.contact.old:
-        found = [one if one.harm is Harm.UNKNOWN else replace(one, title=f"[{one.title}]") for one in found]
-    return (*found, *_doubts(summary, names, found))
+        return tuple(_as_last_known(one, summary.contact.without_quorum and one is found[0]) for one in found)
+    return tuple(found)
+
+
+def _as_last_known(finding: Finding, is_lost_quorum: bool) -> Finding:
+    if is_lost_quorum or finding.harm is Harm.UNKNOWN:
+        return replace(finding, progress=None)
+    detail = f"[{finding.detail}]" if finding.detail else ""
+    return replace(finding, title=f"[{finding.title}]", detail=detail, progress=None)
 
 
 def named_down(roles: Sequence[Role], names: WallNames) -> str:
@@ -60,7 +68,7 @@ def _of_cause(cluster: Cluster, cause: Cause, settings: WallSettings) -> Finding
         cause=cause.number,
         who=settings.account(cause.seen_by),
         acknowledged_at=first.acknowledged_at if cause.is_acknowledged else None,
-        progress=Progress(cause.restarted, restarting(cause.down), cause.affected) if cause.affected else None,
+        progress=Progress(cause.running, restarting(cause.down), cause.affected) if cause.affected else None,
         progress_label=_("Running again"),
         is_node_down=is_node_down,
     )
@@ -71,12 +79,14 @@ def _texts(incident: Incident, cause: Cause, names: WallNames) -> tuple[str, str
     title = failure_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
     if incident.rule == RuleCode.NO_RESPONSE:
         return title, _last_known(summarize(names.cluster))
+    if incident.rule == RuleCode.QUORUM and summarize(names.cluster).unknown_roles:
+        return title, ""  # the names of a few roles would suggest that the others run
     if starting := restarting(cause.down):
         text = ngettext("%(count)s is restarting.", "%(count)s are restarting.", starting) % {"count": starting}
         return title, _("It is restarting.") if kind == Role.kind else text
     if cause.down and kind != Role.kind:
         return title, named_down(cause.down, names)
-    if cause.affected and cause.restarted == cause.affected:
+    if cause.affected and cause.running == cause.affected:
         text = _("Its role runs again.") if cause.affected == 1 else _("Its %(count)s roles run again.")
         return title, text % {"count": cause.affected}
     is_in_title = incident.summary.code == f"incident-{incident.rule}"
@@ -94,6 +104,9 @@ def _lost_paths(cause: Cause, names: WallNames) -> tuple[str, str]:
 def _of_state(summary: ClusterSummary, issue: Issue, names: WallNames) -> Finding:
     """Return a problem that has no incident."""
     finding = Finding(cluster=names.cluster.pk, rank=issue.rank, title="")
+    if issue.kind == DOUBT:
+        title = doubt_title(issue.rank.harm, names.of_cluster)
+        return replace(finding, title=title, since=summary.contact.failing_since)
     if issue.kind == "witness":
         return replace(finding, title=f"{names.of_cluster}: {issue.mark.word}")
     if issue.kind != "cluster":
@@ -101,12 +114,8 @@ def _of_state(summary: ClusterSummary, issue: Issue, names: WallNames) -> Findin
         detail = issue.text if names.shows_sentences else ""
         is_down = issue.kind == "node" and issue.mark.shape == "down"
         return replace(finding, title=title, detail=detail, where=names.of_cluster, is_node_down=is_down)
-    contact = summary.contact
-    if summary.never_responded and (contact.is_reading or not contact.failing_since):
-        return replace(finding, title=_("%(name)s has not been read yet") % {"name": names.of_cluster})
-    if contact.old and not contact.without_quorum:
-        title = _("%(name)s does not respond") % {"name": names.of_cluster}
-        return replace(finding, title=title, detail=_last_known(summary), since=contact.failing_since)
+    if title := silence_title(summary, names.of_cluster):
+        return replace(finding, title=title, detail=_last_known(summary), since=summary.contact.failing_since)
     is_forced = summary.info is not None and summary.info.forced
     return replace(finding, title=f"{names.of_cluster}: {summary.quorum.sentence}", is_verdict=not is_forced)
 
@@ -118,21 +127,3 @@ def _last_known(summary: ClusterSummary) -> str:
     down = ngettext("%(count)s role was down.", "%(count)s roles were down.", count) % {"count": count}
     text = down if count else _("No role was down.")
     return f"[{text}]"
-
-
-def _has_incident_of_contact(cluster: Cluster) -> bool:
-    rules = (RuleCode.DATA_MISSING, RuleCode.NO_RESPONSE, RuleCode.LOGON_REFUSED)
-    return any(cause.rows[0].rule in rules for cause in open_causes(cluster))
-
-
-def _doubts(summary: ClusterSummary, names: WallNames, found: Sequence[Finding]) -> Iterator[Finding]:
-    """Yield what no other finding says: an incident opens only after a while, and another one can hide the state."""
-    since, name = summary.contact.failing_since, {"name": names.of_cluster}
-    is_unknown = summary.info is None or summary.info.has_quorum is None or summary.contact.old
-    if (is_unknown or summary.worst_severity["role"] == UNKNOWN) and all(one.harm > Harm.UNKNOWN for one in found):
-        harm, title = Harm.UNKNOWN, _("The state of %(name)s is not known") % name
-    elif since and not summary.contact.old and not _has_incident_of_contact(names.cluster):
-        harm, title = Harm.WARNING, _("Data of %(name)s is missing") % name
-    else:
-        return
-    yield Finding(cluster=names.cluster.pk, rank=rank(harm, 0, 0, False, since), title=title, since=since)

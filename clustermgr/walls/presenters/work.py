@@ -10,7 +10,6 @@ from django.utils.translation import ngettext
 
 from clustermgr.maintenance.domain.patching.run import PatchingStage, Run
 from clustermgr.maintenance.presenters.patching.open_run import open_run
-from clustermgr.walls.presenters.clocks import wall_time
 from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.commands import PatchNode, PauseNode, ShutDownNode, StopNode
@@ -23,6 +22,7 @@ from clusters.models import Cluster, Operation, Transition
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.board.tiles import tiles_by_node
 from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words.states import ROLE
 

@@ -5,10 +5,13 @@ from datetime import datetime
 from enum import IntEnum
 from typing import NamedTuple
 
-from clusters.domain.incidents.incident import IncidentOutcome
+from clusters.domain.incidents.incident import NOT_SERVING, IncidentOutcome
 from clusters.domain.incidents.outcomes import outcome_of
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Role
+from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.values.role_statuses import CHANGING, CRITICAL, UNKNOWN, WARNING
 
 
 class Harm(IntEnum):
@@ -31,7 +34,13 @@ class Rank(NamedTuple):
     began: float
 
 
-NOT_SERVING = frozenset({IncidentOutcome.STARTING, IncidentOutcome.WAITING, IncidentOutcome.FAILED})
+SEVERITIES = {
+    Harm.ROLES_DOWN: CRITICAL,
+    Harm.CRITICAL: CRITICAL,
+    Harm.UNKNOWN: UNKNOWN,
+    Harm.WARNING: WARNING,
+    Harm.PLANNED: CHANGING,
+}
 
 
 def rank(harm: Harm, roles_down: int, spare_nodes: int, is_acknowledged: bool, began_at: datetime | None) -> Rank:
@@ -40,9 +49,25 @@ def rank(harm: Harm, roles_down: int, spare_nodes: int, is_acknowledged: bool, b
     return Rank(harm, -roles_down, spare_nodes if harm is Harm.CRITICAL else 0, is_acknowledged, began)
 
 
-def is_still_down(interrupted: Role) -> bool:
-    """Return whether a role that a failure has interrupted does not serve yet. One that restarts is down."""
-    return outcome_of(interrupted) in NOT_SERVING
+def rank_of_lost_quorum(state: State, is_acknowledged: bool, began_at: datetime | None) -> Rank:
+    """A lost quorum counts as the loss of all roles, and so leads all other causes in its cluster."""
+    roles = state.all(Role)
+    harm = Harm.ROLES_DOWN if any(role.type not in INTERNAL_ROLES for role in roles) else Harm.CRITICAL
+    return rank(harm, len(roles) + 1, -1, is_acknowledged, began_at)
+
+
+def is_still_down(interrupted: Role, recorded: str) -> bool:
+    """Return whether a role that a failure has interrupted does not serve yet. One that restarts is down.
+
+    While its state is unknown, the outcome that its incident has `recorded` decides.
+    """
+    outcome = outcome_of(interrupted)
+    return (recorded if outcome is IncidentOutcome.UNKNOWN else outcome) in NOT_SERVING
+
+
+def is_unknown(role: Role) -> bool:
+    """Return whether the cluster cannot say that the role runs, or that it does not."""
+    return role.severity == UNKNOWN or outcome_of(role) is IncidentOutcome.UNKNOWN
 
 
 def harm_of(levels: Mapping[str, int], roles_down: int, interrupted: Iterable[Role]) -> Harm:
@@ -51,5 +76,4 @@ def harm_of(levels: Mapping[str, int], roles_down: int, interrupted: Iterable[Ro
         return Harm.ROLES_DOWN
     if any(level >= IncidentLevel.CRITICAL for rule, level in levels.items() if rule != RuleCode.NO_RESPONSE):
         return Harm.CRITICAL
-    is_unknown = any(outcome_of(role) is IncidentOutcome.UNKNOWN for role in interrupted)
-    return Harm.UNKNOWN if is_unknown or RuleCode.NO_RESPONSE in levels else Harm.WARNING
+    return Harm.UNKNOWN if RuleCode.NO_RESPONSE in levels or any(map(is_unknown, interrupted)) else Harm.WARNING

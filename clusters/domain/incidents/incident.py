@@ -30,6 +30,8 @@ class IncidentOutcome(StrEnum):
 SETTLED = frozenset({IncidentOutcome.RESTARTED, IncidentOutcome.STOPPED})
 """The incident does not wait for roles with these outcomes."""
 
+NOT_SERVING = frozenset({IncidentOutcome.STARTING, IncidentOutcome.WAITING, IncidentOutcome.FAILED})
+
 
 @dataclass(frozen=True, slots=True)
 class AffectedRole:

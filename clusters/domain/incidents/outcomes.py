@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
-from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
+from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, IncidentOutcome
 from clusters.domain.incidents.maintenance import is_held, is_planned
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import Role
@@ -42,6 +42,11 @@ def follow(affected: AffectedRole, role: Role | None, last: Transition | None, n
     if role is None or (role.state is RoleState.OFFLINE and not role.persistent_online and is_planned(last)):
         return _update(affected, IncidentOutcome.STOPPED, affected.node, NOTHING, at)
     outcome = outcome_of(role)
+    if outcome is IncidentOutcome.UNKNOWN and affected.state in NOT_SERVING:
+        # A role that was down stays down until it is seen running.
+        if affected.state is IncidentOutcome.STARTING:
+            return _update(affected, IncidentOutcome.WAITING, affected.node, role.information, at)
+        return affected
     if (
         outcome is IncidentOutcome.RESTARTED
         and affected.state is IncidentOutcome.UNKNOWN

@@ -2,8 +2,10 @@
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
+from functools import reduce
+from operator import or_
 
-from django.db.models import BinaryField, F, Func, Value
+from django.db.models import BinaryField, F, Func, Q, Value
 
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
@@ -17,13 +19,27 @@ MAX_AGE = timedelta(minutes=3)
 
 def latest_use(cluster_id: int, now: datetime, kinds: Collection[str]) -> dict[Key, int]:
     """Return the latest use of the objects of these kinds; nothing if it is old."""
-    sample = Sample.objects.filter(cluster_id=cluster_id, minute=Sample.NOW).values_list("at", "body").first()
-    if sample is None or (sample[0] <= now and pauses.is_over(MAX_AGE, sample[0], now)):
-        return {}
-    at, use = sample[0], bytes(sample[1])[:: USE.size]
-    gauges = Gauge.objects.filter(cluster_id=cluster_id, kind__in=kinds, since__lte=at, slot__lt=len(use))
-    slots = gauges.values_list("kind", "key", "slot")
-    return {Key(kind, key): use[slot] for kind, key, slot in slots if use[slot] != NO_CPU}
+    return latest_use_by_cluster([cluster_id], now, kinds).get(cluster_id, {})
+
+
+def latest_use_by_cluster(ids: Collection[int], now: datetime, kinds: Collection[str]) -> dict[int, dict[Key, int]]:
+    """Return the same for several clusters, with two queries."""
+    samples = Sample.objects.filter(cluster_id__in=ids, minute=Sample.NOW).values_list("cluster_id", "at", "body")
+    fresh = {
+        cluster: (at, bytes(body)[:: USE.size])
+        for cluster, at, body in samples
+        if at > now or not pauses.is_over(MAX_AGE, at, now)
+    }
+    found: dict[int, dict[Key, int]] = {cluster: {} for cluster in fresh}
+    if not fresh:
+        return found
+    existed = reduce(or_, (Q(cluster_id=cluster, since__lte=at) for cluster, (at, _use) in fresh.items()))
+    gauges = Gauge.objects.filter(existed, kind__in=kinds)
+    for cluster, kind, key, slot in gauges.values_list("cluster_id", "kind", "key", "slot"):
+        use = fresh[cluster][1]
+        if slot < len(use) and use[slot] != NO_CPU:
+            found[cluster][Key(kind, key)] = use[slot]
+    return found
 
 
 def use_of_nodes(cluster_id: int, span: Span, now: datetime) -> dict[str, list[int | None]]:

@@ -35,7 +35,7 @@ class Period:
 
 
 PERIODS = {
-    "hour": Period(HOUR, lazy("Last hour"), timedelta(minutes=15)),
+    "hour": Period(HOUR, lazy("Hour"), timedelta(minutes=15)),
     "day": Period(DAY, lazy("Day"), timedelta(hours=4)),
     "week": Period(WEEK, lazy("Week"), timedelta(days=1), "day"),
 }
@@ -114,7 +114,7 @@ def usage(cluster: Cluster, key: Key, now: datetime, period: str = "") -> Usage 
         periods=tuple(Choice(other, str(PERIODS[other].label), other == name) for other in PERIODS),
         lanes=shown,
         width=curves.WIDTH * (span.count - 1),
-        ticks=tuple(_ticks(start, length, chosen.distance, ZoneInfo(shown_zone(cluster)))),
+        ticks=tuple(axis_ticks(start, length, chosen.distance, ZoneInfo(shown_zone(cluster)))),
         show=chosen.show,
         markers=tuple(Marker(event, _place(event.at, start, span)) for event in events),
         at=found.at,
@@ -127,7 +127,7 @@ def _place(at: datetime, start: datetime, span: Span) -> float:
     return round(curves.WIDTH * min((at - start) / span.step, span.count - 1), 1)
 
 
-def _ticks(start: datetime, length: timedelta, distance: timedelta, zone: ZoneInfo) -> Iterator[Tick]:
+def axis_ticks(start: datetime, length: timedelta, distance: timedelta, zone: ZoneInfo) -> Iterator[Tick]:
     """Yield the round times of the axis."""
     at = start.astimezone(zone).replace(hour=0, minute=0, second=0, microsecond=0)
     while at <= start + length:

@@ -18,7 +18,7 @@ EXPLAINED: Mapping[str, str] = {
     "maintenance#patch-several-nodes": "patching patching-run",
     "maintenance#validate-the-cluster": "validation validation-latest validation-report",
     "pools": "pools",
-    "verdicts": "cluster",
+    "dashboard": "cluster",
     "alerts": "incidents incident handover",
     "alerts#who-receives-alerts": "alerts alert-address alert-address-add",
     "walls": "walls",

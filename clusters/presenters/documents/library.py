@@ -19,7 +19,7 @@ PARTS: Mapping[str, tuple[Promise, str]] = {
     "start": (pgettext_lazy("part of the manual", "Start"), "tour"),
     "use": (
         pgettext_lazy("part of the manual", "Use"),
-        "actions machines cloning maintenance verdicts pools replication housekeeping "
+        "dashboard actions machines cloning maintenance verdicts pools replication housekeeping "
         "alerts walls history rehearsals simulator",
     ),
     "connect": (

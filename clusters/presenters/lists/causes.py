@@ -10,10 +10,11 @@ from datetime import datetime
 from django.db.models import QuerySet
 
 from clusters.domain.incidents.causes import by_cause, lost_paths
-from clusters.domain.incidents.harm import Rank, harm_of, is_still_down, rank
+from clusters.domain.incidents.harm import Rank, harm_of, is_still_down, is_unknown, rank, rank_of_lost_quorum
 from clusters.domain.incidents.incident import SETTLED, IncidentOutcome
-from clusters.domain.incidents.outcomes import outcome_of
+from clusters.domain.incidents.outcomes import is_running, outcome_of
 from clusters.domain.incidents.problems import is_down
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.placement.recovery import by_priority
@@ -45,6 +46,7 @@ class Cause:
     nodes: tuple[str, ...]
     seen_by: str
     restarted: int  # of the roles that the first incident has affected
+    running: int  # of the restarted ones: those that still run
     affected: int
 
     @property
@@ -82,6 +84,15 @@ def down_roles(cluster: Cluster) -> tuple[Role, ...]:
     return tuple(by_priority({role.id: role for role in (*of_causes, *by_state)}.values()))
 
 
+def count_unknown_roles(cluster: Cluster, is_old: bool) -> int:
+    """Return how many roles are not known to run, nor counted as down. In an old state, that is all that should run."""
+    unknown = {role.id for role in role_counts(cluster).with_issues.values() if is_unknown(role)}
+    if is_old:
+        roles = state_of(cluster).all(Role)
+        unknown.update(role.id for role in roles if role.persistent_online and role.type not in INTERNAL_ROLES)
+    return len(unknown.difference(role.id for role in down_roles(cluster)))
+
+
 def restarting(down: Iterable[Role]) -> int:
     """Return how many of these roles are starting."""
     return sum(outcome_of(role) is IncidentOutcome.STARTING and role.persistent_online for role in down)
@@ -111,9 +122,9 @@ def _preempted(cluster: Cluster, groups: Sequence[Sequence[Incident]]) -> dict[i
     return found
 
 
-def _waited_for(incidents: Sequence[Incident]) -> set[str]:
-    """Thousands of roles may be affected, so they are not decoded."""
-    return {role["id"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
+def _waited_for(incidents: Sequence[Incident]) -> dict[str, str]:
+    """Return the recorded outcomes by role. Thousands of roles may be affected, so they are not decoded."""
+    return {role["id"]: role["state"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
 
 
 def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: Sequence[Role]) -> Cause:
@@ -121,19 +132,25 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     waited_for = _waited_for(incidents)
     found = (state.find(Role, role) for role in waited_for)
     interrupted = [role for role in found if role and role.type not in INTERNAL_ROLES]
-    down = tuple(by_priority((*filter(is_still_down, interrupted), *preempted)))
+    still_down = (role for role in interrupted if is_still_down(role, waited_for[role.id]))
+    down = tuple(by_priority((*still_down, *preempted)))
+    restarted = [state.find(Role, role["id"]) for role in first.roles if role["state"] == IncidentOutcome.RESTARTED]
     nodes = lost_paths(first.rule, summary_of(first))
     began_at = min(row.began_at for row in incidents) if nodes else first.began_at
     is_acknowledged = all(row.acknowledged_at for row in incidents)
     harm = harm_of({row.rule: row.level for row in incidents}, len(down), interrupted)
+    place = rank(harm, len(down), spare, is_acknowledged, began_at)
+    if first.rule == RuleCode.QUORUM and first.level == IncidentLevel.CRITICAL and not state.cluster.has_quorum:
+        place = rank_of_lost_quorum(state, is_acknowledged, began_at)
     return Cause(
         rows=tuple(incidents),
-        rank=rank(harm, len(down), spare, is_acknowledged, began_at),
+        rank=place,
         began_at=began_at,
-        roles=frozenset(waited_for - {row.key for row in incidents if row.kind == Role.kind}),
+        roles=frozenset(waited_for.keys() - {row.key for row in incidents if row.kind == Role.kind}),
         down=down,
         nodes=nodes,
         seen_by=first.acknowledged_by_name if is_acknowledged else "",
-        restarted=sum(role["state"] == IncidentOutcome.RESTARTED for role in first.roles),
+        restarted=len(restarted),
+        running=sum(is_running(role) for role in restarted if role),
         affected=len(first.roles) + len(preempted),
     )

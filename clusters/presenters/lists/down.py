@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clusters.domain.incidents.harm import Harm
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role
@@ -15,8 +16,35 @@ from clusters.presenters.words.incident_texts import incident_title
 MAX_NAMES = 3
 
 
-def down_sentence(roles: Sequence[Role], causes: Sequence[Cause], nodes: Sequence[Node]) -> str:
+def headline(harm: Harm | None, down: int, unknown: int, nodes_down: int = 0) -> str:
+    """Return the few words that lead a wall and an overview. `harm` is that of the worst cause, if there is one."""
+    if down or unknown:
+        return down_or_unknown(down, unknown)
+    if harm is None:
+        return _("Nothing is down")
+    if harm is Harm.CRITICAL and nodes_down:
+        return ngettext("%(count)s node down", "%(count)s nodes down", nodes_down) % {"count": nodes_down}
+    if harm <= Harm.CRITICAL:
+        return _("Critical")
+    return _("UNKNOWN") if harm is Harm.UNKNOWN else _("No role is down")
+
+
+def down_or_unknown(down: int, unknown: int) -> str:
+    """Return the numbers of these roles; "" if there are none."""
+    if down and unknown:
+        return _("%(down)s down, %(unknown)s unknown") % {"down": down, "unknown": unknown}
+    if unknown:
+        return ngettext("%(count)s role unknown", "%(count)s roles unknown", unknown) % {"count": unknown}
+    return ngettext("%(count)s role down", "%(count)s roles down", down) % {"count": down} if down else ""
+
+
+def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[Cause], nodes: Sequence[Node]) -> str:
     """Return what has failed and which roles are down, or else the `nodes` that are down; "" if nothing is down."""
+    if unknown:
+        counted = f"{down_or_unknown(len(roles), unknown)}."
+        if causes and causes[0].rank.harm <= Harm.UNKNOWN:
+            return f"{failure_title(without_roles(causes[0].rows[0]))}. {counted}"
+        return counted
     if not roles:
         return are_down([node.name for node in nodes])
     starting = restarting(roles)

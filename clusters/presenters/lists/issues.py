@@ -9,7 +9,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
-from clusters.domain.incidents.harm import Harm, Rank, rank
+from clusters.domain.incidents.harm import Harm, Rank, is_unknown, rank, rank_of_lost_quorum
 from clusters.domain.incidents.pools import pool_problems
 from clusters.domain.incidents.problems import REPORTED, is_down
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
@@ -17,10 +17,11 @@ from clusters.domain.items import Disk, Network, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
-from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN, RoleStatus
+from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
+from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.causes import Cause, open_causes, spare_nodes
 from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords
@@ -35,7 +36,7 @@ from clusters.presenters.words.states import StateMark
 MAX_ISSUES = 8
 INCIDENT = "incident"
 """The kind of an issue that has the title of its incident."""
-NOT_IN_STATE = (REPORTED - {RuleCode.NO_RESPONSE}) | {RuleCode.VOLUME_FULL}
+NOT_IN_STATE = (REPORTED - {RuleCode.NO_RESPONSE}) | {RuleCode.VOLUME_FULL, RuleCode.ROLES_TOGETHER}
 """The state of their object may be wrong too, but for another reason."""
 LAST = rank(Harm.WARNING, 0, 0, True, None)
 
@@ -69,6 +70,10 @@ class Issues:
     worst: tuple[Issue, ...]
     by_harm: Counter[Harm]
     are_seen: bool
+
+    def plus(self, issue: Issue) -> "Issues":
+        worst = sorted((*self.worst, issue), key=lambda one: one.rank)[:MAX_ISSUES]
+        return Issues(tuple(worst), self.by_harm + Counter([issue.rank.harm]), are_seen=False)
 
 
 def severity(table: dict[str, states.Entry], value: str) -> int:
@@ -113,6 +118,8 @@ def find_issues(cluster: Cluster, state: State, quorum: QuorumWords, failure: st
 
 def _ranked(cluster: Cluster, issue: Issue, quorum: QuorumWords, roles: RoleCounts) -> Issue:
     """Return an issue without an incident with its place among the others."""
+    if issue.kind == "cluster" and issue.severity == CRITICAL and state_of(cluster).cluster.has_quorum is False:
+        return replace(issue, rank=rank_of_lost_quorum(state_of(cluster), False, None))
     if issue.kind == Role.kind:
         harm = _harm_of_role(roles.with_issues[issue.id])
     elif issue.severity == UNKNOWN and (issue.kind == "node" or (issue.kind == "cluster" and not quorum.margin)):
@@ -127,7 +134,7 @@ def _harm_of_role(role: Role) -> Harm:
         return Harm.ROLES_DOWN
     if role.severity == CRITICAL:
         return Harm.CRITICAL
-    return Harm.UNKNOWN if role.severity == UNKNOWN or role.status == RoleStatus.UNMONITORED else Harm.WARNING
+    return Harm.UNKNOWN if is_unknown(role) else Harm.WARNING
 
 
 def _of_cause(slug: str, found: Mapping[Key, Issue], cause: Cause, roles: RoleCounts, names: Names) -> Issue:

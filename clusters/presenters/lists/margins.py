@@ -8,6 +8,8 @@ from django.utils.translation import ngettext
 from clusters.domain.state import State
 from clusters.domain.verdicts.margin import Margin, margin
 from clusters.domain.verdicts.relevance import may_change_margin
+from clusters.domain.verdicts.verdict import Limit
+from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.verdicts import LIMITS
@@ -17,12 +19,19 @@ _known: dict[int, tuple[State, Margin]] = {}
 
 @dataclass(frozen=True, slots=True)
 class MarginWords:
-    """`short` has no limit and no full stop, and `sentence` no final one. Only `detail` has names."""
+    """`short` has no limit and no full stop, and `sentence` no final one. Only `detail` has names.
+
+    `amount` completes the heading "Can lose", and `limit` is the end of the sentence.
+    """
 
     short: str
     sentence: str
     detail: str
     severity: int
+    amount: str
+    limit: str
+    is_in_turn: bool
+    lacks_memory: bool  # for the failure of a single node
 
 
 def margin_now(cluster_id: int | None, state: State) -> Margin:
@@ -44,15 +53,35 @@ def margin_words(found: Margin, state: State) -> MarginWords:
     """Return the words for a cluster that has quorum."""
     short = _count(found)
     # With dynamic quorum, more nodes can fail in turn than at the same moment.
-    in_turn = _("%(count)s, one after the other") % {"count": short} if found.nodes > state.cluster.survives else short
+    is_in_turn = found.nodes > state.cluster.survives
+    count = _("%(count)s, one after the other") % {"count": short} if is_in_turn else short
+    limit = _limit(found)
+    return MarginWords(
+        short=short,
+        sentence=f"{count}. {limit}" if limit else count,
+        detail=sentence(found.missing[0].message, names_of(state)) if found.missing else _first_loss(found, state),
+        severity=found.severity,
+        amount=_amount(found),
+        limit=limit,
+        is_in_turn=is_in_turn,
+        lacks_memory=not found.nodes and any(reason.limit is Limit.MEMORY for reason in found.verdict.reasons),
+    )
+
+
+def _limit(found: Margin) -> str:
     if found.missing:
         limits = ", ".join(dict.fromkeys(str(LIMITS[reason.limit]) for reason in found.missing))
-        text = _("%(count)s. Unknown: %(limits)s") % {"count": in_turn, "limits": limits}
-        return MarginWords(short, text, sentence(found.missing[0].message, names_of(state)), found.severity)
-    text = (
-        _("%(count)s. Limit: %(limit)s") % {"count": in_turn, "limit": LIMITS[found.limit]} if found.limit else in_turn
-    )
-    return MarginWords(short, text, _first_loss(found, state), found.severity)
+        return _("Unknown: %(limits)s") % {"limits": limits}
+    return _("Limit: %(limit)s") % {"limit": LIMITS[found.limit]} if found.limit else ""
+
+
+def _amount(found: Margin) -> str:
+    if not found.nodes:
+        return _("no node")
+    nodes = count_text("nodes", found.nodes)
+    if found.missing:
+        return (_("at most %(nodes)s") if found.is_exact else _("perhaps %(nodes)s")) % {"nodes": nodes}
+    return nodes if found.is_exact else _("at least %(nodes)s") % {"nodes": nodes}
 
 
 def _count(found: Margin) -> str:

@@ -8,21 +8,22 @@ from django.utils.translation import gettext
 
 from clusters.contract.backend import DATA_MISSING, STILL_READING
 from clusters.contract.member_checks import ENDPOINT_SOURCE
-from clusters.domain.incidents.harm import Harm
+from clusters.domain.incidents.harm import SEVERITIES, Harm
 from clusters.domain.incidents.pools import pool_problems
 from clusters.domain.incidents.problems import is_down
-from clusters.domain.incidents.rules import IncidentLevel
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState
-from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN
+from clusters.domain.values.role_statuses import CHANGING, CRITICAL, UNKNOWN
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.models.lookups import rows
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
-from clusters.presenters.lists.causes import down_roles, open_causes
-from clusters.presenters.lists.down import down_sentence
+from clusters.presenters.lists.causes import count_unknown_roles, down_roles, open_causes
+from clusters.presenters.lists.doubts import with_doubt
+from clusters.presenters.lists.down import down_sentence, headline
 from clusters.presenters.lists.issues import Issue, find_issues, severity
 from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
@@ -57,7 +58,7 @@ class ContactSummary:
 
 @dataclass(frozen=True, slots=True)
 class ClusterSummary:
-    """The figures of one cluster. `severity` is that of its worst object.
+    """The figures of one cluster. `severity` is that of its worst issue.
 
     `severity_of_states` does not ask why an object is in its state, as the API always has.
     """
@@ -88,6 +89,7 @@ class ClusterSummary:
     is_copy: bool = False
     down: str = ""  # the sentence about the roles or nodes that are down
     down_roles: int = 0
+    unknown_roles: int = 0
     last_margin: str = ""  # of a cluster that does not respond
 
     @property
@@ -101,13 +103,17 @@ class ClusterSummary:
         return replace(self.mark, tone="calm") if is_seen else self.mark
 
     @property
-    def is_nothing_down(self) -> bool:
-        """Whether that is certain."""
-        is_running = self.info is not None and self.info.has_quorum is True and not self.contact.failing_since
-        has_failure = self.down or self.worst_severity["pool"] >= NEEDS_ATTENTION
-        return (
-            is_running and not has_failure and max(self.worst_severity["role"], self.worst_severity["node"]) < UNKNOWN
-        )
+    def headline(self) -> str:
+        harm = self.issues[0].rank.harm if self.issues else None
+        if harm is None and self.restarting_nodes:
+            harm = Harm.PLANNED
+        down = {node.id for node in self.nodes if node.state is NodeState.DOWN} - self.restarting_nodes
+        leads = bool(self.issues) and self.issues[0].kind == Node.kind
+        return headline(harm, self.down_roles, self.unknown_roles, len(down) if leads else 0)
+
+    @property
+    def margin_detail(self) -> str:
+        return self.quorum.margin.detail if self.quorum.margin else self.last_margin
 
     @property
     def seen_nodes(self) -> frozenset[str]:
@@ -170,22 +176,38 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     }
     issues = find_issues(cluster, state, quorum, contact.failure if contact.old else "", roles)
     of_contact = UNKNOWN if info is None or contact.failing_since else 0
-    worst = max(of_contact, *worst_severity.values())
+    unknown = count_unknown_roles(cluster, contact.old)
+    is_unknown = info is None or info.has_quorum is None or contact.old or unknown > 0
+    lacks_data = contact.failing_since is not None and not contact.old
+    issues = with_doubt(issues, cluster, is_unknown=is_unknown, lacks_data=lacks_data)
+    worst = SEVERITIES[issues.worst[0].rank.harm] if issues.worst else min(max(worst_severity.values()), CHANGING)
+    is_silent = contact.old and not contact.without_quorum
+    nodes_down = [node for node in nodes if node.state is NodeState.DOWN]
     of_roles = CRITICAL if any(map(is_down, roles.with_issues.values())) else roles.worst
     of_states = {**worst_severity, "role": of_roles, "node": CRITICAL if planned else worst_severity["node"]}
     return ClusterSummary(
         slug=cluster.slug, name=cluster.name, backend=cluster.backend, description=_translated(cluster.description),
-        profile=(info.profile if info else "") or cluster.profile, severity=worst, worst_severity=worst_severity,
+        profile=(info.profile if info else "") or cluster.profile, severity=worst,
+        worst_severity=_badges(cluster, worst_severity, worst),
         severity_of_states=max(of_contact, *of_states.values()),
         mark=states.mark(states.CLUSTER, worst), info=info, quorum=quorum, nodes=state.nodes(), roles=roles.total,
         statuses=dict(roles.statuses), roles_on=roles.owners,
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
         issues_by_harm=issues.by_harm, restarting_nodes=planned, are_issues_seen=issues.are_seen,
         hint=sentence(info.hint, names_of(state)) if info else "", is_copy=cluster.is_copy,
-        down=down_sentence(down, open_causes(cluster), [node for node in nodes if node.state is NodeState.DOWN]),
-        down_roles=len(down),
-        last_margin=_last_margin(cluster, state) if contact.old and not contact.without_quorum else "",
+        down=down_sentence(down, 0 if is_silent else unknown, open_causes(cluster), nodes_down),
+        down_roles=len(down), unknown_roles=unknown, last_margin=_last_margin(cluster, state) if is_silent else "",
     )  # fmt: skip
+
+
+def _badges(cluster: Cluster, of_states: dict[str, int], worst: int) -> dict[str, int]:
+    """Return the severity of each kind of object: at least that of its causes, and at most that of the cluster."""
+    badges = dict(of_states)
+    for cause in open_causes(cluster):
+        first = cause.rows[0]
+        if first.kind in badges and first.cause_ended_at is None and first.rule != RuleCode.OPERATION_FAILED:
+            badges[first.kind] = max(badges[first.kind], SEVERITIES[cause.rank.harm])
+    return {kind: min(badge, worst) for kind, badge in badges.items()}
 
 
 def _last_margin(cluster: Cluster, state: State) -> str:

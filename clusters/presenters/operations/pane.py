@@ -6,8 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet, Window
-from django.db.models.functions import RowNumber
+from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -156,24 +155,6 @@ def count_in_progress(clusters: Sequence[Cluster]) -> dict[int, int]:
     """Return the number of open operations by the id of their cluster."""
     rows = Operation.objects.filter(cluster__in=clusters, status__in=_OPEN)
     return dict(rows.order_by().values_list("cluster").annotate(Count("pk")))
-
-
-def in_progress(clusters: Sequence[Cluster], limit: int) -> dict[int, list[Op]]:
-    """Return the oldest `limit` open operations of each of these clusters, by its id."""
-    by_id = {cluster.pk: cluster for cluster in clusters}
-    found: dict[int, list[Op]] = {pk: [] for pk in by_id}
-    if clusters:
-        place = Window(RowNumber(), partition_by="cluster", order_by="id")
-        rows = Operation.objects.filter(cluster__in=clusters, status__in=_OPEN).annotate(place=place)
-        for row in rows.filter(place__lte=limit).order_by("id"):
-            found[row.cluster_id].append(_of_any(row, by_id[row.cluster_id]))
-    return found
-
-
-def _of_any(operation: Operation, cluster: Cluster) -> Op:
-    state = state_of(cluster)
-    role = state.find(Role, operation.subject) if operation.subject_kind == "role" else None
-    return present_op(operation, names_of(state), cluster.slug, role)
 
 
 def _ended(cluster: int) -> QuerySet[Operation]:

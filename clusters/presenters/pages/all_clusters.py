@@ -1,8 +1,9 @@
-"""The start page: a card for each cluster that needs attention, and for all others if they are few."""
+"""The start page: a row for each cluster, the worst first, and a summary of all."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -10,64 +11,25 @@ from clusters.domain.incidents.harm import Rank
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change
-from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import LAST
-from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import summarize
-from clusters.presenters.operations.pane import Op, count_in_progress, in_progress
-from clusters.presenters.pages.attention import AttentionLine, attention_lines
-from clusters.presenters.pages.start import ClusterLine, present_line
+from clusters.presenters.operations.pane import count_in_progress
+from clusters.presenters.pages.attention import situation_stamp
+from clusters.presenters.pages.cluster_row import ClusterRow, RowForm, present_row
 from clusters.presenters.words import counts
 from clusters.presenters.words.states import StateMark
 
-MAX_CARDS = 6  # of clusters that need no attention
-MAX_TILES = 16
-MAX_OPERATIONS = 4  # on one card
+MAX_DETAILED = 6
+MAX_WITH_BARS = 100
 
 
 @dataclass(frozen=True, slots=True)
-class ClusterCard:
-    """The content of `clusters/start/_line.html`."""
+class ClusterRows:
+    """The content of `clusters/start/_clusters.html`. Only a few clusters have a load, which is at `load_href`."""
 
-    line: ClusterLine
-    verdict: str
-    limit: str
-    attention: tuple[AttentionLine, ...]
-    operations: tuple[Op, ...] = ()
-    more_operations: int = 0
-
-    @property
-    def has_tiles(self) -> bool:
-        return 0 < len(self.line.nodes) <= MAX_TILES
-
-    @property
-    def without_clock(self) -> "ClusterCard":
-        """The card without the time of the last commit, which is often all that has changed."""
-        contact = replace(self.line.contact, cluster_at=None, wall_at=None)
-        return replace(self, line=replace(self.line, contact=contact))
-
-
-@dataclass(frozen=True, slots=True)
-class ClusterRow:
-    """The content of `clusters/start/_row.html`. The filter searches `words`."""
-
-    slug: str
-    name: str
-    href: str
-    verdict: str
-    nodes_up: str
-    roles: int
-    words: str
-    patching: StateLink | None
-    operations: int
-
-
-@dataclass(frozen=True, slots=True)
-class ClusterCards:
-    """The content of `clusters/start/_clusters.html`."""
-
-    cards: tuple[ClusterCard, ...]
     rows: tuple[ClusterRow, ...]
+    form: RowForm
+    load_href: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,66 +68,34 @@ def present_start(clusters: list[Cluster]) -> Start:
 
 
 @cached_until_any_change
-def present_cards(clusters: list[Cluster]) -> ClusterCards:
+def present_rows(clusters: list[Cluster]) -> ClusterRows:
     """Return these clusters, worst first."""
-    ranked = sorted(clusters, key=_rank)
-    shown = len(ranked) if len(ranked) <= MAX_CARDS else sum(map(_needs_attention, ranked))
-    busy = count_in_progress(clusters)
-    operations = in_progress([cluster for cluster in ranked[:shown] if cluster.pk in busy], MAX_OPERATIONS)
-    cards = (
-        replace(
-            present_card(cluster),
-            operations=tuple(operations.get(cluster.pk, ())),
-            more_operations=max(0, busy.get(cluster.pk, 0) - MAX_OPERATIONS),
-        )
-        for cluster in ranked[:shown]
-    )
-    rows = (replace(_row(cluster), operations=busy.get(cluster.pk, 0)) for cluster in ranked[shown:])
-    return ClusterCards(tuple(cards), tuple(rows))
+    form, load_href = RowForm.BARS if len(clusters) <= MAX_WITH_BARS else RowForm.FIGURES, ""
+    if len(clusters) <= MAX_DETAILED:
+        form, load_href = RowForm.DETAILED, f"{reverse('start-load')}?after={sum(map(situation_stamp, clusters))}"
+    rows = {cluster.pk: present_row(cluster, form) for cluster in sorted(clusters, key=_rank)}
+    for number, count in count_in_progress(clusters).items():
+        rows[number] = rows[number]._replace(operations=count)
+    return ClusterRows(tuple(rows.values()), form, load_href)
 
 
-@cached_until_change
-def present_card(cluster: Cluster) -> ClusterCard:
-    """Return the card of a cluster without its operations."""
-    line = present_line(cluster)
-    verdict, _stop, limit = line.quorum.partition(". ")
-    return ClusterCard(line, f"{verdict}." if limit else verdict, limit, attention_lines(cluster))
-
-
-@cached_until_change
-def _row(cluster: Cluster) -> ClusterRow:
-    line = present_line(cluster)
-    summary = summarize(cluster)
-    return ClusterRow(
-        slug=line.slug,
-        name=line.name,
-        href=line.href,
-        verdict=line.quorum,
-        nodes_up=line.nodes_up,
-        roles=summary.roles,
-        words=" ".join((line.name, *(node.name for node in summary.nodes))).lower(),
-        patching=line.patching,
-        operations=0,
-    )
-
-
-@cached_until_change
 def _needs_attention(cluster: Cluster) -> bool:
-    return summarize(cluster).severity >= NEEDS_ATTENTION or bool(attention_lines(cluster))
+    return bool(summarize(cluster).issues)
 
 
 @cached_until_change
-def _rank(cluster: Cluster) -> tuple[bool, Rank, int, str]:
+def _rank(cluster: Cluster) -> tuple[bool, Rank, str]:
     """Return a key that sorts the worst first. Normal work does not move a cluster."""
-    if not _needs_attention(cluster):
-        return True, LAST, 0, cluster.name
-    summary = summarize(cluster)
-    return False, summary.issues[0].rank if summary.issues else LAST, -summary.severity, cluster.name
+    issues = summarize(cluster).issues
+    return not issues, issues[0].rank if issues else LAST, cluster.name
 
 
 def _headline(cluster: Cluster) -> str:
-    line = present_line(cluster)
-    return f"{cluster.name}: {line.down.removesuffix('.')}" if line.down else cluster.name
+    summary = summarize(cluster)
+    down = summary.mark_if_old(summary.down)
+    if cluster.name in down.split():
+        return down
+    return f"{cluster.name}: {down}" if down else cluster.name
 
 
 def _health(clusters: Sequence[Cluster]) -> str:

@@ -1,71 +1,108 @@
-"""The lines below the verdict of a cluster: each cause with the roles that it keeps down, then other incidents."""
+"""One line for each issue of a cluster, on its overview and on the start page."""
 
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
+from zlib import crc32
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
+from clusters.domain.incidents.harm import SEVERITIES
+from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
-from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.causes import Cause
-from clusters.presenters.lists.down import MAX_NAMES
+from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.doubts import DOUBT
+from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.issues import Issue
-from clusters.presenters.lists.summary import summarize
+from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.issue_times import issue_times
-from clusters.presenters.pages.start import present_line
-from clusters.presenters.words.incident_texts import restarted_count
-from clusters.presenters.words.names import names_of
-from clusters.presenters.words.sentences import sentence
-from clusters.presenters.words.states import StateMark, role_mark
+from clusters.presenters.words import states
+from clusters.presenters.words.states import StateMark
 
 
 @dataclass(frozen=True, slots=True)
 class AttentionLine:
-    """Something that needs a person. An effect belongs to the last line above it that is none."""
+    """Something that needs a person. The word of the `mark` is its title, and `href` leads to its object."""
 
     mark: StateMark
-    name: str
     href: str
     text: str
-    since: datetime | None = None  # cluster time
-    seen_by: str = ""
-    is_effect: bool = False
-    cause: int | None = None  # the number of its first incident
+    since: datetime | None
+    clock: str  # of `since`, for the template tag `moment`
+    seen_by: str
+    cause: int | None  # the number of its first incident
+    incident_href: str
 
 
 @cached_until_change
 def attention_lines(cluster: Cluster) -> tuple[AttentionLine, ...]:
     """Return what needs attention, the worst first."""
-    return tuple(line for issue in present_line(cluster).issues for line in _lines_of(cluster, issue))
+    return tuple(_line(cluster, issue) for issue in summarize(cluster).issues)
 
 
-def _lines_of(cluster: Cluster, issue: Issue) -> Iterator[AttentionLine]:
-    name = "" if issue.name == issue.mark.word else issue.name
-    since = issue.since or issue_times(cluster).get((issue.kind, issue.id))
-    mark, cause = _shown(cluster, issue, issue.mark), issue.cause
-    line = AttentionLine(
-        mark, name, issue.href, issue.text, since, issue.seen_by, cause=cause.number if cause else None
+@cached_until_change
+def situation_stamp(cluster: Cluster) -> int:
+    """Return a number that changes with the open causes and the states of the nodes. Pages then load what depends on
+    those without waiting for their next request."""
+    causes = [(cause.number, cause.rank.harm, cause.is_acknowledged) for cause in open_causes(cluster)]
+    nodes = [states.node_word(node) for node in summarize(cluster).nodes]
+    return crc32(repr((causes, nodes)).encode())
+
+
+def _line(cluster: Cluster, issue: Issue) -> AttentionLine:
+    summary, cause = summarize(cluster), issue.cause
+    look = states.mark(states.CLUSTER, SEVERITIES[issue.rank.harm])
+    title, text = _title(summary, issue), _text(summary, issue)
+    is_about_contact = issue.kind == DOUBT or (issue.kind == "cluster" and summary.contact.old)
+    if is_about_contact:
+        since = summary.contact.failing_since
+    else:
+        since = cause.began_at if cause else issue.since or issue_times(cluster).get((issue.kind, issue.id))
+        title, text = summary.mark_if_old(title), summary.mark_if_old(text)
+    is_verdict = issue.kind == "cluster" and summary.quorum.margin is not None
+    return AttentionLine(
+        mark=StateMark(look.shape, "calm" if issue.seen_by else look.tone, title),
+        href=page_address("capacity", cluster.slug) if is_verdict else issue.href,
+        text=text,
+        since=since,
+        clock="wall" if is_about_contact else "both",
+        seen_by=issue.seen_by,
+        cause=cause.number if cause else None,
+        incident_href=reverse("incident", args=[cluster.slug, cause.number]) if cause else "",
     )
-    if cause is None or not cause.affected or cause.rows[0].kind == "role":
-        yield line
-        return
-    text = restarted_count(cause.restarted, cause.affected) if cause.restarted else issue.text
-    yield replace(line, href=reverse("incident", args=[cluster.slug, cause.number]), text=text, since=cause.began_at)
-    yield from _effects(cluster, issue, cause)
 
 
-def _effects(cluster: Cluster, issue: Issue, cause: Cause) -> Iterator[AttentionLine]:
-    names = names_of(state_of(cluster))
-    mark = _shown(cluster, issue, StateMark("crit", "crit", _("Down")))
-    for role in cause.down[:MAX_NAMES]:
-        href = page_address("role", cluster.slug, role.id)
-        text = sentence(role.information, names) or role_mark(role).word
-        yield AttentionLine(mark, role.name, href, text, is_effect=True)
+def _title(summary: ClusterSummary, issue: Issue) -> str:
+    if issue.cause and not issue.cause.nodes:
+        return failure_title(without_roles(issue.cause.rows[0]))
+    if issue.kind in (DOUBT, "witness"):
+        return issue.name
+    if issue.kind != "cluster":
+        return f"{issue.name}: {issue.mark.word}"
+    margin = summary.quorum.margin
+    return silence_title(summary, summary.name) or (margin.short if margin else summary.quorum.sentence)
 
 
-def _shown(cluster: Cluster, issue: Issue, mark: StateMark) -> StateMark:
-    """Return the mark without colour if it is acknowledged, and in brackets if the cluster does not respond."""
-    return replace(mark, tone="calm" if issue.seen_by else mark.tone, word=summarize(cluster).mark_if_old(mark.word))
+def silence_title(summary: ClusterSummary, name: str) -> str:
+    """Return that the cluster with this name has not been read yet, or does not respond; "" if it does."""
+    contact = summary.contact
+    if summary.never_responded and (contact.is_reading or not contact.failing_since):
+        return _("%(name)s has not been read yet") % {"name": name}
+    if contact.is_reading:
+        return _("%(name)s is still being read") % {"name": name}
+    return _("%(name)s does not respond") % {"name": name} if contact.old and not contact.without_quorum else ""
+
+
+def _text(summary: ClusterSummary, issue: Issue) -> str:
+    cause = issue.cause
+    if cause and cause.running and not summary.contact.old:
+        text = ngettext(
+            "%(running)s of %(count)s affected role runs again.",
+            "%(running)s of %(count)s affected roles run again.",
+            cause.affected,
+        )
+        return text % {"running": cause.running, "count": cause.affected}
+    return issue.text.removeprefix(f"{summary.quorum.sentence}.").strip()

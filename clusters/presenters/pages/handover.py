@@ -19,7 +19,6 @@ from clusters.presenters.incidents.listing import present_cause
 from clusters.presenters.lists.causes import Cause, down_roles, open_causes
 from clusters.presenters.lists.summary import node_mark, shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
-from clusters.presenters.pages.start import present_line
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -99,9 +98,10 @@ def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], wh
 
 
 def _verdict(cluster: Cluster) -> Iterator[HandoverLine]:
-    line = present_line(cluster)
-    text = " ".join(filter(None, (line.down, line.quorum, line.margin_detail)))
-    yield HandoverLine(cluster.name, reverse("cluster", args=[cluster.slug]), cluster.name, line.mark, text)
+    summary = summarize(cluster)
+    parts = summary.mark_if_old(summary.down), f"{summary.quorum.sentence}.", summary.margin_detail
+    href = reverse("cluster", args=[cluster.slug])
+    yield HandoverLine(cluster.name, href, cluster.name, summary.page_mark, " ".join(filter(None, parts)))
 
 
 def _incident(cluster: Cluster, cause: Cause) -> HandoverLine:

@@ -10,6 +10,7 @@ from clusters.domain.states import DrainState
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.lists.doubts import DOUBT
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import INCIDENT, Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
@@ -97,8 +98,8 @@ def _headline(summary: ClusterSummary, worst: Issue | None) -> str:
     if is_in_maintenance and (not worst or worst.severity <= NEEDS_ATTENTION):
         return _("The cluster is in maintenance mode")
     if summary.down:
-        return summary.mark_if_old(summary.down)
-    if worst is None or worst.kind in ("cluster", "witness"):
+        return summary.down if summary.contact.without_quorum else summary.mark_if_old(summary.down)
+    if worst is None or worst.kind in ("cluster", "witness", DOUBT):
         return ""
     return worst.name if worst.kind == INCIDENT else f"{worst.name}: {worst.mark.word}"
 

@@ -42,9 +42,9 @@ def test_a_problem_is_shown_with_its_remedy(cluster, alice, case, title, advice,
     assert title in text(alice.get(reverse("cluster", args=[cluster.slug])))
     assert advice in text(alice.get(reverse("incident", args=[cluster.slug, incident.pk])))
     assert summarize(cluster).worst_severity["pool"] == severity
-    assert not summarize(cluster).is_nothing_down
+    assert summarize(cluster).headline != "Nothing is down"
     assert incident.name in present_strip(cluster).headline
-    assert sum(incident.name in line.name for line in attention_lines(cluster)) == 1
+    assert sum(incident.name in line.mark.word for line in attention_lines(cluster)) == 1
     for masked in (False, True):
         rows = problems(cluster, WallSettings("Wall", "UTC", 1, masked))
         assert any(incident.name in f"{row.title} {row.detail}" for row in rows) != masked

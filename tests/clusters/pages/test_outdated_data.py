@@ -94,6 +94,6 @@ def test_a_long_first_read_is_no_lack_of_response(bob: Client, cluster: Cluster,
     fail(cluster, "engine")
     models.Source.objects.update(error=codec.encode(say("windows-still-reading")))
     shown = bob.get(page).content.decode().lower()
-    assert "reading since" in shown
+    assert "is still being read" in shown
     assert "no response since" not in shown
     assert "does not respond" not in shown

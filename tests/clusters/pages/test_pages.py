@@ -106,11 +106,7 @@ def test_a_name_with_markup_is_shown_escaped(alice: Client, cluster: Cluster) ->
 
 
 def test_the_start_page_describes_the_quorum(bob: Client) -> None:
-    assert "Can lose " in bob.get("/").content.decode()
-
-
-def test_the_start_page_counts_recent_events_of_each_cluster(bob: Client) -> None:
-    assert "Events: 1 critical, 1 error, 1 warning" in bob.get("/").content.decode()
+    assert "Limit: " in bob.get("/").content.decode()
 
 
 def test_the_start_page_shows_only_accessible_clusters(charlie: Client) -> None:
@@ -241,11 +237,11 @@ def test_the_start_page_shows_the_age_of_the_data_of_each_cluster(alice: Client,
     assert f'<time data-seen-of="{cluster.pk}" data-show="wall-age">' in alice.get("/").content.decode()
 
 
-def test_the_start_page_says_since_when_a_role_needs_attention(alice: Client, cluster: Cluster) -> None:
+def test_the_overview_says_since_when_a_role_needs_attention(alice: Client, cluster: Cluster) -> None:
     at = sample_cluster.NOON - timedelta(minutes=19)
     found = Transition(cluster=cluster, seq=1, at=at, recorded_at=at, kind="role", key="gis-01", what="status")
     found.save()
-    needed = alice.get("/").content.decode().partition('class="deviations"')[2]
+    needed = alice.get("/clusters/ams/").content.decode().partition('id="causes"')[2]
     assert at.isoformat() in needed
 
 

@@ -1,4 +1,4 @@
-"""The cards and rows of the start page, and its first steps."""
+"""The rows of the start page, and its first steps."""
 
 import re
 from dataclasses import replace
@@ -14,8 +14,7 @@ from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.models import FirstSteps, Grant, Incident, Operation
 from clusters.operations import services
-from clusters.presenters.pages.all_clusters import present_cards, present_start
-from clusters.presenters.pages.attention import attention_lines
+from clusters.presenters.pages.all_clusters import present_rows, present_start
 from tests.clusters.pages.events.test_one_line_for_one_cause import lose_node
 from tests.fixtures.ledger import LedgerWriter
 from tests.support.sample_incident import add
@@ -42,25 +41,24 @@ def offered(client):
     return re.findall(r'name="step" value="(\w+)"', client.get("/").text)
 
 
-def test_a_role_that_is_down_is_named_below_its_cause(cluster, bob):
+def test_a_row_counts_the_roles_that_are_down_and_links_to_their_cause(cluster, bob):
     incident = lose_node(cluster)
-    cause, *effects = attention_lines(cluster)
-    assert (cause.name, cause.href) == ("AMS-HV05", f"/clusters/ams/incidents/{incident.pk}/")
-    assert [(line.is_effect, line.mark.word) for line in effects] == [(True, "Down")] * 3
-    assert f'href="{effects[0].href}"' in bob.get("/").text
+    page = bob.get("/").text
+    assert f"{len(incident.roles)} roles down." in page
+    assert f'<a href="/clusters/ams/incidents/{incident.pk}/">AMS-HV05 failed</a>' in page
 
 
-@pytest.mark.slow
-def test_of_more_than_six_clusters_only_those_that_need_attention_have_a_card(db):
+def test_a_warning_that_no_state_shows_decides_the_order_and_the_badges(db):
     state = samples.sized(timezone.now(), "N", "2022", 3, 1).state()
     clusters = [observed(f"c{number}", state) for number in range(7)]
-    assert (len(present_cards(clusters[:6]).cards), len(present_cards(clusters).cards)) == (6, 0)
+    assert (present_rows(clusters[:6]).form, present_rows(clusters).form) == ("detailed", "bars")
     add(clusters[4], "no-response", "c4", say("incident-rehearsal-worse", count=1))
-    Incident.objects.update(rule="rehearsal-worse", kind="rehearsals")
-    shown = present_cards(clusters)
-    assert [line.name for card in shown.cards for line in card.attention] == ["C4 survives less than before"]
-    assert [row.slug for row in shown.rows] == ["c0", "c1", "c2", "c3", "c5", "c6"]
-    assert present_start(clusters).health == "1 cluster needs attention"
+    Incident.objects.update(rule="rehearsal-worse", kind="rehearsals", level=2)
+    first, *others = present_rows(clusters).rows
+    assert (first.mark.word, first.worst.mark.word) == ("Warning", "C4 survives less than before")
+    assert [row.slug for row in others] == ["c0", "c1", "c2", "c3", "c5", "c6"]
+    start = present_start(clusters)
+    assert (start.mark.word, start.health) == ("Warning", "1 cluster needs attention")
 
 
 @pytest.mark.slow

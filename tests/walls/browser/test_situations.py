@@ -169,7 +169,7 @@ def test_a_lost_connection_leaves_no_colour(screen):
 def test_a_cluster_that_stops_responding_at_night_brightens_the_wall(screen):
     wall = screen("night")
     assert wall.page.locator("body.night").count()
-    assert wall.show("silent").text("#wall-answer").startswith("UNKNOWN UTR-CLUSTER01 does not respond.")
+    assert wall.show("silent").text("#wall-answer").startswith("7 roles unknown UTR-CLUSTER01 does not respond.")
     assert (wall.page.locator("body.night").count(), len(wall.drawn(".column.old")), wall.text("#wall-lines")) == (
         0,
         3,

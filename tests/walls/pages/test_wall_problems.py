@@ -57,7 +57,7 @@ def test_every_page_counts_a_restarting_role_as_down(office):
     wait_until(office, is_down)
     moment = f"{office.now:%Y-%m-%dT%H:%M:%SZ}"
     assert part(office, "wall-answer").startswith("2 roles down A-HV02 failed.")
-    sentence = "A-HV02 failed. 2 roles are down and restarting."
+    sentence = "A-HV02 failed. 2 roles are down and restarting"
     for address in ("/", "/clusters/a/", "/clusters/a/roles/", "/handover/"):
         assert sentence in office.client.get(address).text, address
     wait_until(office, all_run)
@@ -115,7 +115,7 @@ def test_nothing_is_said_to_run_while_a_cluster_does_not_respond(office):
     assert part(office, "wall-answer").startswith("Nothing is down 8 roles run on 4 nodes.")
     office.clusters["A"].is_unreachable = True
     office.observe()
-    assert (Incident.objects.count(), part(office, "wall-answer")[:27]) == (0, "UNKNOWN A does not respond.")
+    assert (Incident.objects.count(), part(office, "wall-answer")[:35]) == (0, "8 roles unknown A does not respond.")
 
 
 def test_a_cluster_that_was_never_read_is_unknown(office):

@@ -1,4 +1,4 @@
-/* Shows the processor use of nodes, on the board and in the list. Frames do not contain it, because it changes all the time.
+/* Shows the processor use of nodes, on the board, in the list and on dashboards. Frames do not contain it, because it changes all the time.
    One request returns the figures of all nodes, every ten seconds while the page is visible and connected. */
 (() => {
   const INTERVAL = 1e4,
@@ -11,7 +11,11 @@
   const fill = () => {
     for (const place of document.querySelectorAll('[data-processors]')) {
       const gauge = gauges.get(place.dataset.processors);
-      if (gauge && place.innerHTML !== gauge) place.innerHTML = gauge;
+      if (!gauge || place.innerHTML === gauge) continue;
+      const fresh = place.cloneNode(false);
+      fresh.innerHTML = gauge;
+      window.clusterConsole.holdLists?.(fresh);
+      window.clusterConsole.morph(place, fresh, { inside: true });
     }
   };
   const load = async () => {
@@ -34,7 +38,7 @@
       isLoading = false;
     }
   };
-  for (const name of ['live:frame', 'htmx:afterSettle']) document.addEventListener(name, fill);
+  for (const name of ['live:frame', 'live:released', 'htmx:afterSettle']) document.addEventListener(name, fill);
   document.addEventListener('visibilitychange', load);
   setInterval(load, INTERVAL);
   load();

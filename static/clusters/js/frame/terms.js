@@ -9,7 +9,7 @@
   if (!store || !box?.showPopover) return;
   const LABELS = 'h2, h3, thead th, dt, legend, .caption, .group-title';
   const POINTED_MS = 500;
-  const WITHOUT_TERMS = '.sr-only, [translate="no"], nav, [lang="en"]:not(html)';
+  const WITHOUT_TERMS = '.sr-only, #headline, [translate="no"], nav, [lang="en"]:not(html)';
   const PLURAL = '(?:s|es|en|len)?';
   const escaped = (name) => name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   let terms = [];

@@ -4,7 +4,7 @@
   const filter = () => {
     const field = document.getElementById('cluster-filter');
     if (field && field.value !== text) field.value = text;
-    for (const row of document.querySelectorAll('.normal-cluster[data-words]'))
+    for (const row of document.querySelectorAll('.cluster-row[data-words]'))
       row.hidden = !row.dataset.words.includes(text.trim().toLowerCase());
   };
   document.addEventListener('input', ({ target }) => {

@@ -1,7 +1,7 @@
 /* Returns a text that changes when other actions may be possible for the selected objects. Frames update rows and details, but
    the actions depend on the user, so the page requests them again. `rows` are the selected rows of a list. */
 (() => {
-  const PARTS = '.page-header .state, .page-header p, #main > .answer, #main .nodes > .node-tile, #main .note';
+  const PARTS = '.page-header .state, .page-header p, #main > .answer, #headline, #margin, #main .note';
   const withoutProgress = (part) => part.textContent.replace(/\d+ %/g, '');
   const textOfFault = (fault) => fault.id + fault.querySelector('.fault-name').textContent;
 
@@ -14,6 +14,10 @@
 
   window.clusterConsole = Object.assign(window.clusterConsole || {}, {
     stateOfSelection: (rows) =>
-      [document.getElementById('details')?.dataset.availability, ...shownTexts(rows)].join('|'),
+      [
+        document.getElementById('details')?.dataset.availability,
+        document.getElementById('main').dataset.stamp,
+        ...shownTexts(rows),
+      ].join('|'),
   });
 })();

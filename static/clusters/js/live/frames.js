@@ -62,6 +62,7 @@
     const focused = document.activeElement,
       isInTray = focused?.closest('#tray');
     window.clusterConsole.keepPlaces?.(old, part);
+    window.clusterConsole.holdLists?.(part);
     window.clusterConsole.morph(old, part, RULES);
     /* The button of an operation can disappear before the response to its request arrives. */
     if (isInTray && !focused.isConnected) document.getElementById('operations').focus({ preventScroll: true });
@@ -113,11 +114,9 @@
   const updateAges = () => {
     const { now, seen } = document.getElementById('at').dataset;
     if (now) window.clusterConsole.setTime(now);
-    for (const pair of seen.split(' ')) {
-      const [cluster, moment] = pair.split('=');
-      for (const age of document.querySelectorAll(`time[data-seen-of="${CSS.escape(cluster)}"]`))
-        age.setAttribute('datetime', moment);
-    }
+    const moments = new Map(seen.split(' ').map((pair) => pair.split('=')));
+    for (const age of document.querySelectorAll('time[data-seen-of]'))
+      if (moments.has(age.dataset.seenOf)) age.setAttribute('datetime', moments.get(age.dataset.seenOf));
   };
 
   /* Apply a frame. Return how many rows it changed, and how many of them are too many to mark; null if the page must be

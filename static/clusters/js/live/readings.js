@@ -26,6 +26,7 @@
         return; /* another object has been selected */
       const fresh = element.cloneNode(false);
       fresh.innerHTML = text;
+      window.clusterConsole.holdLists?.(fresh);
       window.clusterConsole.morph(element, fresh, { inside: true }); /* the focus stays */
       window.htmx.process(element);
       window.clusterConsole.writeTimes(element);

@@ -7,7 +7,7 @@ from tests.support.console_process import Console, Visitor
 
 pytestmark = pytest.mark.browser
 
-SHOW_NODE_DOWN = """document.querySelector('#main .nodes > .node-tile').classList.add('crit');
+SHOW_NODE_DOWN = """document.getElementById('main').dataset.stamp = 'another';
 document.dispatchEvent(new CustomEvent('live:frame'))"""
 """Shows a node as down, as an update from the server would."""
 

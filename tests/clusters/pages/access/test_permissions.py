@@ -25,14 +25,14 @@ USER_ADDRESSES |= {"replication": (), "replication-sheet": (), "failover-steps":
 USER_ADDRESSES |= {"timebar-clusters": (), "access": (), "view-as-stop": ()}
 USER_ADDRESSES |= {"approvals": (), "approval-count": (), "document-picture": ("nodes",)}
 USER_ADDRESSES |= {f"approval-{end}": ("ap-1",) for end in ("approve", "reject", "withdraw", "emergency", "forecast")}
-USER_ADDRESSES |= {"view": ("node",), "download": (), "tree": ()}
+USER_ADDRESSES |= {"view": ("node",), "download": (), "tree": (), "start-load": (), "start-processors": ()}
 USER_ADDRESSES |= {"tokens": (), "token-new": (), "token-renew": (1,), "token-end": (1,), "program-token": (1,)}
 CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(
         (
             "cluster branch selection break break-faults menu-root roles nodes storage networks events operations "
             "new-machine new-machine-summary patching placement pools pools-sheet network-settings network-changes "
-            "patching-windows patching-interruptions "
+            "patching-windows patching-interruptions overview-load overview-processors "
             "quorum quorum-changes audit capacity add-node add-node-checks validation validation-latest new-role "
             "new-role-summary add-disk reset-events acknowledge-all properties node-answers node-matches processors"
         ).split(),

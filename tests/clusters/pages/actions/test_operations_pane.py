@@ -13,7 +13,7 @@ from clusters.domain.operations import Status
 from clusters.domain.text.original_texts import with_original
 from clusters.models import Claim, Cluster, Operation
 from clusters.operations import services
-from clusters.presenters.pages.all_clusters import present_cards
+from clusters.presenters.pages.all_clusters import present_rows
 
 
 def pane(client: Client) -> str:
@@ -64,10 +64,10 @@ def test_the_start_page_reads_open_operations_in_one_query(cluster: Cluster) -> 
     for other in clusters:
         end(other, Status.QUEUED, 4, minutes_ago=other.pk)
     with CaptureQueriesContext(connection) as queries:
-        shown = present_cards(clusters)
-    assert [len(card.operations) for card in shown.cards] == [4, 4, 4]
-    assert sum(card.more_operations for card in shown.cards) == Operation.objects.filter(status=Status.RUNNING).count()
-    assert sum('FROM "clusters_operation"' in query["sql"] for query in queries.captured_queries) == 2
+        shown = present_rows(clusters)
+    running = Operation.objects.filter(status=Status.RUNNING).count()
+    assert sorted(row.operations for row in shown.rows) == [4, 4, 4 + running]
+    assert sum('FROM "clusters_operation"' in query["sql"] for query in queries.captured_queries) == 1
 
 
 def test_operations_of_one_request_are_undone_together(alice: Client, cluster: Cluster) -> None:

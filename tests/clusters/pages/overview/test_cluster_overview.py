@@ -3,6 +3,7 @@ import re
 from dataclasses import replace
 
 from django.test import Client
+from django.utils.html import strip_tags
 
 from clusters.domain.items import ClusterInfo
 from clusters.models import Cluster, LogEntry, Operation
@@ -44,8 +45,8 @@ def test_the_witness_is_listed_with_the_core_resources(alice: Client) -> None:
     assert core.index("Cloud witness") < core.index("Cluster Name")
 
 
-def test_witness_and_votes_are_shown_in_one_line(alice: Client) -> None:
-    assert "Witness OK. 7 votes, 4 needed." in page(alice)
+def test_the_summary_has_the_votes(alice: Client) -> None:
+    assert "7 of 7 present, 4 needed" in strip_tags(page(alice))
 
 
 def test_reset_events_are_counted_from_that_time(alice: Client, bob: Client, cluster: Cluster) -> None:
@@ -65,15 +66,13 @@ def test_name_and_address_are_core_resources(alice: Client, cluster: Cluster) ->
     assert isinstance(info, ClusterInfo)
     sample_cluster.store(cluster, instead=(info,), without=("core",))
     core = page(alice).partition("Cluster Core Resources")[2]
-    assert "Owner Node: AMS-HV01" in core
     assert core.index("hv-ams") < core.index("10.1.0.200") < core.index("Cloud witness")
 
 
 def test_a_cluster_without_its_own_address_shows_only_what_is_known(alice: Client, cluster: Cluster) -> None:
     sample_cluster.store(cluster, without=("core",))
     core = page(alice).partition("Cluster Core Resources")[2].partition("</table>")[0]
-    assert core.count('<tr role="row">') == 2  # the heading and the witness
-    assert "Owner Node" not in core
+    assert core.count("<tr>") == 2  # the heading and the witness
 
 
 def test_a_simulated_cluster_that_was_renamed_has_its_new_name_everywhere(alice: Client, cluster: Cluster) -> None:

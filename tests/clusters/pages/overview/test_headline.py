@@ -1,11 +1,9 @@
 """All pages show the same headline: what is down, and what the cluster can still lose."""
 
-import re
 from dataclasses import replace
 
 import pytest
 from django.utils import timezone
-from django.utils.html import strip_tags
 
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
@@ -44,7 +42,8 @@ def waiting(name):
 def test_a_pinned_machine_is_named_with_its_limit(bob, cluster, page):
     show(cluster, PINNED)
     shown = text(bob.get(page))
-    assert re.search(r"Cannot lose a node\. ?Limit: owners", strip_tags(shown))
+    assert "Cannot lose a node" in shown
+    assert "Limit: owners" in shown
     assert "If N1 fails: web would stay offline." in shown
 
 
@@ -58,11 +57,11 @@ def test_roles_that_wait_are_down(bob, cluster, page):
 
 def test_nodes_are_named_if_no_role_is_down_and_nothing_is_claimed_about_unknown_ones(bob, cluster):
     show(cluster)
-    assert "Nothing is down." in text(bob.get(PAGES[1]))
+    assert "Nothing is down" in text(bob.get(PAGES[1]))
     show(cluster, node("N3", state=NodeState.DOWN))
     assert "N3 is down." in text(bob.get(PAGES[1]))
     show(cluster, node("N3", state=NodeState.UNKNOWN))
-    assert "is down." not in text(bob.get(PAGES[1]))
+    assert "is down" not in text(bob.get(PAGES[1]))
 
 
 def test_properties_warn_before_the_only_other_owner_is_taken_away(alice, cluster):

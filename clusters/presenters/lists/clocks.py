@@ -1,4 +1,4 @@
-"""Converts moments of a cluster's clock, which may run faster in a simulation, to the clock of the wall."""
+"""Converts moments of a cluster's clock, which may run faster in a simulation, to the clock of the console."""
 
 from datetime import datetime, timedelta
 

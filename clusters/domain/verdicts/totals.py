@@ -1,0 +1,61 @@
+"""Adds up the memory and storage of a cluster. A sum does not say whether roles fit: `margin.py` decides that."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from clusters.domain.items import Disk, Node
+from clusters.domain.placement.guest_nodes import is_guest_node
+from clusters.domain.states import DiskUse, NodeState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.utilization import Utilization
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterMemory:
+    """The memory of the `nodes` in service. Only those that take roles count for `free_mb` and `reserve_mb`.
+
+    The failover reserve is the memory that the largest of them has for machines. A single node has none.
+    """
+
+    total: Utilization
+    nodes: int
+    free_mb: int
+    reserve_mb: int
+
+    @property
+    def spare_mb(self) -> int:
+        """Negative if roles use a part of the reserve."""
+        return self.free_mb - self.reserve_mb
+
+
+def memory_hosts(nodes: Iterable[Node]) -> list[Node]:
+    """Return the servers for which the cluster reports memory, also if it is unknown now."""
+    return [node for node in nodes if node.memory_mb != 0 and not is_guest_node(node)]
+
+
+def cluster_memory(hosts: Iterable[Node]) -> ClusterMemory | None:
+    """Return None if no node is in service, or the memory of one of them is unknown."""
+    serving = [node for node in hosts if node.state in IN_SERVICE]
+    total = added_up([node.memory for node in serving])
+    if total is None:
+        return None
+    accepting = [node for node in serving if node.state is NodeState.UP and not node.paused]
+    free_mb = sum(node.memory.free_mb for node in accepting if node.memory)
+    reserve_mb = max(node.memory_for_machines_mb for node in accepting) if len(accepting) > 1 else 0
+    return ClusterMemory(total, len(serving), free_mb, reserve_mb)
+
+
+def volumes_by_fullness(disks: Iterable[Disk]) -> list[Disk]:
+    """Return the disks for data whose size the cluster reports: the fullest first, and the unknown ones last."""
+    reported = (disk for disk in disks if disk.capacity_mb != 0 and disk.use is not DiskUse.WITNESS)
+    # Available storage may have no file system yet.
+    volumes = (disk for disk in reported if disk.space or disk.use is not DiskUse.AVAILABLE)
+    return sorted(volumes, key=lambda disk: (-disk.space.percent if disk.space else 1, disk.name))
+
+
+def added_up(parts: Sequence[Utilization | None]) -> Utilization | None:
+    """Return None if there are no parts, or one is unknown."""
+    known = [part for part in parts if part]
+    if not known or len(known) < len(parts):
+        return None
+    return Utilization(sum(part.used_mb for part in known), sum(part.all_mb for part in known))

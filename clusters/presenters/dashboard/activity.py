@@ -1,0 +1,133 @@
+"""What has happened in clusters, and what is planned. Times are those of the console, as those of readings are."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db.models import Count, Max, Q, QuerySet, Value
+from django.db.models.functions import Coalesce, NullIf
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from clusters.domain.commands import ClearFault, InjectFault, PauseNode, ResumeNode, SetClock
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.items import Node
+from clusters.domain.operations import Status
+from clusters.incidents.records import without_roles
+from clusters.models import Cluster, Incident, Operation
+from clusters.presenters.current_state import state_of
+from clusters.presenters.details.places import selected
+from clusters.presenters.incidents.listing import joined_paths, paths_title
+from clusters.presenters.lists.down import failure_title
+from clusters.presenters.lists.planned_work import upcoming_work
+from clusters.presenters.lists.summary import summarize
+from clusters.presenters.words import states
+from clusters.presenters.words.actions import operation_label
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.incident_texts import level_mark
+from clusters.presenters.words.names import subject_name
+
+RECENT = timedelta(days=7)
+MAX_RECENT = 4
+MAX_ROWS = 200
+"""Of more incidents or drains in a week, only the newest are marked."""
+
+SIMULATION = (InjectFault.name, ClearFault.name, SetClock.name)
+"""These steer a simulation. The incidents say what they caused."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Activity:
+    """An incident, a request or planned work. `symbol` is an id in the sprite. Only an open incident has a `tone`."""
+
+    at: datetime
+    title: str
+    href: str
+    symbol: str
+    detail: str = ""
+    until: datetime | None = None
+    tone: str = ""
+
+
+def recent_incidents(clusters: Mapping[int, Cluster], now: datetime) -> list[Activity]:
+    """Return the incidents that were open in the last week. A failed operation is listed as an operation."""
+    rows = Incident.objects.filter(Q(ended_at=None) | Q(changed_at__gte=now - RECENT), cluster__in=clusters)
+    rows = rows.exclude(rule=RuleCode.OPERATION_FAILED).defer("roles", "earlier").order_by("-recorded_at", "-pk")
+    return [_incident(clusters[same[0].cluster_id], same, now) for same in joined_paths(list(rows[:MAX_ROWS]))]
+
+
+def recent_drains(clusters: Mapping[int, Cluster], now: datetime) -> list[Activity]:
+    pauses = _operations(clusters, now).filter(action=PauseNode.name)[:MAX_ROWS]
+    return [_request(clusters[row.cluster_id], row, 1) for row in pauses if _is_drain(row)]
+
+
+def newest(clusters: Mapping[int, Cluster], incidents: Sequence[Activity], now: datetime) -> tuple[Activity, ...]:
+    """Return the newest incidents and requests. Operations that were requested together are one entry."""
+    requests = _operations(clusters, now).values(request=Coalesce(NullIf("batch", Value("")), "key"))
+    # An operation that has not succeeded stands for its request, so that a failure is not hidden.
+    shown = Coalesce(Max("pk", filter=~Q(status=Status.SUCCEEDED)), Max("pk"))
+    counted = requests.annotate(shown=shown, subjects=Count("subject", distinct=True)).order_by("-shown")
+    subjects = dict(counted.values_list("shown", "subjects")[:MAX_RECENT])
+    rows = Operation.objects.filter(cluster__in=clusters, pk__in=subjects)
+    found = [*incidents, *(_request(clusters[row.cluster_id], row, subjects[row.pk]) for row in rows)]
+    return tuple(sorted(found, key=lambda entry: entry.at, reverse=True)[:MAX_RECENT])
+
+
+def next_planned(clusters: Sequence[Cluster], now: datetime) -> Activity | None:
+    work = next((work for work in upcoming_work(clusters) if work.ends_at > now), None)
+    if work is None:
+        return None
+    title = work.reason or work.title
+    if node := state_of(work.cluster).find(Node, work.node):
+        title = f"{title}: {node.name}"
+    elif len(clusters) > 1:
+        title = f"{title}: {work.cluster.name}"
+    return Activity(at=work.begins_at, title=title, href=work.href, symbol="i-calendar-event")
+
+
+def _incident(cluster: Cluster, same: Sequence[Incident], now: datetime) -> Activity:
+    row = next((row for row in same if row.ended_at is None), same[0])
+    incident = without_roles(row)
+    began, ended = row.began_at, row.ended_at
+    if summarize(cluster).simulated:  # its clock may be paused, or run faster
+        began, ended = row.recorded_at, row.changed_at if ended else None
+    mark = level_mark(IncidentLevel(row.highest_level if ended else row.level))
+    lasted = incident.lasted if incident.is_observed else None
+    return Activity(
+        at=min(began, now),
+        until=ended or now,
+        title=paths_title(cluster, same) if len(same) > 1 else failure_title(incident),
+        detail=_("for %(duration)s") % {"duration": duration(lasted)} if lasted else "",
+        href=reverse("incident", args=[cluster.slug, row.pk]),
+        symbol=f"s-{mark.shape}",
+        tone="" if ended or row.acknowledged_at else mark.tone,
+    )
+
+
+def _operations(clusters: Mapping[int, Cluster], now: datetime) -> QuerySet[Operation]:
+    rows = Operation.objects.filter(cluster__in=clusters, requested_at__gte=now - RECENT)
+    return rows.exclude(status=Status.REFUSED).exclude(action__in=SIMULATION)
+
+
+def _is_drain(row: Operation) -> bool:
+    return row.action == PauseNode.name and bool(row.command.get("drain", True))
+
+
+def _request(cluster: Cluster, row: Operation, subjects: int) -> Activity:
+    name = subject_name(row, {})
+    title, detail = f"{operation_label(row.action, row.command)}: {name}", ""
+    if row.status != Status.SUCCEEDED:
+        detail = states.mark(states.OPERATION, row.status).word.lower()
+    elif _is_drain(row):
+        title = _("%(node)s drained") % {"node": name}
+    elif row.action == ResumeNode.name:
+        title = _("%(node)s resumed") % {"node": name}
+    if subjects > 1:
+        detail = ", ".join(filter(None, (detail, _("and %(count)s more") % {"count": subjects - 1})))
+    return Activity(
+        at=row.requested_at,
+        title=title,
+        detail=detail,
+        href=selected("operations", cluster.slug, row.key),
+        symbol="s-drain" if _is_drain(row) else "i-arrow-right",
+    )

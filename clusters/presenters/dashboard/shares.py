@@ -1,0 +1,53 @@
+"""How full something is, as a figure and a bar."""
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from django.utils.translation import gettext as _
+
+from clusters.domain.incidents.harm import SEVERITIES
+from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.keys import Key
+from clusters.models import Cluster
+from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.words.states import TONES
+from clusters.presenters.words.values import percentage
+
+MAX_LINES = 6  # of a list
+
+
+class Share(NamedTuple):
+    """The content of `clusters/dashboard/bar.html`, in percent. `used` is None if it is not known."""
+
+    text: str
+    used: int | None = None
+    with_reserve: int = 0
+    tone: str = ""
+    lacks_reserve: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Fullness:
+    """The content of `clusters/dashboard/meter.html`. `brief` replaces the `note` on the start page."""
+
+    share: Share
+    amount: str = ""
+    note: str = ""
+    brief: str = ""
+
+
+def share_of(percent: float | None, tone: str = "") -> Share:
+    if percent is None:
+        return Share(_("unknown"))
+    return Share(percentage(percent), min(round(percent), 100), tone=tone)
+
+
+@cached_until_change
+def full_objects(cluster: Cluster) -> dict[Key, str]:
+    """Return the tone of each node and volume that a cause names as too full. All other bars are grey."""
+    return {
+        cause.subjects[0]: TONES[SEVERITIES[cause.rank.harm]]
+        for cause in open_causes(cluster)
+        if cause.rows[0].rule in (RuleCode.VOLUME_FULL, RuleCode.NODE_OVERFILLED)
+    }

@@ -1,0 +1,56 @@
+"""The top of the overview: whether anything is down, why, and what the cluster can still lose."""
+
+from dataclasses import dataclass, replace
+
+from django.utils.translation import gettext as _
+
+from clusters.models import Cluster
+from clusters.presenters.addresses import page_address
+from clusters.presenters.lists.causes import down_roles
+from clusters.presenters.lists.down import MAX_NAMES
+from clusters.presenters.lists.quorum import QuorumWords
+from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.attention import AttentionLine, attention_lines
+from clusters.presenters.pages.cluster_counts import nodes_up, roles_text
+from clusters.presenters.words.states import StateMark
+
+MAX_OPEN_LINES = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The content of `clusters/overview/answer.html`. The word of the `mark` is the headline."""
+
+    slug: str
+    mark: StateMark
+    is_old: bool
+    down: tuple[tuple[str, str], ...]  # the name and URL of the most important roles that are down
+    more_down: int
+    counts: str
+    quorum: QuorumWords
+    margin_detail: str
+    lines: tuple[AttentionLine, ...]
+    folded: tuple[AttentionLine, ...]
+    unlisted: int
+
+
+def present_answer(cluster: Cluster) -> Answer:
+    summary, lines = summarize(cluster), attention_lines(cluster)
+    named = down_roles(cluster)[:MAX_NAMES]
+    counts = _("Nodes: %(count)s") % {"count": nodes_up(summary)}
+    if not named:
+        counts = f"{counts} · {roles_text(summary)}"
+    is_explained = any(summary.margin_detail in line.text for line in lines)
+    return Answer(
+        slug=cluster.slug,
+        mark=replace(summary.page_mark, word=summary.headline),
+        is_old=summary.contact.old,
+        down=tuple((role.name, page_address("role", cluster.slug, role.id)) for role in named),
+        more_down=summary.down_roles - len(named),
+        counts=summary.mark_if_old(counts),
+        quorum=summary.quorum,
+        margin_detail="" if is_explained else summary.margin_detail,
+        lines=lines[:MAX_OPEN_LINES],
+        folded=lines[MAX_OPEN_LINES:],
+        unlisted=summary.issue_count - len(lines),
+    )

@@ -1,0 +1,110 @@
+"""The row of one cluster on the start page."""
+
+from dataclasses import replace
+from enum import StrEnum
+from typing import NamedTuple
+
+from django.utils.translation import gettext as _
+
+from clusters.models import Cluster
+from clusters.presenters.addresses import page_address
+from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.dashboard.meters import fullest_volume, memory_fullness
+from clusters.presenters.dashboard.processors import is_measured
+from clusters.presenters.dashboard.shares import Fullness
+from clusters.presenters.lists.clocks import wall_time
+from clusters.presenters.lists.down import down_or_unknown
+from clusters.presenters.lists.facts import StateLink
+from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.pages.attention import AttentionLine, attention_lines
+from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, status_counts
+from clusters.presenters.pages.patching_link import patching_link
+from clusters.presenters.words.states import StateMark
+
+
+class RowForm(StrEnum):
+    DETAILED = "detailed"  # each cell has a second line
+    BARS = "bars"
+    FIGURES = "figures"  # without bars and readings
+
+
+class ClusterRow(NamedTuple):
+    """The content of `clusters/start/_row.html`. The filter searches `words`.
+
+    It is a tuple, because each page hashes the rows of all clusters.
+    """
+
+    form: RowForm
+    number: int  # by which the browser finds the time of the last observation
+    slug: str
+    name: str
+    href: str
+    kind: str
+    words: str
+    mark: StateMark
+    is_old: bool
+    can_lose: str
+    limit: str
+    nodes_up: str
+    roles: str
+    other_roles: str
+    is_measured: bool
+    memory: Fullness | None
+    volume: Fullness | None
+    missing: str  # in place of a figure
+    down: str
+    worst: AttentionLine | None
+    more: int
+    hint: str
+    patching: StateLink | None
+    operations: int = 0
+
+
+@cached_until_change
+def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRow:
+    """Return the row without its operations."""
+    summary = summarize(cluster)
+    is_read = not summary.never_responded
+    statuses = status_counts(summary) if form is RowForm.DETAILED and summary.roles else [str(summary.roles)]
+    return ClusterRow(
+        form=form,
+        number=cluster.pk,
+        slug=cluster.slug,
+        name=cluster.name,
+        href=page_address("cluster", cluster.slug),
+        kind=kind_text(summary, is_brief=True),
+        words=" ".join((cluster.name, *(node.name for node in summary.nodes))).lower(),
+        mark=summary.page_mark,
+        is_old=summary.contact.old,
+        can_lose=_can_lose(summary),
+        limit=summary.quorum.margin.limit if summary.quorum.margin else "",
+        nodes_up=summary.mark_if_old(nodes_up(summary)) if is_read else _("unknown"),
+        roles=summary.mark_if_old(statuses[0]) if is_read else _("unknown"),
+        other_roles=summary.mark_if_old(", ".join(statuses[1:])),
+        is_measured=is_measured(cluster),
+        memory=memory_fullness(cluster),
+        volume=fullest_volume(cluster),
+        missing=_("not reported") if is_read else _("unknown"),
+        down=down_or_unknown(summary.down_roles, summary.unknown_roles),
+        worst=_worst(cluster),
+        more=max(summary.issue_count - 1, 0),
+        hint=summary.hint,
+        patching=patching_link(cluster),
+    )
+
+
+def _can_lose(summary: ClusterSummary) -> str:
+    if summary.quorum.margin:
+        return summary.quorum.margin.amount
+    info = summary.info
+    if info is None or info.has_quorum is None or info.forced or summary.contact.old:
+        return _("unknown")
+    return _("no node")
+
+
+def _worst(cluster: Cluster) -> AttentionLine | None:
+    """The page compares clusters, so it has the clock of the console only."""
+    line = next(iter(attention_lines(cluster)), None)
+    if line and line.since and line.clock != "wall":
+        return replace(line, since=wall_time(cluster, line.since), clock="wall")
+    return line
