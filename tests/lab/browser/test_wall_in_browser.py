@@ -62,3 +62,22 @@ def test_a_drain_is_planned_work(wall, admin):
     admin.sees_result("node1", "Resume", "Done")
     expect(wall.locator("body")).not_to_contain_text("node1 is paused", timeout=MAX_WAIT_MS)
     assert all(map(CALM.search, wall.evaluate("answers"))), wall.evaluate("answers")
+
+
+def test_a_lost_quorum_leads_on_all_pages_and_its_roles_are_counted(lab, repaired, wall, admin):
+    admin.opens("")
+    expect(admin.page.locator("#meters")).to_contain_text("mean of 3 nodes", timeout=MAX_WAIT_MS)
+    try:
+        for node in ("node2", "node3"):
+            lab.run("power-off", node)
+        says(wall, re.compile(r"\d+ (roles )?unknown.*has lost its quorum", re.DOTALL))
+        headline = wall.locator("#wall-answer h1").inner_text()
+        expect(admin.page.locator("#headline")).to_have_text(headline)
+        expect(admin.page.locator("#causes li").first).to_contain_text("has lost its quorum")
+        expect(admin.page.locator("#strip")).to_contain_text("Critical")
+        admin.page.goto("/")
+        expect(admin.page.locator("#line-lab")).to_contain_text(headline)
+    finally:
+        for node in ("node2", "node3"):
+            lab.run("power-on", node)
+    says(wall, CALM)
