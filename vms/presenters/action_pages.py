@@ -50,9 +50,11 @@ CURES = {
         lazy("Saves the virtual machine and continues it on another node."),
         lazy("Quick migration"),
         "player-track-next",
-        lazy("Not available while %(memory)s of memory is saved and read."),
+        lazy("The guest is unavailable while %(memory)s of memory is saved and read."),
     ),
-    "shut-down": CureText(lazy("Shuts the guest down."), cost=lazy("Not available until it is started again.")),
+    "shut-down": CureText(
+        lazy("Shuts the guest down."), cost=lazy("The guest is unavailable until it is started again.")
+    ),
 }
 CAPACITY_PAGE = ObjectPage(
     "capacity",

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from clusters.domain.items import Node
 from clusters.domain.placement.capacity import node_refusal
+from clusters.domain.placement.hypervisors import is_down
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.utilization import Utilization
 
@@ -35,7 +36,8 @@ def failover_loads(nodes: Iterable[Node]) -> dict[str, FailoverLoad]:
 
 
 def _loads_after(failed: Node, amount: int, running: Iterable[tuple[Node, Utilization]]) -> dict[str, FailoverLoad]:
-    free = {node.id: memory.free_mb for node, memory in running if node is not failed and not node_refusal(node)}
+    others = ((node, memory) for node, memory in running if node is not failed)
+    free = {node.id: memory.free_mb for node, memory in others if not (node_refusal(node) or is_down(node))}
     if not free or not amount:
         return {}
     level = _level_after(amount, free)

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from clusters.domain.items import Disk, Node
 from clusters.domain.placement.guest_nodes import is_guest_node
+from clusters.domain.placement.hypervisors import is_down
 from clusters.domain.states import DiskUse, NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.utilization import Utilization
@@ -39,7 +40,7 @@ def cluster_memory(hosts: Iterable[Node]) -> ClusterMemory | None:
     total = added_up([node.memory for node in serving])
     if total is None:
         return None
-    accepting = [node for node in serving if node.state is NodeState.UP and not node.paused]
+    accepting = [node for node in serving if node.state is NodeState.UP and not (node.paused or is_down(node))]
     free_mb = sum(node.memory.free_mb for node in accepting if node.memory)
     reserve_mb = max(node.memory_for_machines_mb for node in accepting) if len(accepting) > 1 else 0
     return ClusterMemory(total, len(serving), free_mb, reserve_mb)

@@ -63,7 +63,8 @@ TO_LEAVE: Table[str, CureText] = Table(
         "clean-up": CLEAN_UP,
         "manage": CureText(lazy("Lets the cluster start, stop and move the role again.")),
         "move-role-best": CureText(
-            lazy("Stops the role, and starts it on another node."), cost=lazy("Not available until it has started.")
+            lazy("Stops the role, and starts it on another node."),
+            cost=lazy("The role is unavailable until it has started."),
         ),
     }
 )

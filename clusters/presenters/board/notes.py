@@ -8,6 +8,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
+from clusters.domain.placement import hypervisors
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
@@ -33,6 +34,8 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
     if node.paused and departed and node.drain != DrainState.DRAINING:
         return (Note("", moved),)
     if states.node_severity(node) == 0:
+        if hypervisors.is_down(node):
+            return (Note("", sentence(hypervisors.remark_of(node), board.names)),)
         is_cut_off = node.id in board.without_paths
         if is_cut_off:
             return (Note("", sentence(say("access-redirected-there", node=node.id), board.names)),)

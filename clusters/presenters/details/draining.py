@@ -141,7 +141,7 @@ def draining(subject: TabSubject) -> Draining | None:
         checks=() if node.drain == DrainState.DRAINING and not safe else results,
         steps=steps,
         happened=() if node.drain == DrainState.DRAINING else tuple(departure_groups(left.values(), subject.names)),
-        stayed=tuple(_stayed(subject, role) for role in stopped[:MAX_STAYED]),
+        stayed=tuple(_stayed(subject, role, operation) for role in stopped[:MAX_STAYED]),
         incident=incident_address(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK) if stopped else "",
         again=_again(subject, stopped) if node.drain == DrainState.FAILED else "",
     )
@@ -190,19 +190,23 @@ def _stopped_title(roles: list[Role]) -> str:
     return text % {"count": len(roles)} if roles else ""
 
 
-def _stayed(subject: TabSubject, role: Role) -> Stayed:
+def _stayed(subject: TabSubject, role: Role, drain: Operation | None) -> Stayed:
     href = reverse("role", args=[subject.slug, role.id])
     state = subject.state
     cures = (*other_owners(state, subject.slug, role), *possible_cures(state, subject.slug, role.id, TO_LEAVE))
-    return Stayed(role.name, href, why_it_stayed(subject, role), cures)
+    # After a clean-up, only the result of the drain still has the cause.
+    result = sentence(drain.message, subject.names) if drain and drain.status == Status.FAILED else ""
+    return Stayed(role.name, href, why_it_stayed(subject, role, otherwise=result), cures)
 
 
-def why_it_stayed(subject: TabSubject, role: Role, capacity: Capacity | None = None) -> str:
+def why_it_stayed(subject: TabSubject, role: Role, capacity: Capacity | None = None, otherwise: str = "") -> str:
     """Return why the role is still on the node after a drain that stopped."""
     if role.information:
         return sentence(role.information, subject.names)
     reason = placement.rank(subject.state, role.id, {role.owner}, capacity).reason
-    return sentence(reason, subject.names) or _("The move failed. See the events of the role for the reason.")
+    return (
+        sentence(reason, subject.names) or otherwise or _("The move failed. See the events of the role for the reason.")
+    )
 
 
 def _resume(subject: TabSubject, name: str, immediate: bool) -> Resume:

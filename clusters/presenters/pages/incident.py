@@ -217,4 +217,4 @@ def _risks(cluster: Cluster) -> tuple[Risk, ...]:
         (strip.witness, strip.witness_tone),
         (strip.capacity, strip.capacity_tone),
     )
-    return tuple(Risk(f"{text}.", tone) for text, tone in texts if text)
+    return tuple(Risk(f"{text.removesuffix('.')}.", tone) for text, tone in texts if text)

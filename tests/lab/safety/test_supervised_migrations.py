@@ -74,7 +74,8 @@ async def test_a_migration_of_a_drain_can_be_cancelled(lab, backend):
     await backend.submit("drain", PauseNode(ids["node1"]))
     await until(backend, is_migrating)
     await do(backend, "cancel", CancelMigration("vm1"))
-    assert (await result(backend, "drain")).message.code == "drain-held"
+    message = (await result(backend, "drain")).message
+    assert (message.code, dict(message.params)["cause"]) == ("drain-held", "cause-broken-off")
     await do(backend, "resume", ResumeNode(ids["node1"], Failback.NONE))
     await check_unaffected(lab, backend, guest, ids["node1"])
     assert process_of("vm1", "node1") == process

@@ -95,10 +95,25 @@ def _finished_drain_task(node: ReportedNode, view: View) -> Task:
     stopped = {unit.id: [member for member in unit.members if not member.nodes] for unit in wanted}
     missing = [member for members in stopped.values() for member in members]
     if not missing:
+        if restarted := ",".join(unit.id for unit in wanted if _has_missed_its_migration(unit, view)):
+            return replace(SUCCEEDED, message=say("drain-interrupted-roles", node=node.name, roles=restarted))
         return SUCCEEDED
     roles = ",".join(role for role, members in stopped.items() if members)
     message = say("drain-stopped-roles", node=node.name, roles=roles)
     return waiting.work_in_progress(missing, view) or Stalled(Phase.RUNNING, message=message)
+
+
+def _has_missed_its_migration(unit: Unit, view: View) -> bool:
+    """Return whether a role that may live migrate came to its node by a start. The console may not have seen that."""
+    if _against_kind(unit, view.cib, live=True):
+        return False
+    for member in unit.members:
+        owners = {view.cib.node_names.get(node, node) for node in member.nodes}
+        records = view.cib.operations.get(member.id, ())
+        arrivals = [one for one in records if one.node in owners and one.task in ("start", "migrate_from")]
+        if arrivals and max(arrivals, key=lambda one: one.call or 0).task == "start":
+            return True
+    return False
 
 
 def _resume_task(command: commands.ResumeNode, view: View) -> Task:

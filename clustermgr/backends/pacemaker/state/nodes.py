@@ -16,6 +16,7 @@ from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.parsing.votes import Votes
 from clustermgr.backends.pacemaker.state import fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
+from clustermgr.backends.pacemaker.state.failure_causes import common_cause
 from clustermgr.backends.pacemaker.state.remarks import of_cluster, of_node
 from clustermgr.backends.pacemaker.state.staying_roles import held_roles, really_on, roles_on, staying_roles
 from clusters.domain.items import ClusterInfo, Node
@@ -190,7 +191,11 @@ def _drain_before_standby(node: ReportedNode, view: View) -> tuple[DrainState, M
 
 def _drain_held(node: ReportedNode, roles: Collection[str], view: View) -> Message:
     present = really_on(node.id, roles, view)
-    return say("drain-held", node=node.name, roles=present) if present else blocked_on_target(node, roles)
+    if not present:
+        return blocked_on_target(node, roles)
+    blocked = {member.id for role in roles for member in view.monitor.by_id[role].members if member.blocked}
+    cause = common_cause(failure for failure in view.monitor.failures if failure.resource in blocked)
+    return say("drain-held", node=node.name, roles=present, cause=cause)
 
 
 def blocked_on_target(node: ReportedNode, roles: Collection[str]) -> Message:

@@ -53,7 +53,7 @@ CAUSES: dict[str, Promise] = {
     ),
 }
 WITH_CAUSE = (
-    "check-migration-fails", "found-migration-fails",
+    "check-migration-fails", "found-migration-fails", "migration-test-failed", "drain-held",
     "live-migration-failed-blocked", "live-migration-failed-recovered", "move-failed", "resource-failed-because",
     "resource-blocked", "migration-blocked", "role-failed-there", "role-cannot-fail-over",
 )  # fmt: skip

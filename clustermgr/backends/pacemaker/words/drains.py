@@ -7,8 +7,11 @@ from clusters.presenters.words.sentences import Sentences
 DRAINS = {
     "drain-held": lazy(
         "These roles could not leave %(node)s and stay there: %(roles)s. Either their live migration failed or was "
-        "cancelled, or they are in maintenance mode, unmanaged or blocked. Their events name the cause of a failure. "
-        "Fix the cause, then drain the node again."
+        "cancelled, or they are in maintenance mode, unmanaged or blocked. Fix the cause, then drain the node again. "
+        "%(cause)s"
+    ),
+    "drain-interrupted-roles": lazy(
+        "%(node)s is drained, but Pacemaker stopped and started %(roles)s instead of a live migration."
     ),
     "drain-unfinished": lazy(
         "The drain of %(node)s has stopped, and does not continue by itself. The node is paused, and still has its "

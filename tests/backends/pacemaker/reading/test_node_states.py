@@ -11,12 +11,15 @@ from clustermgr.backends.pacemaker.observing.queries import MONITOR
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
 from clustermgr.backends.pacemaker.parsing.monitor import read_monitor
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.state import drained_roles
 from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Node, Role
+from clusters.domain.messages import say
 from clusters.domain.operations import Phase
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState
+from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy, meta, needs_pacemaker, pairs, run_program
 
 pytestmark = needs_pacemaker
@@ -89,3 +92,19 @@ def test_a_pause_fails_if_only_unmanaged_roles_remain(options: dict[str, str], t
     view = View("node2", read_monitor(run_program(cib, tmp_path, *MONITOR)), read_cib(cib))
     task = HANDLERS[PauseNode].task(PauseNode("1"), view)
     assert (task.phase, task.message.code) == (Phase.FAILED, "drain-held")
+
+
+@pytest.mark.parametrize(("arrival", "code"), [("start", "drain-interrupted-roles"), ("migrate_from", "")])
+def test_a_drain_names_a_role_that_was_started_instead_of_migrated(arrival, code, tmp_path, monkeypatch):
+    web = dummy("web", meta("web", allow_migrate="true"))
+    cib = build_cib(web, running=(("web", "node2"),), nodes=node_attributes(standby="on"))
+    monitor = read_monitor(run_program(cib, tmp_path, *MONITOR))
+    view = View("node2", monitor, read_cib(cib.replace('operation="start"', f'operation="{arrival}"')))
+    monkeypatch.setattr(drained_roles, "roles_to_fail_back", lambda node, view: ["web"])
+    task = HANDLERS[PauseNode].task(PauseNode("1"), view)
+    assert (task.phase, task.message.code) == (Phase.SUCCEEDED, code)
+
+
+@pytest.mark.parametrize("code", ["migration-test-failed", "drain-held"])
+def test_the_cause_of_a_failed_migration_is_shown_in_words(code):
+    assert "refused the login" in sentence(say(code, node="node1", roles="web", cause="cause-login"))

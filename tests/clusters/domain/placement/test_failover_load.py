@@ -5,6 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from clusters.domain.items import Node
+from clusters.domain.messages import say
 from clusters.domain.placement.failover_load import failover_loads
 from clusters.domain.states import NodeState
 
@@ -48,3 +49,7 @@ def test_the_parts_add_up_to_the_memory_of_the_failed_node(figures: list[tuple[i
     parts = [load for load in loads if fullest and load.source == fullest.id]
     assert not parts or abs(sum(load.memory_mb for load in parts) - fullest.memory_used_mb) <= len(nodes)
     assert all(load.memory_mb >= 0 for load in loads)
+
+
+def test_a_node_without_its_hypervisor_gets_nothing() -> None:
+    assert added(node("A", 60), node("B", 0), node("C", 0, remarks=(say("hypervisor-down"),))) == {"B": ("A", 60)}
