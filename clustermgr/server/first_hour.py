@@ -1,5 +1,5 @@
-"""Simulates the past of new demo clusters, so that their history and graphs are not empty: an hour with work and a
-failure, and optionally a quiet day before it.
+"""Simulates the past of new demo clusters, so that their history and graphs are not empty: an hour or a day, with
+work and a failure.
 
 The simulator, the controller and the incidents work as always, but with a clock that passes the hours in seconds.
 Everything that they record has happened in the simulated cluster at the time that is shown.
@@ -7,10 +7,11 @@ Everything that they record has happened in the simulated cluster at the time th
 
 import asyncio
 import math
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
+from uuid import uuid4
 
 from channels.db import database_sync_to_async
 from django.contrib.auth.models import User
@@ -32,45 +33,67 @@ DAY = timedelta(days=1)
 QUIET_STEP = timedelta(minutes=15)  # the graphs of a day have one value a quarter of an hour
 IDLE_STEP = timedelta(minutes=1)  # the graphs have one value a minute
 BUSY_STEP = timedelta(seconds=10)  # operations end when the controller observes their end
+AFTER_REQUEST = timedelta(minutes=3)  # without quiet steps, so that a repaired node is seen to return
 RENEWAL_SECONDS = 1.0  # between attempts to renew the lease
 REQUESTER = "demo"
 
 
 @dataclass(frozen=True, slots=True)
 class Request:
-    """An operation of the past, and how long after the beginning of the last hour it is requested.
+    """An operation of the past, and how long after the beginning it is requested.
 
-    `followed`: for so long, the cluster is observed often although the operation has ended.
+    `followed`: for so long, the cluster is observed often although the operation has ended. Pages show the operations
+    of a `batch` together.
     """
 
     after: timedelta
     command: Command
     reason: str
     followed: timedelta = timedelta()
+    batch: str = ""
 
 
 FAILED_NODE = "AMS-HV04"
 FAILURE = "Example of a node failure"
 RESTARTED = "SQL-PROD-02 FS-PROD-02 APP-PROD-04 WEB-PROD-02 WEB-PROD-08 VDI-02 VDI-08 APP-TEST-02 BUILD-02".split()
 MOVES_BACK = (QuickMigrate("APP-TEST-08", FAILED_NODE), *(LiveMigrate(name, FAILED_NODE) for name in RESTARTED))
-REQUESTS = {
+MIGRATION = "Example of a live migration"
+
+
+def _maintenance(paused: timedelta, resumed: timedelta) -> Iterator[Request]:
+    yield Request(paused, PauseNode("AMS-HV01"), "Example of maintenance")
+    yield Request(resumed, ResumeNode("AMS-HV01"), "Example of maintenance")
+
+
+def _failure(failed: timedelta, repaired: timedelta) -> Iterator[Request]:
+    yield Request(failed, InjectFault(Fault(FaultType.POWER, FAILED_NODE)), FAILURE, timedelta(minutes=1))
+    yield Request(repaired, ClearFault(FaultType.POWER, FAILED_NODE), FAILURE)
+    batch = uuid4().hex
+    for move in MOVES_BACK:
+        yield Request(repaired + timedelta(minutes=4), move, "Back to the repaired node", batch=batch)
+
+
+REQUESTS: Mapping[str, tuple[Request, ...]] = {
     "amsterdam": (
-        Request(timedelta(minutes=14), LiveMigrate("WEB-PROD-03"), "Example of a live migration"),
-        Request(timedelta(minutes=27), PauseNode("AMS-HV01"), "Example of maintenance"),
-        Request(timedelta(minutes=36), ResumeNode("AMS-HV01"), "Example of maintenance"),
-        Request(timedelta(minutes=44), InjectFault(Fault(FaultType.POWER, FAILED_NODE)), FAILURE, timedelta(minutes=1)),
-        Request(timedelta(minutes=49), ClearFault(FaultType.POWER, FAILED_NODE), FAILURE),
-        *(Request(timedelta(minutes=53), move, "Back to the repaired node") for move in MOVES_BACK),
+        Request(timedelta(minutes=14), LiveMigrate("WEB-PROD-03"), MIGRATION),
+        *_maintenance(timedelta(minutes=27), timedelta(minutes=36)),
+        *_failure(timedelta(minutes=44), timedelta(minutes=49)),
     )
 }
-"""By sample."""
-QUIET_DAY = {
+"""Those of an hour, by sample."""
+REQUESTS_OF_DAY: Mapping[str, tuple[Request, ...]] = {
+    "amsterdam": (
+        *_maintenance(timedelta(hours=6), timedelta(hours=7, minutes=35)),
+        *_failure(timedelta(hours=17, minutes=10), timedelta(hours=18)),
+        # From the only node with eleven roles.
+        Request(timedelta(hours=23, minutes=35), LiveMigrate("WEB-PROD-05"), MIGRATION),
+    ),
+    # Otherwise, a guest service of this sample would fail some 500 times.
     "utrecht": (
-        Request(HOUR - DAY, SetLife(on=False), "A quiet day"),
-        Request(timedelta(), SetLife(on=True), "The end of a quiet day"),
-    )
+        Request(timedelta(), SetLife(on=False), "A quiet day"),
+        Request(DAY - HOUR, SetLife(on=True), "The end of a quiet day"),
+    ),
 }
-"""Otherwise, a guest service of this sample would fail some 500 times."""
 
 
 class _Clock:
@@ -94,8 +117,7 @@ def acquire_lease(cluster: Cluster) -> int:
 
 
 def simulate(terms: Mapping[Cluster, int], began: datetime, length: timedelta) -> None:
-    """Simulate these clusters from `began` until now, then release their leases. Work begins an hour before `length`
-    has passed."""
+    """Simulate these clusters from `began` until now, then release their leases. `length` is `HOUR` or `DAY`."""
     try:
         asyncio.run(_simulate_under_leases(terms, began, began + length - HOUR))
     finally:
@@ -125,13 +147,14 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock, last_hour: datet
     # With the clock of the simulation as stopwatch, the graphs have no gaps on a slow computer.
     controller = Controller(cluster.pk, backend, term, clock=clock.moment, stopwatch=clock.seconds)
     evaluator = Evaluator(cluster.pk, term)
-    followed_until = clock.now
+    began = followed_until = quiet_from = clock.now
     is_busy = False
-    sample = cluster.options["sample"]
-    requests = [*(QUIET_DAY.get(sample, ()) if clock.now < last_hour else ()), *REQUESTS.get(sample, ())]
+    by_sample = REQUESTS_OF_DAY if began < last_hour else REQUESTS
+    requests = list(by_sample.get(cluster.options["sample"], ()))
     while clock.now < timezone.now():
-        while requests and clock.now - last_hour >= requests[0].after:
+        while requests and clock.now - began >= requests[0].after:
             followed_until = clock.now + requests[0].followed
+            quiet_from = clock.now + AFTER_REQUEST
             await _in_thread(_request)(cluster, requests.pop(0), clock.now)
             is_busy = True
         has_changed = await controller.step() is not None
@@ -139,7 +162,8 @@ async def _simulate(cluster: Cluster, term: int, clock: _Clock, last_hour: datet
         # Not during a drain: its progress is measured against the last response, which has the real time.
         if has_changed and not is_busy:
             await _in_thread(_evaluate)(evaluator, clock.now)
-        idle_step = min(QUIET_STEP, last_hour - clock.now) if clock.now < last_hour else IDLE_STEP
+        quiet_until = min(last_hour, began + requests[0].after) if requests else last_hour
+        idle_step = min(QUIET_STEP, quiet_until - clock.now) if quiet_from <= clock.now < quiet_until else IDLE_STEP
         clock.now += BUSY_STEP if is_busy or clock.now < followed_until else idle_step
     # The last step may be up to a minute ago, and the cluster continues from its last observation.
     clock.now = timezone.now()
@@ -158,7 +182,9 @@ def _evaluate(evaluator: Evaluator, now: datetime) -> None:
 
 def _request(cluster: Cluster, request: Request, at: datetime) -> None:
     # A rule for all clusters may ask for approval, but nobody can approve in an hour that is over.
-    operation = services.request(cluster, request.command, requester(), request.reason, is_cleared=True)
+    operation = services.request(
+        cluster, request.command, requester(), request.reason, batch=request.batch, is_cleared=True
+    )
     # A new user has nothing to undo.
     Operation.objects.filter(pk=operation.pk).update(requested_at=at, undo=None)
 

@@ -4,7 +4,7 @@ from playwright.sync_api import expect
 
 from tests.pictures.camera import Film, photograph
 
-MACHINE = "APP-PROD-01"
+MACHINE = "APP-PROD-07"
 FAILING_NODE = "AMS-HV03"
 CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
 

@@ -91,6 +91,8 @@ def create_simulator(
     build = build if mode is None else partial(samples.with_balancer_mode, build, mode)
     if idle := cluster.options.get("idle_machine"):  # only `loaddemo` sets it
         build = partial(samples.with_idle_machine, build, idle)
+    if cluster.demo_loaded_at:
+        build = partial(samples.with_demo_volumes, build)
     storage = SimulatorStorage(SimulatorStore(cluster.pk))
     # A demo cluster stands still while the others are created, and while the server starts.
     catches_up = cluster.demo_loaded_at is not None and clock is time.monotonic

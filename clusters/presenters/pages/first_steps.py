@@ -29,8 +29,8 @@ from clusters.presenters.board.looks import VIEW
 from clusters.presenters.current_state import state_of
 
 SAMPLE = "amsterdam"
-# Preferred while they are available. Neither node fails in the demo's first hour, so a power cut is a new incident.
-MACHINE = "APP-PROD-01"
+# Preferred while they are available. Neither node fails in the demo's past, so a power cut is a new incident.
+MACHINE = "APP-PROD-07"  # no rule keeps it apart from another machine, so it may go to any node
 DRAINED_NODE = "AMS-HV02"
 FAILING_NODE = "AMS-HV03"
 AFTER_FAILURE = timedelta(minutes=1)  # by then, the roles of the node have restarted

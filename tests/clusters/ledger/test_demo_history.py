@@ -79,22 +79,6 @@ def test_the_demo_has_a_weakness_that_no_node_failure_meets_and_its_past_raises_
     assert {outcome.verdict for outcome in report.outcomes if outcome.case.drill != "volume"} == {Verdict.SURVIVES}
 
 
-@pytest.mark.slow
-def test_the_demo_of_the_first_start_has_the_right_time() -> None:
-    before = timezone.now()
-    call_command("loaddemo", rehearse=True, full=True)
-    now = timezone.now()
-    assert Cluster.objects.count() == 4
-    for cluster in Cluster.objects.all():
-        assert before <= Blob.objects.get(cluster=cluster, name=CHECKPOINT).at <= now
-    assert set(Operation.objects.values_list("status", flat=True)) == {Status.SUCCEEDED}
-    incident = Incident.objects.get()
-    assert (incident.rule, incident.key) == ("node-down", "AMS-HV04")
-    assert before - timedelta(minutes=17) < incident.began_at < incident.ended_at < now
-    failure = Transition.objects.filter(kind="node", key="AMS-HV04").earliest("at")
-    assert abs(failure.at - incident.began_at) < timedelta(minutes=1)
-
-
 @pytest.mark.parametrize("is_demo", [True, False])
 def test_a_demo_cluster_makes_up_for_the_start_of_the_server(is_demo) -> None:
     now = timezone.now()

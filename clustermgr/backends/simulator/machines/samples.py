@@ -63,6 +63,15 @@ AMSTERDAM = (
 )
 GUEST_NODES = ("APP01", "APP02")
 STOPPED_MACHINES = {"LAB-01": Power.OFF, "LAB-02": Power.SAVED, "APP-TEST-08": Power.OFF, "PILOT-01": Power.OFF}
+USED_PERCENT = {
+    "AMS-CLUSTER01": {"CSV-SQL-01": 74, "CSV-PROD-01": 63, "CSV-PROD-02": 56, "CSV-TEST-01": 38, "Files": 21},
+    "UTR-CLUSTER01": {
+        "CSV01": 24, "Disk EXCH01": 67, "Disk SQL01": 58, "Disk TS01": 35, "Disk INTRANET": 19, "Disk DC01": 12,
+    },
+    "RTD-CLUSTER01": {"CSV01": 52, "CSV02": 44, "CSV03": 31, "CSV04": 18},
+    "RTD-DR01": {"CSV01": 47, "CSV02": 40, "CSV03": 28, "CSV04": 15},
+}  # fmt: skip
+"""How full the volumes of the demo are at its beginning."""
 
 
 def amsterdam(origin: datetime) -> Engine:
@@ -238,6 +247,16 @@ def with_idle_machine(build: Callable[[], Engine], role: str) -> Engine:
     """Return a new cluster in which this machine does almost no work."""
     engine = build()
     engine.put(replace(machine_of(engine, role), uuid=FORGOTTEN_UUID))
+    return engine
+
+
+def with_demo_volumes(build: Callable[[], Engine]) -> Engine:
+    """Return a new cluster of the demo, whose volumes are not equally full."""
+    engine = build()
+    for name, percent in USED_PERCENT.get(engine.facts.cluster.name, {}).items():
+        disk = engine.facts.find(Disk, name)
+        if disk and disk.capacity_mb:
+            engine.put(replace(disk, used_mb=disk.capacity_mb * percent // 100))
     return engine
 
 

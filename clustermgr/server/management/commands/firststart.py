@@ -15,10 +15,12 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.models import User
 from django.core.management import call_command
 from django.core.management.base import BaseCommand
+from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
 from clustermgr.server.configuration.environment import number, text
 from clustermgr.server.configuration.web_address import web_address
+from clustermgr.server.demo_schedule import add_schedule
 from clustermgr.server.start import notes
 from clusters.domain.text.text_files import NotText, text_of
 from clusters.models import Cluster
@@ -34,7 +36,9 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=text("HOST", "127.0.0.1"))
         parser.add_argument("--port", type=int, default=number("PORT", 8000, 0))
-        parser.add_argument("--full-demo", action="store_true", help="add the demo as `loaddemo --full` does")
+        parser.add_argument(
+            "--full-demo", action="store_true", help="add the demo of `loaddemo --full`, and a schedule"
+        )
         parser.add_argument("--rehearse", action="store_true", help="let the console run the demo's rehearsals once")
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -48,6 +52,8 @@ class Command(BaseCommand):
             notes.write(_NOTE, f"{_fingerprint(user, password)} same")
             if not Cluster.objects.exists():
                 call_command("loaddemo", rehearse=options["rehearse"], full=options["full_demo"])
+                if options["full_demo"]:  # not in `loaddemo`, which must not plan work in the name of an existing user
+                    add_schedule(Cluster.objects.get(slug="amsterdam"), user, timezone.now())
         self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
         self.stdout.write(f"Sign in   {login(password_file)}\n")
 
