@@ -43,7 +43,8 @@ def timeline(cluster: Cluster, incident: Incident, names: Names) -> tuple[Happen
 def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happening]:
     subject = incident.subject
     failed = [role.id for role in incident.roles if role.state is not IncidentOutcome.RESTARTED][:MAX_ROLES]
-    about = Q(subject_kind=subject.kind, subject=subject.id) | Q(subject_kind="role", subject__in=failed)
+    of_subject = Q(subject_kind=subject.kind, subject=subject.id)
+    about = of_subject | Q(subject_kind="role", subject__in=failed)
     roles = {*failed, subject.id} if subject.kind == "role" else {*failed}
     resources = [resource.id for resource in state_of(cluster).all(Resource) if resource.role in roles]
     if subject.kind == "disk":
@@ -51,6 +52,8 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
     about |= Q(subject_kind="resource", subject__in=resources, level__gte=Level.WARNING)
     if subject.kind == "node":
         about |= Q(node=subject.id)
+    # Earlier routine events of other objects, such as a migration to the node, are no signs of the failure.
+    about &= Q(at__gte=incident.began_at) | of_subject | Q(level__gte=Level.WARNING)
     period = Q(at__gte=incident.began_at - MARGIN)
     if incident.ended_at:
         period &= Q(at__lte=incident.ended_at + MARGIN)

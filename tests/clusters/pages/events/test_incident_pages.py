@@ -106,7 +106,7 @@ def test_an_incident_that_is_over_has_no_steps_for_its_cause(bob: Client, cluste
     assert "14 min" in page
     assert "Check the node" not in page
     assert "Critical" not in page.partition("Running again")[0]
-    assert "dimmed on walls" not in page
+    assert "An acknowledged incident stays open" not in page
 
 
 def test_an_operator_acknowledges_an_incident(alice: Client, bob: Client, lost_node: Incident) -> None:
