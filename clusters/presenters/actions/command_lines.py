@@ -67,6 +67,8 @@ def _field_line(
 ) -> Iterator[Line]:
     """Yield the line of a field, unless it is empty and stays so."""
     if extra := _field_words(command, field):
+        if extra.is_condition and not value:
+            return
         label = str(extra.label)
         shown = [extra.text(one, names) if one is not None else "" for one in (former, value)]
     else:

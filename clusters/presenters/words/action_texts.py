@@ -16,10 +16,11 @@ def as_text(value: object, names: Mapping[str, str]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class FieldWords:
-    """The label of a field, and the function that shows its value."""
+    """The label of a field, and the function that shows its value. A condition is shown only if it is set."""
 
     label: Promise
     text: Callable[[Any, Mapping[str, str]], str] = as_text
+    is_condition: bool = False
 
 
 @dataclass(frozen=True, slots=True)

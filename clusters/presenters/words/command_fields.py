@@ -24,5 +24,5 @@ def as_choice(question: str) -> Callable[[int, Names], str]:
     return lambda value, names: choice_label(question, str(int(value)))
 
 
-PROOF = {"needs_proof": FieldWords(lazy("Only if safe"), as_flag)}
-WHOLE_CLUSTER = {"stops_cluster": FieldWords(lazy("The whole cluster stops"), as_flag)}
+PROOF = {"needs_proof": FieldWords(lazy("Only if safe"), as_flag, is_condition=True)}
+WHOLE_CLUSTER = {"stops_cluster": FieldWords(lazy("The whole cluster stops"), as_flag, is_condition=True)}

@@ -212,6 +212,8 @@ def test_different_commands_never_read_the_same(state):
         (commands.SetNode(NODE, (("assigned_vote", "0"),)), ["Assigned vote: One vote → No vote"]),
         (commands.SetCluster((("SameSubnetThreshold", "5"),)), ["SameSubnetThreshold: 20 → 5"]),
         (commands.SetWitness("none"), ["Witness: Cloud witness → No witness", "Only the disk decides: No"]),
+        (commands.PauseNode(NODE), ["To: Best possible node"]),
+        (commands.StopNode(NODE, needs_proof=True), ["Only if safe: Yes"]),
         (machines.QuickMigrate("dc-02"), ["From: AMS-HV02", "To: Best possible node"]),
         (
             machines.DeleteCheckpoint("dc-02", "checkpoint-1"),

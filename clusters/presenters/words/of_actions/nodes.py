@@ -18,7 +18,7 @@ TEXTS = {
         operation=OperationText(
             lazy("Pause"),
             {
-                "before_updates": FieldWords(lazy("Before updates"), as_flag),
+                "before_updates": FieldWords(lazy("Before updates"), as_flag, is_condition=True),
                 "not_after": FieldWords(lazy("Latest start")),
                 **PROOF,
             },
