@@ -26,7 +26,7 @@ from clusters.domain.messages import Message
 from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic, highest, valid_requests
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.state import State
-from clusters.domain.values.impact import Impact, combined, impact_json, of_entries
+from clusters.domain.values.impact import ROLE_PREFIX, RULES, Impact, combined, impact_json, of_entries
 from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Approval, ApprovalRule, Cluster, GeneralApprovalRule, Operation
 from clusters.operations.stored_words import ENGLISH, lines_in
@@ -121,6 +121,7 @@ def of_commands(
         content["only_if_safe"] = True
         identity.append("only_if_safe")
     if impact := _confirmed_impact(requests, assessed):
+        impact = _without_left_out(impact, assessed, left_out)
         content["impact"] = impact_json(impact)
         identity.append(impact.objects)  # otherwise, confirming again would find the outdated request
     subjects = dict.fromkeys(command.subject for command in assessed.commands)
@@ -134,6 +135,22 @@ def _confirmed_impact(requests: Sequence[CommandRequest], assessed: Assessment) 
     if not distinct:
         return None
     return combined(*distinct.values(), of_entries(map(weakening_entry, assessed.weakenings)))
+
+
+def _without_left_out(impact: Impact, assessed: Assessment, left_out: Collection[Operation]) -> Impact:
+    """Return the impact without the roles that only the refused commands concern."""
+    if not left_out:
+        return impact
+    refused = Assessment((codec.decode(operation.command) for operation in left_out), assessed.state)
+    spared = _concerned_roles(refused) - _concerned_roles(assessed)
+    return impact.only(key for key in impact.objects if key not in spared)
+
+
+def _concerned_roles(assessed: Assessment) -> set[str]:
+    keys = {str(command.subject) for command in assessed.commands}
+    keys.update(assessed.harms.objects)
+    keys.update(key for key, _overwrite in assessed.overwritten)
+    return {key for key in keys if key.startswith(ROLE_PREFIX) and key not in RULES}
 
 
 def refusals(refused: Collection[Operation]) -> list[codec.Json]:

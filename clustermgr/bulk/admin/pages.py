@@ -1,6 +1,6 @@
 """The lasting address of a bulk edit: its preview, and after the confirmation its result."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -28,7 +28,7 @@ from clustermgr.bulk.services.sending import Sender
 from clusters.access import permissions
 from clusters.access.permissions import Denied
 from clusters.audit.origin import note_refusal
-from clusters.domain.values.impact import Impact
+from clusters.domain.values.impact import NO_HARM, Impact
 from clusters.presenters.words.sentences import sentence
 
 REASON = f"{released.PREFIX}reason"
@@ -76,6 +76,16 @@ def _impacts(consequences: Sequence[Consequences]) -> dict[int, Impact]:
     return {one.part.row.cluster_id: one.impact.confirmed for one in consequences}
 
 
+def _differences(request: HttpRequest, consequences: Sequence[Consequences]) -> Iterator[str]:
+    """Yield what the posted preview has not shown. The next click confirms that, too."""
+    if IMPACTS not in request.POST:
+        return
+    shown = read_field(str(request.POST[IMPACTS]))
+    for one in consequences:
+        if difference := one.difference_from(shown.get(one.part.row.cluster_id, NO_HARM)):
+            yield f"{one.part.cluster_name}: {difference}" if len(consequences) > 1 else difference
+
+
 def _preview(
     request: HttpRequest,
     parts: Sequence[Part],
@@ -90,6 +100,7 @@ def _preview(
         "hidden": {**(hidden or {}), IMPACTS: field_value(_impacts(consequences))},
         "has_form": bool(row.wishes) and row.origin in (Origin.FORM, Origin.RELEASED_FORM),
         "error": error,
+        "differences": list(_differences(request, consequences)) if error else [],
         "errors": bool(error),
         "reason": request.POST.get(REASON, ""),
         "ticked": request.POST.getlist("accept"),

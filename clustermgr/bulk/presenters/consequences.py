@@ -19,7 +19,9 @@ from clusters.domain.editing.weakening import changed_items
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
+from clusters.domain.requests.confirmed import beyond
 from clusters.domain.state import State
+from clusters.domain.values.impact import Impact
 from clusters.domain.verdicts.margin import Margin, margin
 from clusters.operations import approvals
 from clusters.operations.verdicts import verdict_now
@@ -61,7 +63,7 @@ class Consequences:
         by_role = {line.role: checks.commands(line) for line in part.lines if line.is_sent}
         self.count = len(by_role)
         self._commands = [command for commands in by_role.values() for command in commands]
-        assessed = Assessment(self._commands, part.state)
+        self._assessed = assessed = Assessment(self._commands, part.state)
         self._meetings = assessed.meetings if row.action else ()
         self.impact = present_impact(assessed.harms, part.state)
         self._effects = harms.harms(by_role, part.state) if assessed.side_effects else {}
@@ -85,6 +87,10 @@ class Consequences:
     @property
     def needs_approval(self) -> bool:
         return approvals.is_needed_for(self.part.row.cluster, self._commands)
+
+    def difference_from(self, shown: Impact) -> str:
+        """Return what the edit would do beyond an earlier preview, or ""."""
+        return self.part.sentence(beyond(shown, self._assessed))
 
     def usual_effects(self) -> Iterator[str]:
         """Yield what the dialog of the action says, as far as it is the same for many roles."""
