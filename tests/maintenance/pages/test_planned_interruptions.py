@@ -9,7 +9,7 @@ from clustermgr.maintenance.api.patching_values import describe_run
 from clustermgr.maintenance.domain.patching.impacts import impact_of_run
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching
-from clusters.domain.commands import SetCluster, SetResource
+from clusters.domain.commands import PauseNode, SetCluster, SetResource, SetRole
 from clusters.domain.items import Role
 from clusters.domain.states import RoleType
 from clusters.models import Incident, Operation
@@ -167,3 +167,22 @@ def test_the_demo(monkeypatch, option):
     assert not option or reported(lab) & before.keys() == {"MON-01"}
     assert "at_once" in option or owners(lab) == before
     assert list(Incident.objects.values_list("rule", "key", "times")) == incidents
+
+
+@pytest.mark.parametrize(
+    ("command", "reason"),
+    [
+        (
+            SetRole("low1", (("preferred_owners", "N1"), ("failback", "on"))),
+            "Failback to a preferred owner interrupts low1,",
+        ),
+        (PauseNode("N1"), "Failback after an earlier drain interrupts low1, low2,"),
+    ],
+)
+def test_the_plan_says_why_failback_pauses_a_machine(lab, command, reason):
+    plan = "patching/interruptions/?node=N1&fails_back=on&live_migrates_all=on&shut_down=gpu"
+    assert "Failback" not in lab.page(plan)
+    services.request(lab.cluster, command, lab.user)
+    lab.advance(5)
+    lab.advance(600)
+    assert reason in lab.page(plan)

@@ -6,6 +6,7 @@ A run takes hours, and a schedule lasts for months. So both confirm a rule besid
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from enum import Enum, auto
 from functools import cached_property
 
 from clustermgr.maintenance.domain.patching.low_priority import low_priority_machines
@@ -42,6 +43,11 @@ from vms.domain.commands import ShutDownMachine
 RULE = of_interruptions((RoleInterruption(ANY_MACHINE, Down.PAUSED), RoleInterruption(ANY_OTHER_ROLE, Down.SHUT_DOWN)))
 OF_FAILBACK = of_entries((key, "roles-restart-elsewhere", int(Risk.INTERRUPTS)) for key in RULE.objects)
 """This effect only repeats an interruption, whose grade is still compared."""
+
+
+class FailbackCause(Enum):
+    SETTING = auto()
+    EARLIER_DRAIN = auto()
 
 
 class RunAssessment(Assessment):
@@ -124,11 +130,27 @@ def _of_drains(run: Run, state: State) -> Iterator[RoleInterruption]:
 
 
 def _of_failback(run: Run, state: State) -> Iterator[RoleInterruption]:
-    """Yield the roles that the cluster moves back in its own way: by their setting, or after an earlier drain."""
+    for role, _cause in _returning_roles(run, state):
+        yield from interrupted(state, [role], Treatment.DRAINED)
+
+
+def _returning_roles(run: Run, state: State) -> Iterator[tuple[Role, FailbackCause]]:
+    """Yield the roles that the cluster moves back in its own way, each with the cause."""
     nodes = {work.node for work in run.nodes}
     stopped = {machine.role for machine in run.may_shut_down}
     for role in state.all(Role):
-        by_setting = role.failback and not nodes.isdisjoint(role.preferred_owners)
-        by_drain = run.fails_back and role.home in nodes and role.home != role.owner
-        if (by_setting or by_drain) and role.id not in stopped:
-            yield from interrupted(state, [role], Treatment.DRAINED)
+        if role.id in stopped:
+            continue
+        if role.failback and not nodes.isdisjoint(role.preferred_owners):
+            yield role, FailbackCause.SETTING
+        elif run.fails_back and role.home in nodes and role.home != role.owner:
+            yield role, FailbackCause.EARLIER_DRAIN
+
+
+def interrupted_by_failback(run: Run, state: State) -> dict[FailbackCause, list[Role]]:
+    """Return the roles that failback interrupts, by its cause."""
+    found: dict[FailbackCause, list[Role]] = {}
+    for role, cause in _returning_roles(run, state):
+        if any(interrupted(state, [role], Treatment.DRAINED)):
+            found.setdefault(cause, []).append(role)
+    return found
