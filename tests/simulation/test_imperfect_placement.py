@@ -8,6 +8,8 @@ from clusters.domain.commands import PauseNode
 from clusters.domain.incidents.problems import find_problems
 from clusters.domain.items import key_of
 from clusters.domain.messages import NOTHING
+from clusters.domain.placement.apart import lasting_meetings, meeting_roles
+from clusters.domain.states import RoleState
 from clusters.domain.verdicts.of_commands import verdict_on
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.backends.windows.acting.patched_lab import PatchedLab
@@ -40,6 +42,25 @@ def test_roles_that_should_run_apart_do_not_meet_without_a_word(machines):
     assert rules(engine.state()) == ["roles-together"]
     run_lines(engine, "pause N3", "settle")
     assert rules(engine.state()) == []
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        ({"state": RoleState.UNKNOWN}, {"dc1", "dc2"}),
+        ({"target": "N3"}, {"dc1", "dc2"}),
+        ({"state": RoleState.OFFLINE}, set()),
+        ({"owner": "N3"}, set()),
+    ],
+)
+def test_reported_roles_count_until_they_are_seen_to_part(change, expected):
+    engine = cluster_after("nodes=3", BY_CLASS)
+    run_lines(engine, "live-migrate dc1 to=N2", "settle")
+    (reported,) = lasting_meetings(engine.state())
+    role = replace(engine.facts.role("dc1"), **change)
+    state = engine.state().with_changes([(key_of(role), role)])
+    assert meeting_roles(state, reported.summary) == expected
+    assert not meeting_roles(state)
 
 
 def test_a_drain_says_that_they_would_meet():

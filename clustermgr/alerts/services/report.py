@@ -93,11 +93,11 @@ def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -
         sections = [not_running, risk, steps, _others(row), _restarted(incident, names)]
     is_critical = row.level == IncidentLevel.CRITICAL
     return Report(
-        subject=subject(incident, is_over),
+        subject=subject(incident, is_over, names),
         tone="over" if is_over else "crit" if is_critical else "warn",
         word=_("Over") if is_over else _("Critical") if is_critical else _("Warning"),
         place=_("%(cluster)s, incident %(number)s") % {"cluster": marked_name(row.cluster), "number": row.pk},
-        title=incident_title(incident),
+        title=incident_title(incident, names),
         lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),
         url=incident_url(row),
         moment_url=settings.CONSOLE_URL + record_address(row.cluster.slug, row.began_at),
@@ -106,9 +106,9 @@ def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -
     )
 
 
-def subject(incident: Value, is_over: bool) -> str:
+def subject(incident: Value, is_over: bool, names: Names) -> str:
     """Return a subject that says enough on a telephone. It has no line breaks, whatever the names contain."""
-    title = incident_title(incident)
+    title = incident_title(incident, names)
     if is_over:
         title = _("Over: %(title)s") % {"title": title}
     if incident.roles:

@@ -14,8 +14,11 @@ from django.utils.translation import ngettext, pgettext
 
 from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.work import steps_of_nodes
+from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role, key_of
+from clusters.domain.placement.apart import meeting_roles
 from clusters.domain.states import NodeState
+from clusters.incidents.records import summary_of
 from clusters.ledger.masked_numbers import kept_numbers
 from clusters.models import Cluster
 from clusters.presenters.board.names import short_labels
@@ -30,6 +33,7 @@ from clusters.presenters.words.states import StateMark, node_word
 BY_SHAPE = {"running": "r", "off": "o", "saved": "o", "moving": "m", "queued": "q"}
 BY_TONE = {"work": "b", "warn": "w", "crit": "c", "unk": "u"}
 DOWN, RESTARTING, MOVING = "d", "s", "m"
+RUNNING, WARNING = "r", "w"
 ROLE_LOOKS = str.maketrans({letter: BY_SHAPE.get(shape) or BY_TONE[tone] for letter, (shape, tone) in LOOK_OF.items()})
 """`static/walls/js/tiles.js` explains the letters."""
 NODE_LOOKS = {"calm": "calm", "work": "work", "good": "work", "warn": "warning", "crit": "critical", "unk": "unknown"}
@@ -140,6 +144,8 @@ def _tiles(cluster: Cluster) -> dict[str, Tiles]:
     """Return the roles by node. A role that is down and has no node stands on the node whose failure has stopped it."""
     by_node = tiles_by_node(cluster.pk, state_of(cluster)).tiles
     tiles = {node: Tiles(letters.translate(ROLE_LOOKS), roles) for node, (letters, roles) in by_node.items()}
+    if together := _roles_together(cluster):
+        tiles = {node: _with_warnings(own, together) for node, own in tiles.items()}
     down = defaultdict[str, dict[str, str]](dict)
     for role in down_roles(cluster):
         down[role.owner][role.id] = RESTARTING if restarting([role]) else DOWN
@@ -151,6 +157,21 @@ def _tiles(cluster: Cluster) -> dict[str, Tiles]:
             looks, roles = tiles.get(cause.rows[0].key, Tiles())
             tiles[cause.rows[0].key] = Tiles(looks + DOWN * len(left), roles + left)
     return tiles
+
+
+def _roles_together(cluster: Cluster) -> frozenset[str]:
+    """Return the roles that share a node although they should run apart, while an incident says so."""
+    for cause in open_causes(cluster):
+        if cause.rows[0].rule == RuleCode.ROLES_TOGETHER:
+            return meeting_roles(state_of(cluster), summary_of(cause.rows[0]))
+    return frozenset()
+
+
+def _with_warnings(tiles: Tiles, marked: frozenset[str]) -> Tiles:
+    """Mark these roles if they run. Any other look, such as that of a move, says more."""
+    looks, roles = tiles
+    pairs = zip(looks, roles, strict=True)
+    return Tiles("".join(WARNING if look == RUNNING and role in marked else look for look, role in pairs), roles)
 
 
 def _failed_over(cluster: Cluster, node: Node) -> str:

@@ -55,7 +55,7 @@ def describe_incident(slug: str, row: Row, names: Names) -> Incident:
         "rule": row.rule,
         "level": cast(LevelName, (incident.level if incident.is_open else incident.highest_level).name.lower()),
         "state": "open" if incident.is_open else "ended",
-        "title": incident_title(incident),
+        "title": incident_title(incident, names),
         "kind": row.kind,
         "object": row.key,
         "name": row.name,

@@ -56,7 +56,8 @@ def continue_incidents(
     """
     before = {incident.identity: incident for incident in known}
     evaluation = _Evaluation(before, step, latest)
-    evaluation.update_causes((*find_causes(step.after, thresholds), *step.reported))
+    meetings = (one.summary for one in before.values() if one.rule == RuleCode.ROLES_TOGETHER and one.is_open)
+    evaluation.update_causes((*find_causes(step.after, thresholds, next(meetings, NOTHING)), *step.reported))
     evaluation.update_roles()
     evaluation.finish()
     return tuple(incident for identity, incident in evaluation.incidents.items() if before.get(identity) != incident)

@@ -13,7 +13,7 @@ from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, po
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.apart import lasting_meetings
 from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.placement.replicas import has_old_copy
@@ -65,13 +65,16 @@ def find_problems(state: State, thresholds: Thresholds | None = None) -> tuple[O
     return (*find_causes(state, limits), *of_roles)
 
 
-def find_causes(state: State, thresholds: Thresholds) -> tuple[ObjectProblem, ...]:
-    """Return the problems that can affect several roles: of the cluster, its witness, nodes, networks and volumes."""
+def find_causes(state: State, thresholds: Thresholds, open_meeting: Message = NOTHING) -> tuple[ObjectProblem, ...]:
+    """Return the problems that can affect several roles: of the cluster, its witness, nodes, networks and volumes.
+
+    `open_meeting` is the summary of the open incident about roles that share a node.
+    """
     problems = [*_quorum_problems(state, threshold(RuleCode.QUORUM, thresholds))]
     if state.cluster.has_quorum:
         problems += [problem for node in state.nodes() for problem in _node_problems(node)]
         problems += _witness_problems(state.find(Witness, "witness"))
-        problems += _placement_problems(state)
+        problems += _placement_problems(state, open_meeting)
         problems += network_problems(state)
         problems += pool_problems(state)
         full = threshold(RuleCode.VOLUME_FULL, thresholds)
@@ -180,13 +183,13 @@ def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
         yield _problem(RuleCode.QUORUM, cluster, summary, IncidentLevel.WARNING)
 
 
-def _placement_problems(state: State) -> Iterator[ObjectProblem]:
+def _placement_problems(state: State, open_meeting: Message) -> Iterator[ObjectProblem]:
     for node in state.nodes():
         if node.state in IN_SERVICE and node.memory_mb and (node.memory_used_mb or 0) > node.memory_mb:
             summary = say("node-is-overfilled", needed_mb=node.memory_used_mb, memory_mb=node.memory_mb)
             yield _problem(RuleCode.NODE_OVERFILLED, node, summary)
-    if meeting := next(lasting_meetings(state), None):
-        yield _problem(RuleCode.ROLES_TOGETHER, state.cluster, meeting)
+    if meeting := next(lasting_meetings(state, open_meeting), None):
+        yield _problem(RuleCode.ROLES_TOGETHER, state.cluster, meeting.summary)
 
 
 def _witness_problems(witness: Witness | None) -> Iterator[ObjectProblem]:

@@ -184,7 +184,7 @@ def present_incident_line(cluster: Cluster, row: Row) -> IncidentLine:
     return IncidentLine(
         number=row.pk,
         href=reverse("incident", args=[cluster.slug, row.pk]),
-        title=incident_title(incident),
+        title=incident_title(incident, names_of(state_of(cluster))),
         text=_text(cluster, incident),
         level=level_mark(incident.highest_level if incident.ended_at else incident.level),
         cluster=marked_name(cluster),

@@ -123,7 +123,7 @@ def present_incident(cluster: Cluster, row: Row) -> IncidentDetails:
     settled = [role for role in roles if role.state in SETTLED]
     return IncidentDetails(
         number=row.pk,
-        title=incident_title(incident),
+        title=incident_title(incident, names),
         cluster=cluster.name,
         slug=cluster.slug,
         level=StateMark("running", "calm", _("Over")) if incident.ended_at else level_mark(incident.level),

@@ -137,9 +137,16 @@ def role_outcome(affected: AffectedRole, state: State) -> StateMark:
     return mark
 
 
-def incident_title(incident: Incident) -> str:
-    """Return what is wrong, or what was wrong if the cause is gone."""
+def incident_title(incident: Incident, names: Names | None = None) -> str:
+    """Return what is wrong, or what was wrong if the cause is gone.
+
+    Without `names`, the title contains no other name than that of the incident, so that a wall can mask it.
+    """
     is_past = incident.cause_ended_at or incident.ended_at
+    params = dict(incident.summary.params)
+    if incident.rule == RuleCode.ROLES_TOGETHER and names is not None and "roles" in params:
+        text = gettext("%(roles)s shared %(node)s") if is_past else gettext("%(roles)s share %(node)s")
+        return text % {"roles": params["roles"], "node": names.get(params["node"], params["node"])}
     # A patching run repeats the message of its node, but has the name of the cluster.
     is_exact = incident.summary.code in TITLES and incident.rule != RuleCode.PATCHING_WAITS
     key = incident.summary.code if is_exact else incident.rule
@@ -149,7 +156,7 @@ def incident_title(incident: Incident) -> str:
     present, past = TITLES.get(key, ("%(name)s", "%(name)s"))
     return str(past if is_past else present) % {
         "name": incident.name,
-        "action": operation(dict(incident.summary.params).get("action", "")),
+        "action": operation(params.get("action", "")),
     }
 
 

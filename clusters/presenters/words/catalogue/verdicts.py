@@ -47,6 +47,7 @@ OUTAGES = {
     "roles-meet": lazy(
         "%(roles)s share %(node)s, although they should run apart (%(name)s). Move %(role)s to %(other)s."
     ),
+    "roles-still-meet": lazy("%(roles)s share %(node)s, although they should run apart (%(name)s)."),
     "node-is-overfilled": lazy("Its virtual machines have %(needed_mb)s, and the node has only %(memory_mb)s."),
     "verdict-offline-roles-stay": lazy("%(roles)s cannot leave the node, but nothing stops, because they are offline."),
     "verdict-roles-preempted": lazy("%(roles)s would restart on another node, to make room for other roles."),
