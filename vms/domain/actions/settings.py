@@ -15,7 +15,7 @@ from clusters.domain.actions.definition import (
 )
 from clusters.domain.actions.goals import of_object
 from clusters.domain.actions.questions import AnswerKind, Question
-from clusters.domain.actions.submenus import PROPERTIES, REPORTS
+from clusters.domain.actions.submenus import PACEMAKER, PROPERTIES, REPORTS
 from clusters.domain.commands import Command, values_in
 from clusters.domain.commands.role_settings import against_values
 from clusters.domain.keys import Key
@@ -229,7 +229,7 @@ ACTIONS = (
         check=vm.repairable,
         effects=repair_effects,
         applies=is_repairable,
-        submenu=REPORTS,
+        submenu=PACEMAKER,
     ),
     Action(
         name="reset-monitored",
