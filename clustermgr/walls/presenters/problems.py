@@ -79,6 +79,8 @@ def _texts(incident: Incident, cause: Cause, names: WallNames) -> tuple[str, str
     title = failure_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
     if incident.rule == RuleCode.NO_RESPONSE:
         return title, _last_known(summarize(names.cluster))
+    if incident.rule == RuleCode.ROLES_TOGETHER and names.shows_sentences:
+        return failure_title(incident, names_of(state_of(names.cluster))), ""
     if incident.rule == RuleCode.QUORUM and summarize(names.cluster).unknown_roles:
         return title, ""  # the names of a few roles would suggest that the others run
     if starting := restarting(cause.down):

@@ -9,7 +9,7 @@ from django.db.models.functions import Coalesce, NullIf
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.commands import ClearFault, InjectFault, PauseNode, ResumeNode, SetClock
+from clusters.domain.commands import ClearFault, InjectFault, PauseNode, ResumeNode, SetClock, SetLife
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node
 from clusters.domain.operations import Status
@@ -25,14 +25,14 @@ from clusters.presenters.words import states
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.incident_texts import level_mark
-from clusters.presenters.words.names import subject_name
+from clusters.presenters.words.names import names_of, subject_name
 
 RECENT = timedelta(days=7)
 MAX_RECENT = 4
 MAX_ROWS = 200
 """Of more incidents or drains in a week, only the newest are marked."""
 
-SIMULATION = (InjectFault.name, ClearFault.name, SetClock.name)
+SIMULATION = (InjectFault.name, ClearFault.name, SetClock.name, SetLife.name)
 """These steer a simulation. The incidents say what they caused."""
 
 
@@ -96,7 +96,7 @@ def _incident(cluster: Cluster, same: Sequence[Incident], now: datetime) -> Acti
     return Activity(
         at=min(began, now),
         until=ended or now,
-        title=paths_title(cluster, same) if len(same) > 1 else failure_title(incident),
+        title=paths_title(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster))),
         detail=_("for %(duration)s") % {"duration": duration(lasted)} if lasted else "",
         href=reverse("incident", args=[cluster.slug, row.pk]),
         symbol=f"s-{mark.shape}",

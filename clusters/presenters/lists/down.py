@@ -12,6 +12,7 @@ from clusters.domain.items import Node, Role
 from clusters.incidents.records import without_roles
 from clusters.presenters.lists.causes import Cause, restarting
 from clusters.presenters.words.incident_texts import incident_title
+from clusters.presenters.words.names import Names
 
 MAX_NAMES = 3
 
@@ -56,10 +57,10 @@ def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[Cause], 
     return f"{failure_title(without_roles(first))}. {down}"
 
 
-def failure_title(incident: Incident) -> str:
+def failure_title(incident: Incident, names: Names | None = None) -> str:
     """Return the title of an incident for a sentence that goes on to say what is down."""
     is_node = incident.rule == RuleCode.NODE_DOWN
-    return _("%(node)s failed") % {"node": incident.name} if is_node else incident_title(incident)
+    return _("%(node)s failed") % {"node": incident.name} if is_node else incident_title(incident, names)
 
 
 def counted_down(count: int, starting: int) -> str:

@@ -166,7 +166,7 @@ def _of_incident(slug: str, cause: Cause, names: Names) -> Issue:
         states.TONES.index(mark.tone),
         INCIDENT,
         str(cause.number),
-        incident_title(incident),
+        incident_title(incident, names),
         mark,
         cause_text(incident, names),
         reverse("incident", args=[slug, cause.number]),

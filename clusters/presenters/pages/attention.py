@@ -12,7 +12,7 @@ from clusters.domain.incidents.harm import SEVERITIES
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
-from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.doubts import DOUBT
 from clusters.presenters.lists.down import failure_title
@@ -20,6 +20,7 @@ from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.words import states
+from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.states import StateMark
 
 
@@ -55,7 +56,7 @@ def situation_stamp(cluster: Cluster) -> int:
 def _line(cluster: Cluster, issue: Issue) -> AttentionLine:
     summary, cause = summarize(cluster), issue.cause
     look = states.mark(states.CLUSTER, SEVERITIES[issue.rank.harm])
-    title, text = _title(summary, issue), _text(summary, issue)
+    title, text = _title(summary, issue, names_of(state_of(cluster))), _text(summary, issue)
     is_about_contact = issue.kind == DOUBT or (issue.kind == "cluster" and summary.contact.old)
     if is_about_contact:
         since = summary.contact.failing_since
@@ -75,9 +76,9 @@ def _line(cluster: Cluster, issue: Issue) -> AttentionLine:
     )
 
 
-def _title(summary: ClusterSummary, issue: Issue) -> str:
+def _title(summary: ClusterSummary, issue: Issue, names: Names) -> str:
     if issue.cause and not issue.cause.nodes:
-        return failure_title(without_roles(issue.cause.rows[0]))
+        return failure_title(without_roles(issue.cause.rows[0]), names)
     if issue.kind in (DOUBT, "witness"):
         return issue.name
     if issue.kind != "cluster":

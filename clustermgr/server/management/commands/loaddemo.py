@@ -74,8 +74,6 @@ class Command(BaseCommand):
                 self.stdout.write(f"{group[0].name} already exists.")
                 continue
             for demo, cluster in zip(group, _add(group, length), strict=True):
-                if options["full"]:  # the failure of the past day is an example, and nothing to attend to
-                    Cluster.objects.filter(pk=cluster.pk).update(events_reset_at=cluster.demo_loaded_at)
                 if options["rehearse"] and demo in DEMO:
                     runs.request(cluster, first_hour.requester(), timezone.now())
                 self.stdout.write(f"{demo.name} was added: {demo.description}.")
