@@ -96,7 +96,7 @@ PARTS: dict[str, Callable[[Server], Figures]] = {"idle": idle, "pages": pages, "
 def measure(options: Namespace, checkout: Path) -> Figures:
     """Start a console, wait until it has observed all clusters, and measure the selected parts."""
     began = time.monotonic()
-    with Server(checkout, options.clusters, NODES, MACHINES, options.data) as server:
+    with Server(checkout, options.clusters, options.nodes, options.machines, options.data) as server:
         print(f"{server.address} process={server.pid} user=admin password={server.password}", file=sys.stderr)
         figures: dict[str, float] = {"until all clusters are observed, s": time.monotonic() - began}
         if options.hold:
@@ -112,10 +112,12 @@ def main() -> None:
     parser = arguments(str(__doc__))
     parser.add_argument("--only", choices=PARTS, action="append", help="measure only this; may be repeated")
     parser.add_argument("--clusters", type=int, default=CLUSTERS)
+    parser.add_argument("--nodes", type=int, default=NODES)
+    parser.add_argument("--machines", type=int, default=MACHINES)
     parser.add_argument("--data", type=Path, metavar="FOLDER", help="use a copy of this data folder of a console")
     parser.add_argument("--hold", action="store_true", help="only run the console, until interrupted")
     options = parser.parse_args()
-    report(f"{options.clusters} clusters of {MACHINES} machines", options, partial(measure, options), TARGETS)
+    report(f"{options.clusters} clusters of {options.machines} machines", options, partial(measure, options), TARGETS)
 
 
 if __name__ == "__main__":
