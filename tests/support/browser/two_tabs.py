@@ -49,6 +49,8 @@ def move_machine_under_drain(first: Administrator, second: Administrator, machin
 
 
 def _confirms_again(tab: Administrator) -> None:
+    # Pages ignore a click on a form that has just appeared under a resting pointer.
+    tab.page.locator("#dialog-title").hover()
     objection = tab.submits(CONFIRM)
     assert not objection, objection
 
