@@ -191,10 +191,11 @@
     'touchstart',
     (event) => {
       const row = event.target.closest('#rows > .row');
+      const { clientX, clientY } = event.changedTouches[0];
       if (row)
         touchTimer = setTimeout(() => {
           page().select([row.dataset.id], row);
-          openMenu(0, 0, row, false);
+          openMenu(clientX + 12, clientY, row, false); /* beside the finger, so that lifting it chooses nothing */
         }, 550);
     },
     { passive: true },
@@ -338,9 +339,10 @@
   document.addEventListener('pointerdown', (event) => {
     pressed = event.target;
   });
+  const isBackdropClick = ({ target }) => target.matches('dialog') && target === pressed;
   document.addEventListener('click', (event) => {
     if (event.target.closest('[data-close]')) event.target.closest('dialog')?.close();
-    if (event.target.matches('dialog') && event.target === pressed) event.target.close();
+    if (isBackdropClick(event)) event.target.close();
     if (event.target.closest('[data-keys]')) {
       document.getElementById('person')?.hidePopover?.();
       document.getElementById('keys').showModal();
@@ -377,7 +379,7 @@
     const then = elt.dataset.then || (token && token === page?.elements.token?.value && page.dataset.then);
     if (then) location.href = then;
   });
-  window.clusterConsole = Object.assign(window.clusterConsole || {}, { openMenu });
+  window.clusterConsole = Object.assign(window.clusterConsole || {}, { openMenu, isBackdropClick });
   document.addEventListener('asked', (event) => {
     const said = document.getElementById('announcements');
     if (said) said.textContent = event.detail.text;

@@ -8,6 +8,11 @@
     const console_ = window.clusterConsole || {},
       open = document.querySelector('dialog[open]');
     if (event.key === 'Escape') {
+      /* In WebKit, even an empty search field keeps this key from its dialog. */
+      if (open && event.target.type === 'search' && !event.target.value) {
+        event.preventDefault();
+        event.target.closest('dialog')?.close();
+      }
       if (open) return;
       const filter = document.querySelector('[data-filter][name="q"]');
       if (filter && filter.value) {

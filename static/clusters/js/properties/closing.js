@@ -19,7 +19,8 @@
     if (!hasChanges()) return;
     if (event.target.closest('[data-keep-editing]')) setAsking(false);
     else if (event.target.closest('[data-discard]')) dialog.close();
-    else if (event.target === dialog || event.target.closest('[data-close]')) askFirst(event, true);
+    else if (window.clusterConsole.isBackdropClick(event) || event.target.closest('[data-close]'))
+      askFirst(event, true);
   });
   /* Browsers close a dialog at the second Escape, even if its event "cancel" is prevented. */
   document.addEventListener(

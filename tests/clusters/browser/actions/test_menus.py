@@ -98,3 +98,30 @@ def test_a_setting_is_found_by_its_name(sign_in: Callable[..., Page]) -> None:
     page.locator("[data-find-setting]").fill("processors")
     expect(page.locator("[data-name=cpus]")).to_be_visible()
     expect(page.locator("[data-name=priority]")).to_be_hidden()
+
+
+@pytest.mark.thorough
+def test_selecting_text_beyond_the_properties_does_not_ask_to_discard_them(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto(ROLE)
+    page.locator("#act-properties").click()
+    field, question = page.locator("#dialog [name=anti_affinity]"), page.locator(".discard-question")
+    field.fill("selected")
+    field.hover()
+    page.mouse.down()
+    page.mouse.move(5, 5)
+    page.mouse.up()
+    expect(question).to_be_hidden()
+    page.mouse.click(5, 5)
+    expect(question).to_be_visible()
+
+
+@pytest.mark.thorough
+def test_a_long_press_opens_the_menu_beside_the_finger(sign_in: Callable[..., Page]) -> None:
+    page = sign_in((1024, 1366))
+    page.goto("/clusters/amsterdam/roles/")
+    finger = {"identifier": 0, "clientX": 400, "clientY": 300}
+    page.locator("#rows > .row").first.dispatch_event("touchstart", {"changedTouches": [finger]})
+    expect(page.locator("#menu")).to_be_visible()
+    box = page.locator("#menu").bounding_box()
+    assert (box["x"], box["y"]) == (412, 300)
