@@ -43,6 +43,7 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/css/frame/print.css",
         "clusters/css/frame/notices.css",
         "clusters/css/frame/terms.css",
+        "clusters/css/frame/oldbrowser.css",
     ),
     "clusters/js/console.js": (
         "clusters/js/live/morph.js",
@@ -88,7 +89,9 @@ JOINED: dict[str, tuple[str, ...]] = {
     "clusters/js/board/all.js": tuple(
         f"clusters/js/board/{name}.js" for name in ("arrange", "select", "carry", "highlight")
     ),
+    "walls/css/all.css": tuple(f"walls/css/{name}.css" for name in ("tokens", "base", "wall", "map", "adapt")),
     "walls/js/all.js": (
+        "walls/js/compatibility.js",
         "clusters/js/live/morph.js",
         "clusters/js/live/times.js",
         "clusters/js/live/announce.js",

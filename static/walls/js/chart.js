@@ -4,6 +4,7 @@
   const OUTAGE_STAYS = 600,
     QUARTER = 900,
     AXIS = 30,
+    SCALE = { width: 76, top: 14 },
     MIN_HEIGHT = 100,
     LENGTHS = [1, 2, 5, 10, 20, 30, 60, 120, 240, 480, 720, 1440].map((minutes) => minutes * 60);
   const timeText = (seconds) => window.clusterConsole.clock.format(seconds * 1e3).slice(0, 5);
@@ -21,13 +22,14 @@
 
   const day = ({ day: values, dayEnds, now }, words, view) => {
     const bottom = view.height - AXIS,
-      most = Math.max(...values, now ?? 0, 20) * 1.1,
+      most = Math.ceil(Math.max(...values, now ?? 0, 20) / 10) * 10,
+      width = view.width - SCALE.width - 8,
       /* The mean of the last quarter is stored a moment after its end. That is no gap. */
       all = [...(values.at(-1) === null ? values.slice(0, -1) : values), view.isLost ? null : now],
-      xOf = (at) => ((at - dayEnds) / QUARTER / values.length + 1) * (view.width - 8),
+      xOf = (at) => SCALE.width + ((at - dayEnds) / QUARTER / values.length + 1) * width,
       pointOf = (value, place) => [
-        ((place === all.length - 1 ? values.length : place) * (view.width - 8)) / values.length,
-        bottom - (value / most) * (bottom - 8),
+        SCALE.width + ((place === all.length - 1 ? values.length : place) * width) / values.length,
+        bottom - (value / most) * (bottom - SCALE.top),
       ];
     const found = runs(all, pointOf),
       quarters = values.map((_value, place) => dayEnds - (values.length - place) * QUARTER),
@@ -36,6 +38,9 @@
     if (!found.length) return [];
     const [x, y] = pointOf(all.at(-1), all.length - 1);
     return [
+      ['path', { class: 'scale', d: `M${SCALE.width} ${SCALE.top}h${width}` }],
+      text(`${most} %`, 0, SCALE.top + 8, 22, { look: 'quiet' }),
+      text('0 %', 0, bottom - 2, 22, { look: 'quiet' }),
       ...found.map((run) => ['path', { class: 'area', d: `M${run[0][0]} ${bottom}L${run.join('L')}V${bottom}z` }]),
       ...found.map((run) => ['path', { class: 'edge', d: `M${run.join('L')}` }]),
       all.at(-1) !== null && ['circle', { class: 'dot', cx: x, cy: y, r: 7 }],

@@ -15,7 +15,8 @@
     const answer = await fetch(location.href, { headers: { 'X-Requested-With': 'live' }, cache: 'no-store' });
     return answer.ok ? new DOMParser().parseFromString(await answer.text(), 'text/html') : null;
   };
-  const loaded = assets(document);
+  const loaded = assets(document),
+    loadedZone = document.getElementById('wall-counts').dataset.zone;
   let shownText = '',
     changedAt = Date.now(),
     isOutdated = false,
@@ -45,7 +46,7 @@
       page = document.documentElement,
       { cause, down } = document.getElementById('wall-answer').dataset;
     /* Times are written in the zone and language with which the page was loaded. */
-    if (settings.dataset.zone !== page.dataset.zone || settings.lang !== page.lang) isOutdated = true;
+    if (settings.dataset.zone !== loadedZone || settings.lang !== page.lang) isOutdated = true;
     if (`${cause} ${down}` !== shownText) changedAt = Date.now();
     shownText = `${cause} ${down}`;
     /* A screen that was connected until now shows immediately that its access was revoked. */

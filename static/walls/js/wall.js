@@ -5,7 +5,9 @@
     CHART_EVERY = 5e3,
     PULSE = 3e3,
     SCALES = { least: 0.6, far: 1.25, most: 2 },
-    LEAST_FIT = 0.55;
+    LEAST_FIT = 0.55,
+    LEAST_HEADLINE_FIT = 0.25,
+    MAX_COLUMN_SHARE = 0.3;
   const { now, clock, setText, everySecond } = window.clusterConsole;
   const { isLost, readAges, showAges, readClusters, drawMap, drawChart, isOutlineOver, forgetWidths } = window.wall;
   const body = document.body,
@@ -39,8 +41,18 @@
     for (const text of texts) text.style.removeProperty('--fit');
     const fits = texts.map((text) => (text.clientWidth ? text.clientWidth / text.scrollWidth : 1));
     texts.forEach((text, place) => {
-      if (fits[place] < 1) text.style.setProperty('--fit', Math.max(fits[place] - 0.02, LEAST_FIT));
+      const least = text.matches('h1') ? LEAST_HEADLINE_FIT : LEAST_FIT;
+      if (fits[place] < 1) text.style.setProperty('--fit', Math.max(fits[place] - 0.02, least));
     });
+  };
+
+  /* Give this part of all lines the same width. A very long text takes room only from its own line. */
+  const alignColumn = (selector, property) => {
+    body.style.removeProperty(property);
+    const lines = find('wall-lines');
+    const widths = [...lines.querySelectorAll(selector)].map((part) => part.getBoundingClientRect().width);
+    const usual = widths.filter((width) => width <= lines.clientWidth * MAX_COLUMN_SHARE);
+    body.style.setProperty(property, `${Math.max(0, ...usual)}px`);
   };
 
   /* Return the size of a drawing in its own pixels, which grow with the distance of the viewers. */
@@ -62,6 +74,8 @@
     body.classList.toggle('far', scale() >= SCALES.far);
     body.classList.toggle('with-lines', find('wall-lines').children.length > 0);
     fitTexts();
+    alignColumn('.sign + b', '--title-width');
+    alignColumn('.person', '--person-width');
     drawMap(find('wall-drawing'), clusters, viewOf(find('wall-drawing'), scale()));
     showChart();
     find('wall-key').hidden = !find('wall-drawing').querySelector('.load-0, .load-1, .load-2, .load-3, .load-4');

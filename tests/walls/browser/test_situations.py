@@ -31,6 +31,10 @@ REPEAT = """async ([frames, count]) => {
   }
   return document.getElementsByTagName('*').length;
 }"""
+WRITE = """(element, text) => {
+  element.textContent = text;
+  document.dispatchEvent(new CustomEvent('live:frame'));
+}"""
 DRAW = """(sizes) => {
   const pieces = sizes.flatMap(([nodes, roles, letters], id) => {
     const has = letters > 0, name = has ? 'W'.repeat(letters >> 2) + 'x'.repeat(letters - (letters >> 2)) : '';
@@ -90,6 +94,7 @@ def test_a_calm_wall_shows_every_name_and_both_verdicts(screen, size):
     names = wall.drawn(".role text")
     assert (len(set(names)), [name for name in names if "…" in name]) == (76, [])
     assert wall.page.locator("#wall-chart .edge").count() == 1
+    assert re.match(r"\d+0 %\|0 %\|Processors", "|".join(wall.page.locator("#wall-chart text").all_text_contents()))
     assert wall.page.evaluate("document.getAnimations().length") == 0
 
 
@@ -192,6 +197,19 @@ def test_long_names_fit_in_dutch_and_stay_text(screen, size):
     assert wall.text("#wall-answer h1") == "8 rollen uitgevallen"
     assert len(set(wall.drawn(".column .node text:first-of-type"))) == 10
     assert not wall.page.locator("main b").count()
+
+
+@pytest.mark.thorough_variants
+@pytest.mark.parametrize("size", [PORTRAIT, FULL_HD, PHONE])
+def test_a_long_headline_fits_and_a_long_title_cuts_no_other_line(screen, size):
+    wall = screen("crisis", size).show("crisis")
+    for headline in ("3 down, 55 unknown", "3 uitgevallen, 55 onbekend", "1.250 uitgevallen, 6.750 onbekend"):
+        wall.page.locator("h1 span").evaluate(WRITE, headline)
+        assert wall.page.locator("h1").evaluate("one => one.scrollWidth <= one.clientWidth"), headline
+    detail = wall.page.locator("#wall-lines .sign + b + span").first
+    width = detail.evaluate("one => one.clientWidth")
+    wall.page.locator("#wall-lines .sign + b").last.evaluate(WRITE, "A very long title " * 6)
+    assert detail.evaluate("one => one.clientWidth") == width
 
 
 def test_updates_increase_neither_the_elements_nor_the_memory(screen):
