@@ -55,6 +55,11 @@ FULL = (
     Step("installed-from-git", f"{QUICK_START} git"),
     Step("installed-clients", f".ci/powershell {QUICK_START} clients"),
     Step("browsers", PARALLEL, Selection("full", "browser")),
+    Step(
+        "other-browsers",
+        f".ci/browsers {PYTEST} tests/server/other_browsers",
+        Selection("full", "other_browsers", "^tests/server/other_browsers/"),
+    ),
     Step("lab-machines", PYTEST, Selection("full", "lab", "^tests/lab/machines/")),
     Step("lab-browser", PYTEST, Selection("full", "lab", "^tests/lab/browser/")),
     Step("lab-comparison", f"{PYTEST} -s", Selection("full", "lab", "^tests/lab/safety/test_comparison")),

@@ -31,6 +31,7 @@ MAY_SLEEP = (
     "tests/support/jumping_time.py",
     "tests/accounts/directories/server.py",
     "tests/fixtures/browser.py",
+    "tests/server/other_browsers/browser.py",
     "tests/servers",
     "tests/lab",
     "tests/kill",

@@ -6,9 +6,20 @@ from steps.step import Selection
 
 QUICK, CI, FULL = LEVELS = ("quick", "ci", "full")
 NOTHING = "nothing"
-NEEDS = ("container", "processes", "soak", "lab", "servers", "browser", "powershell", "clients", "kill")
+NEEDS = (
+    "container",
+    "processes",
+    "soak",
+    "other_browsers",
+    "lab",
+    "servers",
+    "browser",
+    "powershell",
+    "clients",
+    "kill",
+)
 """Markers. If a test has several, the first one counts."""
-ONLY_IN_FULL = ("thorough", "container", "processes", "soak", "lab")
+ONLY_IN_FULL = ("thorough", "container", "processes", "soak", "other_browsers", "lab")
 COLLECTED = pytest.StashKey[dict[str, tuple[str, str]]]()
 """The level and need of each collected test."""
 

@@ -1,4 +1,4 @@
-"""A wall and its pairing page load nothing that Chromium 94 lacks. tests/other_browsers tries them in that version."""
+"""A wall and its pairing page load nothing that Chromium 94 lacks. The step other-browsers tries them in it."""
 
 import re
 
