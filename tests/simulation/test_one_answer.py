@@ -47,7 +47,7 @@ def check_pages(office, facts):
     down, unknown = counted(headline)
     assert down + unknown == sum(status not in SERVING for status in statuses)
     assert unknown <= sum(status in UNKNOWN for status in statuses)
-    assert int(answer.attrs["data-down"]) == down
+    assert (int(answer.attrs["data-down"]), int(answer.attrs["data-unknown"])) == (down, unknown)
     if down or unknown:
         assert answer.text().startswith(headline)
         assert headline in row.text()

@@ -36,6 +36,7 @@ class Answer:
     next_work: tuple[NextWork, ...] | None
     roles_down: int
     cause: int | None
+    roles_unknown: int = 0
 
     @property
     def has_sign(self) -> bool:
@@ -55,7 +56,8 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
         why = moving_text(moving) if moving else _totals(summaries)
         return Answer("work" if moving else "calm", headline(None, 0, 0), why, facts, upcoming, down, None)
     first = findings[0]
-    return Answer(first.look, _headline(findings, down, clusters), _why(first), facts, upcoming, down, first.cause)
+    words, unknown = _headline(findings, down, clusters), sum(summary.unknown_roles for summary in summaries)
+    return Answer(first.look, words, _why(first), facts, upcoming, down, first.cause, unknown)
 
 
 def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:

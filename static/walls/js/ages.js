@@ -19,7 +19,8 @@
     const part = (name) => band.querySelector(`[data-old="${name}"]`);
     setText(part('age'), briefAge((now() - since) / 1e3));
     setText(part('since'), clock.format(since).slice(0, 5));
-    setText(part('down'), `[${find('wall-answer').dataset.down}]`);
+    const { down, unknown } = find('wall-answer').dataset;
+    setText(part('down'), Number(unknown) ? `[${down}–${Number(down) + Number(unknown)}]` : `[${down}]`);
   };
 
   /* Return the clusters of which the server has heard nothing, without knowing that. Anything worse stays the answer. */
