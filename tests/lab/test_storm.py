@@ -39,7 +39,8 @@ def check_configuration() -> None:
 
 @pytest.fixture(scope="module")
 def pages(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pages]:
-    with Console(tmp_path_factory.mktemp("storm")) as console, weather.changeable(lab), account.prepared(lab):
+    # The script for the account installs the agent, so it has to run before the weather wraps that.
+    with Console(tmp_path_factory.mktemp("storm")) as console, account.prepared(lab), weather.changeable(lab):
         if checkout := os.environ.get("STORM_CHECKOUT"):
             console.tree = Path(checkout)
             for command in (("migrate", "--verbosity", "0"), ("collectstatic", "--no-input"), ("firststart",)):

@@ -33,6 +33,7 @@ def changeable(lab: Lab) -> Iterator[None]:
 
 
 def switch(lab: Lab, kind: str, on: bool) -> None:
+    assert not on or kind in lab.run("exec", "node1", "cat", AGENT), "the script in front of the agent is gone"
     lab.run("exec", "node1", *(("touch",) if on else ("rm", "-f")), f"{VOLUME}/{kind}")
 
 
