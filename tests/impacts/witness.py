@@ -45,7 +45,7 @@ def _harms(engine, before, after):
             yield before.id, "running-machine-loses-memory", 1
     if isinstance(before, Disk) and before.role != after.role:
         role = engine.facts.find(Role, before.role)
-        if role and role.type not in INTERNAL_ROLES and role.state is RoleState.ONLINE:
+        if role and role.type not in INTERNAL_ROLES and role.state in (RoleState.ONLINE, RoleState.PARTIAL):
             yield role.id, "down", PAUSED  # at least: it loses the files on that disk
     if isinstance(before, Resource) and before.state is ResourceState.ONLINE is not after.state:
         role = engine.facts.find(Role, before.role)

@@ -58,7 +58,9 @@ def _of_quorum(command: commands.SetWitness, state: State) -> Iterator[Overwrite
 
 def _witness(settings: commands.SetWitness) -> str:
     places = {"disk": settings.disk, "share": settings.share, "cloud": settings.account}
-    return places.get(settings.type, "")
+    if settings.type not in places:
+        return ""
+    return places[settings.type] or str(settings.type)  # a witness whose place is unknown is still a witness
 
 
 OVERWRITES: Table[type, Callable[[Any, State], Iterable[Overwrite]]] = Table({

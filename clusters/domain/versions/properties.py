@@ -136,7 +136,7 @@ def only_in_scenarios(name: str, text: str) -> bool:
     These are numbers for computed properties, and a `ResiliencyLevel` of 0, with which no node is isolated.
     """
     value = normalized(name, text)
-    if PROPERTIES[name].kind is PropertyKind.READ_ONLY:
+    if name in PROPERTIES and PROPERTIES[name].kind is PropertyKind.READ_ONLY:
         return is_between(value, 0, MAX_DWORD)
     return (name, value) == ("ResiliencyLevel", "0")
 

@@ -8,7 +8,7 @@ from clusters.domain.commands.role_settings import POSSIBLE_OWNERS, ROLE_SETTING
 from clusters.domain.impacts.overwrites import Overwrite, of_fields
 from clusters.domain.items import Resource
 from clusters.domain.state import State, for_last_state
-from vms.domain.commands import SetMachine, SetOfflineAction
+from vms.domain.commands import ChangeOutside, SetMachine, SetOfflineAction
 from vms.domain.items import VirtualMachine
 from vms.domain.shared_settings import READABLE, SWITCH, VLAN, Present, PresentValues, comparable
 
@@ -65,4 +65,5 @@ OF_ROLES: dict[type, Callable[[Any, State], Iterable[Overwrite]]] = {
     SetMachine: _of_machine,
     SetOfflineAction: _of_offline_action,
     SetResource: _of_resource,
+    ChangeOutside: lambda command, state: (),  # the cluster keeps its values until a refresh
 }
