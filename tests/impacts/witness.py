@@ -43,6 +43,11 @@ def _harms(engine, before, after):
             yield before.id, "down", grade
         if after.power in IN_MEMORY and after.memory_mb < before.memory_mb:
             yield before.id, "running-machine-loses-memory", 1
+    if isinstance(before, VirtualMachine) and before.power is Power.PAUSED_CRITICAL:
+        # Unless it was told to stop, it ends only because its storage has stayed away.
+        is_told = not engine.facts.role(before.id).persistent_online
+        if is_told and after.power in (Power.STOPPING, Power.OFF):
+            yield before.id, "down", POWER_CUT
     if isinstance(before, Disk) and before.role != after.role:
         role = engine.facts.find(Role, before.role)
         if role and role.type not in INTERNAL_ROLES and role.state in (RoleState.ONLINE, RoleState.PARTIAL):
