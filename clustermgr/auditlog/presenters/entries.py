@@ -59,7 +59,9 @@ def present_entry(entry: AuditRecord) -> Row:
 def _has_words(details: Mapping[str, Detail]) -> bool:
     """Return whether other parts of the entry say what its values say for programs. The subject names the object."""
     values = details["values"]
-    is_object = isinstance(values, list) and len(values) == 1 and values[0].partition(":")[0] in OBJECTS
+    # A condition that is not set has no words.
+    stated = [value for value in values if not value.endswith(": false")] if isinstance(values, list) else []
+    is_object = len(stated) == 1 and stated[0].partition(":")[0] in OBJECTS
     return "settings" in details or "chosen" in details or is_object
 
 

@@ -16,7 +16,7 @@ from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.summary import ClusterSummary, summarize
-from clusters.presenters.pages.attention import AttentionLine, attention_lines
+from clusters.presenters.pages.attention import AttentionLine, attention_lines, silence_title
 from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, status_counts
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.words.states import StateMark
@@ -88,7 +88,7 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
         down=down_or_unknown(summary.down_roles, summary.unknown_roles),
         worst=_worst(cluster),
         more=max(summary.issue_count - 1, 0),
-        hint=summary.hint,
+        hint=_hint(summary),
         patching=patching_link(cluster),
     )
 
@@ -100,6 +100,12 @@ def _can_lose(summary: ClusterSummary) -> str:
     if info is None or info.has_quorum is None or info.forced or summary.contact.old:
         return _("unknown")
     return _("no node")
+
+
+def _hint(summary: ClusterSummary) -> str:
+    """A cause from before the last answer can be the worst one. The row must still say why its figures are old."""
+    silence = silence_title(summary, summary.name)
+    return f"{silence}." if silence and summary.issues and summary.issues[0].kind != "cluster" else summary.hint
 
 
 def _worst(cluster: Cluster) -> AttentionLine | None:

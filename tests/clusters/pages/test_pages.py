@@ -106,7 +106,7 @@ def test_a_name_with_markup_is_shown_escaped(alice: Client, cluster: Cluster) ->
 
 
 def test_the_start_page_describes_the_quorum(bob: Client) -> None:
-    assert "Limit: " in bob.get("/").content.decode()
+    assert re.search(r'data-head="Can lose">\s*<b>[^<]*\d nodes?</b>', bob.get("/").text)
 
 
 def test_the_start_page_shows_only_accessible_clusters(charlie: Client) -> None:

@@ -23,7 +23,7 @@ def test_the_pages_show_type_name_and_state(twins_after):
     def text(address, selector="main"):
         return read(console.get(console.root + address)).find(selector).text()
 
-    assert all(part in text("") for part in ("Storage Pools", "Pool1", "Failed", "Replication health: critical"))
+    assert all(part in text("") for part in ("pool Pool1 has failed", "replication of VM-0001 does not work"))
     assert all(part in text("roles/") for part in ("Hyper-V Replica Broker", "Scale-Out File Server", "DHCP Server"))
     for chip, numbers in (("replication", [1, 2, 3]), ("replication-problem", [1, 2])):
         assert [number for number in range(1, 5) if f"VM-000{number}" in text(f"roles/?chip={chip}")] == numbers
