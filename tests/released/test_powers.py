@@ -25,8 +25,7 @@ def lines_of(powers):
 @pytest.mark.parametrize(
     "commit",
     [
-        *(pytest.param(old, marks=pytest.mark.thorough) for old in ("f341888", "e4b3dc7e", "a0be2a18")),
-        "80b4ba48",
+        *(pytest.param(old, marks=pytest.mark.thorough) for old in ("f341888", "e4b3dc7e", "a0be2a18", "80b4ba48")),
         "6792e27e",
     ],
 )

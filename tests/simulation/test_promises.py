@@ -86,7 +86,7 @@ class Promises:
 
     def headline(self):
         shown = text(self.browser.get("/"))
-        is_no = "Cannot lose a node" in shown or "The next node failure stops the cluster" in shown
+        is_no = "<b>no node</b>" in shown
         yield "headline", False if is_no else None if "Unknown: " in shown else True, self.survives_any
 
     def capacity(self):

@@ -132,7 +132,7 @@ def test_a_failure_of_a_copy_is_on_no_page_about_all_clusters(copy, browser, roo
         ), path
     assert [shown for shown, _origin in browser.get("/clusters/ams/recordings/").context["copies"]] == [copy]
     start = browser.get("/")
-    assert [card.line.slug for card in start.context["shown"].cards] == ["ams"]
+    assert [row.slug for row in start.context["shown"].rows] == ["ams"]
     assert [shown for shown, _origin in start.context["copies"]] == [copy]
     assert len(browser.get("/incidents/?cluster=trial").context["incidents"].open) == 1
 

@@ -3,7 +3,6 @@
 import re
 from html import unescape
 
-import pytest
 from django.test import Client
 
 from clusters.models import Operation
@@ -26,9 +25,8 @@ def test_a_filter_shows_only_changed_machines(alice: Client) -> None:
     assert "DC-01" not in shown
 
 
-@pytest.mark.parametrize("page", ["/", "/clusters/ams/"])
-def test_start_page_and_cluster_page_show_the_change(alice: Client, page: str) -> None:
-    shown = read(alice, page)
+def test_the_overview_shows_the_change(alice: Client) -> None:
+    shown = read(alice, "/clusters/ams/")
     assert "Changed outside the cluster" in shown
     assert "memory 48 GB → 64 GB" in shown
 

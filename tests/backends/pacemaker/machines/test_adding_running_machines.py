@@ -117,6 +117,7 @@ async def test_a_volume_that_is_mounted_on_another_node_does_not_restart_the_mac
 @pytest.mark.slow
 @pytest.mark.parametrize("is_console_stopped", [pytest.param(False, marks=pytest.mark.thorough), True])
 @pytest.mark.parametrize("change", range(1, CHANGES + 1))
+@pytest.mark.thorough_variants
 async def test_an_interruption_after_any_change_gives_the_same_result(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, change: int, is_console_stopped: bool
 ) -> None:

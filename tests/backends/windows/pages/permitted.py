@@ -25,7 +25,7 @@ PERMITTED = (
     Permitted("incidents are numbered across clusters", "incident", r"Incident \d+"),
     Permitted("one is simulated", "", r"^Break panel$| (?:sim|real)$| not simulated$|.* · (?:simulated|real)$"),
     Permitted("Windows has other events, and logs some on each node", r"events|\w+ .* events", ".+"),
-    Permitted("the same holds for their number", "", rf"(?:Events: )?(?:{EVENT_COUNT})(?: in the last 24 hours)?"),
+    Permitted("the same holds for their number", "", rf"(?:{EVENT_COUNT})(?: in the last 24 hours)?"),
     Permitted("a simulated share needs no path", "", r" \\\\files\.contoso\.test\\witness"),
     Permitted("only Windows has these core resources", "overview", _line(r"[^/]+ / (?:Name|Status|Type):")),
     Permitted(
