@@ -65,6 +65,7 @@ def limit_memory(page, console, visitor, names, *, is_limited=True):
     wait_until(page, lambda: not count(console, "ended_at IS NULL"))
 
 
+@pytest.mark.thorough
 def test_an_edit_survives_a_kill_and_is_tried_again_and_undone(sign_in, console):
     page, visitor = sign_in(), Visitor(console, "admin", console.password)
     wait_until(page, lambda: len(settings(visitor)) == 240)

@@ -127,7 +127,7 @@ def test_a_cluster_is_added_step_by_step(
     wizard.check("8-finish")
     wizard.next_page(add)
     page.wait_for_url(f"**/clusters/{slug}/")
-    expect(page.locator("#main .nodes")).to_contain_text("node3")
+    expect(page.locator("#ranked-nodes")).to_contain_text("node3")
     assert "PRIVATE KEY" not in console.errors
     wizard.remove(slug)
     expect(page.locator("main")).not_to_contain_text(slug)

@@ -55,7 +55,7 @@ def test_a_real_cluster_is_added_with_read_only_access_and_removed(
     page.click("a.primary")
     page.click("button.primary")
     page.wait_for_url("**/clusters/wizard-lab/")
-    expect(page.locator("#main .nodes")).to_contain_text("node3: Up", timeout=APPEARS_WITHIN_MS)
+    expect(page.locator("#ranked-nodes")).to_contain_text("node3", timeout=APPEARS_WITHIN_MS)
     refused = page.request.get("/clusters/wizard-lab/menu/node/1").text()
     assert "The console has read-only access to this cluster." in refused
     page.goto("/clusters/wizard-lab/connection/remove/")

@@ -16,6 +16,8 @@ def visible_lines(html, region=""):
 def _is_seen(node):
     if isinstance(node, str):
         return True
+    if "data-measured" in node.attrs:  # Windows has no readings without virtual machines
+        return False
     return node.tag not in UNSEEN and "hidden" not in node.attrs and node.attrs.get("aria-labelledby") != TIMELINE
 
 
@@ -48,7 +50,9 @@ def _lines(element):
 
 
 def _cells(table):
-    rows = [[_text(cell) for cell in row.children if isinstance(cell, Element)] for row in _rows(table)]
+    rows = [
+        [_text(cell) for cell in row.children if isinstance(cell, Element) and _is_seen(cell)] for row in _rows(table)
+    ]
     has_head = any(part.tag == "thead" for part in table.walk())
     columns = rows.pop(0) if has_head else []
     for row in rows:

@@ -92,7 +92,11 @@ def dialog_addresses(visitor, nodes):
     return [f"/clusters/n{nodes}/do/{one.name}?{urlencode({'kind': kind, 'key': keys[kind]})}" for one, kind in pairs]
 
 
-@pytest.mark.parametrize("screen", SCREENS, ids=lambda screen: str(screen[0][0]))
+@pytest.mark.parametrize(
+    "screen",
+    [pytest.param(one, marks=[pytest.mark.thorough] * (one[0][0] > 390)) for one in SCREENS],
+    ids=lambda screen: str(screen[0][0]),
+)
 @pytest.mark.parametrize("nodes", [pytest.param(size, marks=[pytest.mark.thorough] * (size < 64)) for size in SIZES])
 def test_every_dialog_shows_its_button_and_what_it_needs_without_scrolling(console, sign_in, nodes, screen):
     page = sign_in(*screen)
