@@ -57,7 +57,7 @@ def test_a_new_incident_is_counted_until_it_is_seen(
 def _follow_links_of_the_problem(page: Page) -> None:
     """Follow its link on the start page, and that in the notifications."""
     page.goto("/")
-    link = page.locator("#main li[data-cause] a").first
+    link = page.locator("#main .cluster-cause a").first
     with page.expect_navigation(url=f"**{link.get_attribute('href')}"):
         link.click()
     page.locator("[data-bell]").click()

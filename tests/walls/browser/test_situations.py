@@ -151,7 +151,7 @@ def test_three_of_a_hundred_clusters_keep_their_places_and_are_listed_by_harm(sc
     wall.show("trouble")
     assert (len(places), wall.places()) == (100, places)
     assert wall.drawn(".card:not(.calm) text:first-of-type") == ["FRA-CL03", "OSL-CL02", "PAR-CL04"]
-    assert re.search("1 role down.*OSL-CL02 does not respond.*PAR-CL04", wall.text("#wall-answer, #wall-lines"))
+    assert re.search("1 down, 2 unknown.*OSL-CL02 does not respond.*PAR-CL04", wall.text("#wall-answer, #wall-lines"))
 
 
 def test_two_of_8000_machines_are_found(screen):
@@ -174,7 +174,7 @@ def test_a_lost_connection_leaves_no_colour(screen):
 def test_a_cluster_that_stops_responding_at_night_brightens_the_wall(screen):
     wall = screen("night")
     assert wall.page.locator("body.night").count()
-    assert wall.show("silent").text("#wall-answer").startswith("7 roles unknown UTR-CLUSTER01 does not respond.")
+    assert wall.show("silent").text("#wall-answer").startswith("15 roles unknown UTR-CLUSTER01 does not respond.")
     assert (wall.page.locator("body.night").count(), len(wall.drawn(".column.old")), wall.text("#wall-lines")) == (
         0,
         3,
