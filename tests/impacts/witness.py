@@ -29,9 +29,14 @@ def witnessed(engine):
         put(self, item)
 
     running = _running(engine)
+    frozen = [machine.id for machine in engine.facts.all(VirtualMachine) if machine.power is Power.PAUSED_CRITICAL]
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Engine, "put", watched_put)
         yield harms
+    for role in filter(None, (engine.facts.find(Role, machine) for machine in frozen)):
+        # Unless it was told to stop, it has ended only because its storage stayed away.
+        if role.status == "off" and not role.persistent_online:
+            harms[role.id, "down"] = POWER_CUT
     for role, _part in running - _running(engine):
         if (role, "down") in harms:
             harms[role, "lost"] = 1
@@ -43,11 +48,6 @@ def _harms(engine, before, after):
             yield before.id, "down", grade
         if after.power in IN_MEMORY and after.memory_mb < before.memory_mb:
             yield before.id, "running-machine-loses-memory", 1
-    if isinstance(before, VirtualMachine) and before.power is Power.PAUSED_CRITICAL:
-        # Unless it was told to stop, it ends only because its storage has stayed away.
-        is_told = not engine.facts.role(before.id).persistent_online
-        if is_told and after.power in (Power.STOPPING, Power.OFF):
-            yield before.id, "down", POWER_CUT
     if isinstance(before, Disk) and before.role != after.role:
         role = engine.facts.find(Role, before.role)
         if role and role.type not in INTERNAL_ROLES and role.state in (RoleState.ONLINE, RoleState.PARTIAL):
