@@ -56,7 +56,9 @@ def test_the_incident_stays_open_until_the_roles_part(lab):
 
 
 @pytest.mark.parametrize("masked", [False, True])
-def test_a_wall_marks_their_tiles(lab, masked):
+def test_a_wall_marks_their_tiles(lab, masked, monkeypatch):
+    # The fourteenth cluster of a run would have the masked name N2.
+    monkeypatch.setattr("clusters.presenters.board.names.letters", lambda number: "A")
     Wall.objects.create(name="Room", slug="room", masked=masked)
     carry_out(lab, PauseNode("N3"))
     page = unescape(lab.client.get("/wall/room/").text)
