@@ -11,6 +11,8 @@ from django.utils import timezone
 
 from clustermgr.alerts.models import Silence
 from clustermgr.backends.simulator.machines import samples
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.services import patching
 from clusters.domain.commands import ClearFault, InjectFault, PauseNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Disk, Node, key_of
@@ -185,3 +187,11 @@ def test_queries_do_not_grow_with_the_number_of_clusters(admin_client):
         return len(captured)
 
     assert queries("abcdefg") == queries("hijklmn")
+
+
+def test_a_patching_run_that_begins_later_is_planned(db, monkeypatch):
+    office = Office(monkeypatch)
+    cluster, tonight = office.add("N").cluster, office.now + timedelta(hours=5)
+    patching.start(cluster, Run((NodeWork("N-HV01"),), tonight, restarts=True), office.user, "", office.now)
+    assert present_load([cluster], office.now).planned.at == tonight
+    assert present_load([cluster], tonight).planned is None
