@@ -75,6 +75,7 @@ def test_ansible_fails_with_the_request_or_waits_for_it(served, site, tmp_path):
     assert (done["changed"], done["operations"][0]["status"]) == (True, "succeeded")
 
 
+@pytest.mark.thorough
 @needs_powershell
 def test_powershell_writes_an_error_and_returns_nothing(served, site):
     script = f"$done = @(Stop-ConClusterGroup VM-0005 -Cluster {site[0]} -ErrorVariable why 2>$null)"

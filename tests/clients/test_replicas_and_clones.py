@@ -33,6 +33,7 @@ def result(api, original, clone):
     return replications[original]["state"], [one for name, one in replications.items() if name.startswith(clone)]
 
 
+@pytest.mark.thorough
 @needs_powershell
 def test_with_powershell(served, paired, tmp_path):
     (tmp_path / "actions.ps1").write_text(SCRIPT)

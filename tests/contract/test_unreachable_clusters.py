@@ -41,7 +41,7 @@ async def test_an_unreachable_cluster_is_reported_in_time_with_a_reason(
     assert has_text(caught.value.message)
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @for_every_failure
 async def test_observations_continue_when_the_cluster_responds_again(cluster: ClusterUnderTest, failure: str) -> None:
     before = await cluster.look()

@@ -37,6 +37,7 @@ def console(tmp_path: Path) -> Iterator[Console]:
     console.clean_up()
 
 
+@pytest.mark.thorough
 def test_a_simulated_cluster_continues_its_migrations_after_a_kill(console: Console) -> None:
     print(f"KILL_SEED={SEED}")
     chance = Random(SEED)

@@ -38,7 +38,7 @@ def test_an_upgrade_changes_no_powers(commit, tmp_path):
     assert sorted(line for line in after - before if not line[-1].endswith(STEPS_OF_PATCHING)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_rights_and_tokens_of_both_versions_are_told_apart_after_two_upgrades(tmp_path):
     console = released_console("a0be2a18", tmp_path)
     console.manage("migrate", "clusters", "0087", "--verbosity", "0")

@@ -144,7 +144,7 @@ def test_a_websocket_of_the_plain_server_gets_its_messages_and_its_close_code():
     twisted_loop.run_until_complete(trial.run(converse))
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_console_on_the_plain_way_serves_pages_limits_requests_and_says_so(tmp_path):
     with Console(tmp_path, CLUSTERMGR_PLAIN_WEB_SERVER="yes").prepare().serve() as console:
         visitor = Visitor(console, "admin", console.password)

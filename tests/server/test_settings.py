@@ -101,6 +101,7 @@ def setting(folder: Path, name: str, **environment: str) -> str:
     return manage(folder, "shell", "--no-imports", "-c", code, **environment).strip()
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize(("host", "there"), [("192.0.2.5", True), ("console.example", True), ("::", False)])
 def test_the_listening_address_is_an_allowed_host(tmp_path: Path, host: str, there: bool) -> None:

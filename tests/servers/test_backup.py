@@ -10,6 +10,7 @@ from tests.support.console_process import Console
 pytestmark = pytest.mark.servers
 
 
+@pytest.mark.thorough
 def test_a_running_console_prevents_a_restore(installation: Console, tmp_path: Path) -> None:
     backup = str(tmp_path / "copy")
     installation.manage("backup", backup)

@@ -17,7 +17,7 @@ from clusters.domain.observing.move_methods import methods_of
 from clusters.domain.requests.claims import drained_node
 from tests.backends.simulator.random_commands import cluster, plan
 
-SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(10, 60))]
+SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(10, 60))]
 KEY = "asked"
 
 

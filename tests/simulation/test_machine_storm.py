@@ -60,12 +60,8 @@ def test_machines_come_and_go_during_failures(seed: int) -> None:
     assert all(f"creation:{name}" in engine.memo for name in incomplete)
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
-@pytest.mark.parametrize(
-    "seed",
-    [pytest.param(seed, marks=pytest.mark.thorough if seed else pytest.mark.slow) for seed in range(3)],
-)
+@pytest.mark.thorough
+@pytest.mark.parametrize("seed", range(3))
 def test_a_restart_of_the_console_changes_nothing(seed: int) -> None:
     scenario, chance = with_machines(seed), Random(seed)
     uninterrupted = storm.replay(scenario)

@@ -37,6 +37,7 @@ def test_the_length_of_steps_does_not_change_the_result(seed: int) -> None:
     assert small.journal == large.journal
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_restored_checkpoint_gives_the_same_result(seed: int) -> None:

@@ -7,6 +7,7 @@ import pytest
 pytestmark = pytest.mark.clients
 
 
+@pytest.mark.thorough
 def test_machines_have_groups_and_addresses_and_their_texts_are_no_templates(ansible, cluster):
     assert ansible.module("machine", cluster=cluster.id, name="VM-0002", tags=["{{ 6 * 7 }}"])["changed"]
     rules = {"compose": {"cores": "console_cpus"}, "groups": {"second": "console_name == 'VM-0002'"}}

@@ -42,6 +42,7 @@ def _states(result):
     return [(part["before"], part["after"]) for part in result["diff"] if "before" in part]
 
 
+@pytest.mark.thorough
 def test_a_machine_is_created_changed_stopped_and_deleted(converge, task, cluster):
     created = converge("machine", name="WEB-13", memory_mb=2048, size_mb=10240, priority="high", tags=["web"])[
         "machine"
@@ -70,6 +71,7 @@ def test_a_machine_is_created_changed_stopped_and_deleted(converge, task, cluste
     assert "WEB-13" not in cluster.owners()
 
 
+@pytest.mark.thorough
 def test_a_windows_guest_gets_its_settings(converge, cluster):
     template = next(file["id"] for file in cluster.items("files") if file["name"] == "windows-server-2025.vhdx")
     guest = {"password": "Zebra7Quartz", "computer_name": "SHOP", "dns_servers": ["192.0.2.2", "192.0.2.3"]}

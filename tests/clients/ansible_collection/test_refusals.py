@@ -115,6 +115,7 @@ def test_the_module_refuses_unless_the_task_says_otherwise(ansible, three, serve
     assert drain(state="resumed")["node"]["paused"] is False
 
 
+@pytest.mark.thorough
 def test_ansible_and_ccon_can_act_only_on_a_yes(ansible, three, served):
     three.lose_node("HV03")
     arguments = json.dumps({"cluster": three.id, "name": "restart-node", "objects": ["HV01"], "only_if_safe": True})

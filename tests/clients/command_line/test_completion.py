@@ -78,6 +78,7 @@ def test_a_unix_shell_completes_a_command(scripted, environment, shell, typed):
     assert scripted.received[-1].body == {"objects": [NAME], "mode": "Fast"}
 
 
+@pytest.mark.thorough
 @pytest.mark.clients
 @pytest.mark.skipif(not shutil.which("pwsh"), reason="PowerShell 7 is not installed")
 def test_powershell_completes_a_command(scripted, environment):

@@ -10,6 +10,7 @@ from tests.clients.powershell.programs import FOLDER, act, call, environment, ne
 pytestmark = [pytest.mark.clients, needs_powershell]
 
 
+@pytest.mark.thorough
 def test_objects_act_or_throw(served, add_cluster, tmp_path):
     options = OPTIONS | {"node_names": "OB1, OB2, OB3"}
     slug = add_cluster(**options, AutoBalancerMode=0, began=datetime.now(UTC).isoformat())

@@ -13,8 +13,8 @@ OPTIONS = {"sample": "sized", "profile": "2022", "nodes": 3, "machines": 6, "nod
 SCRIPTS = {"storage": {}, "hyperv": {"pool": "three-way-mirror", "pair": "hyperv"}, "machines": {}}
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("script", SCRIPTS)
-@pytest.mark.thorough_variants
 def test_scripts_for_the_modules_of_microsoft(served, add_cluster, tmp_path, script):
     slug = add_cluster(**OPTIONS, **SCRIPTS[script], AutoBalancerMode=0, began=datetime.now(UTC).isoformat())
     while not call(served, f"clusters/{slug}/nodes")["items"]:

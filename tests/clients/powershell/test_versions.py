@@ -31,6 +31,7 @@ foreach ($first in '', 'Import-Module ClusterConsole -RequiredVersion 0.1.0',
 """
 
 
+@pytest.mark.thorough
 def test_an_upgrade_keeps_the_former_module_and_the_newest_is_the_default(served, tmp_path):
     shutil.copytree(ROOT / module.FORMER_SOURCE, tmp_path / "modules/ClusterConsole")  # as version 1.2.0 installed it
     lines = {step.id: step.powershell for step in install_steps(served.url)}

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.thorough
 def test_a_request_can_be_tried(sign_in, console):
     token = console.manage("createtoken", "page", "--user", "admin", "--scope", "read").strip()
     page = sign_in()  # fails if the content policy refuses anything

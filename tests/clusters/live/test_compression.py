@@ -29,7 +29,7 @@ def test_a_short_message_is_not_compressed():
     assert encode_compressed(text) == encode(text)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_browsers_with_and_without_compression_receive_the_same_updates(console, slug):
     loaded, cookie = console.ask("load", slug=slug, nodes=3, roles=100), console.ask("session")["cookie"]
     path = live_address(console.port, f"/clusters/{slug}/roles/", cookie)

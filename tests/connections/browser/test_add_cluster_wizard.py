@@ -109,6 +109,7 @@ class WizardPages:
         self.page.wait_for_url(re.compile(r"://[^/]+/$"))
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("size", "scheme", "language"),
     APPEARANCES,

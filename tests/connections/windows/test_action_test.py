@@ -97,7 +97,7 @@ def test_a_failed_migration_shows_in_menus_and_opens_no_incident(console):
     assert_no_trace(console)
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_console_restarts_during_each_operation(console):
     console.post(consent="on")
     while not console.test.has_ended:
@@ -120,6 +120,7 @@ def test_a_guest_that_never_shuts_down_is_no_failure(console):
     assert_no_trace(console)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("refused", ["New-VHD", "New-VM", "Add-ClusterVirtualMachineRole", "Priority"])
 def test_a_failed_creation_leaves_nothing(console, refused):

@@ -28,6 +28,7 @@ def console(tmp_path):
         yield serving
 
 
+@pytest.mark.thorough
 def test_a_rehearsal_changes_neither_the_wall_nor_the_original(console, sign_in):
     console.manage("shell", "-v0", "-c", ADD_WALL)
     wall, original, page = sign_in(SCREEN), sign_in(), sign_in()

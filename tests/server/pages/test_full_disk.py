@@ -79,6 +79,7 @@ def unavailable(get, addresses):
     return {address for address, status in statuses.items() if status >= 500}, list(statuses.values()).count(200)
 
 
+@pytest.mark.thorough
 def test_every_page_can_be_read_with_an_old_session(cluster):
     failing, working = unavailable(old_browser(User.objects.create_superuser("root")).get, pages())
     assert failing == PAGES_THAT_WRITE

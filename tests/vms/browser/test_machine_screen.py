@@ -50,6 +50,7 @@ def test_the_picture_is_shown_and_keys_arrive(sign_in, vnc):
     expect(page.locator("[data-keys-cad]")).to_be_focused()
 
 
+@pytest.mark.thorough
 def test_after_a_loss_the_last_picture_stays_and_the_page_connects_again(sign_in, vnc, monkeypatch):
     page = sign_in(NARROW)
     page.goto(PAGE)

@@ -212,6 +212,7 @@ def test_a_long_headline_fits_and_a_long_title_cuts_no_other_line(screen, size):
     assert detail.evaluate("one => one.clientWidth") == width
 
 
+@pytest.mark.thorough
 def test_updates_increase_neither_the_elements_nor_the_memory(screen):
     wall = screen("failover")
     frames, devtools = list(wall.film["steps"].values()), wall.page.context.new_cdp_session(wall.page)
@@ -226,6 +227,7 @@ def test_updates_increase_neither_the_elements_nor_the_memory(screen):
     assert memory() - before < MAX_GROWTH
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize("size", [FULL_HD, PORTRAIT])
 def test_no_size_of_an_installation_makes_anything_overlap(screen, size):
     wall, chance = screen("calm", size), random.Random(size[0])

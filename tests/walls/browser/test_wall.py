@@ -54,6 +54,7 @@ def test_a_wall_follows_the_clusters_and_recovers_from_a_lost_connection(
     assert wall.evaluate("window.untouched")
 
 
+@pytest.mark.thorough
 def test_a_wall_shows_the_right_time_after_the_clock_of_its_computer_was_set(wall: Page) -> None:
     wall.goto("/wall/room/")
     expect(wall.locator("#wall-age")).to_contain_text("Live")

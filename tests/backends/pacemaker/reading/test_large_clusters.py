@@ -115,8 +115,7 @@ async def test_a_wrong_guess_about_deleted_records_is_corrected(node: FileNode) 
     assert whole_nodes(node) == 4
 
 
-@pytest.mark.slow
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.parametrize("seed", range(8))
 async def test_random_changes_are_read_as_by_the_complete_reading(node: FileNode, seed: int) -> None:
     cib, large, dice = ChangingCib(NODES, MACHINES), LargeCluster(NODES), random.Random(seed)

@@ -77,7 +77,7 @@ def read_log(
     return entries, next_cursor
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize("zone", TIME_ZONES, ids=str)
 @pytest.mark.parametrize("name", NAMES)
 def test_a_host_in_another_time_zone_gives_the_same_state(name: str, zone: timezone) -> None:

@@ -166,6 +166,7 @@ def test_a_drain_follows_its_forecast(admin, lab):
     assert not [role for role in lab.engine.facts.all(Role) if role.owner == "N1"]
 
 
+@pytest.mark.thorough
 def test_a_new_machine_is_created(admin, lab):
     admin.begins_at("/clusters/rtm/machines/new/")
     admin.enters("[name=name]", "shop01")
@@ -179,6 +180,7 @@ def test_a_new_machine_is_created(admin, lab):
     shows(admin.page, "new-machine-running")
 
 
+@pytest.mark.thorough
 def test_a_checkpoint_is_applied(admin, lab):
     request_for(admin, "dc01", "create-checkpoint")
     admin.enters("#ask [name=label]", "Before the update")

@@ -37,6 +37,7 @@ async def test_another_node_is_read_and_nothing_changes_when_only_the_connection
         await notices_a_change(console)
 
 
+@pytest.mark.thorough_variants
 @longer
 @pytest.mark.parametrize("line", ["fail power N1", "shut-down-node N1 restart", "stop-node N1", "pause N1 drain"])
 async def test_another_node_is_read_when_the_node_leaves(winlab, line):

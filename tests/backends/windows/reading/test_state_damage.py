@@ -94,7 +94,9 @@ def assert_fits_its_table(item):
 
 
 @pytest.mark.slow_variants
-@pytest.mark.parametrize("seed", [*range(6), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(6, 100))])
+@pytest.mark.parametrize(
+    "seed", [*range(10), *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(10, 100))]
+)
 def test_damaged_tables_give_a_state_that_fits_the_database(seed):
     for before, state in damaged_states(seed):
         for change in diff(before, state):

@@ -96,7 +96,7 @@ def test_a_scenario_gives_the_same_state(path, version):
         pytest.skip("this version lacks a feature of the cluster")
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_every_listed_difference_occurs():
     used = compare_demo()[1].union(*(compare(FOLDER / f"{name}.txt", version) for name, version in EXAMPLES))
     assert sorted(ALLOWED.keys() - used) == []

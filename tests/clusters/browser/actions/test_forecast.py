@@ -61,6 +61,7 @@ def test_a_forecast_shows_duration_and_reason_for_each_role(page: Page) -> None:
     assert not Axe().run(page).response["violations"]
 
 
+@pytest.mark.thorough
 def test_a_forecast_says_that_the_cluster_has_changed(page: Page, sign_in: Callable[..., Page]) -> None:
     page.goto(PLAN + "AMS-HV06")
     expect(page.locator(".forecast-panel tbody tr").first).to_be_visible()
