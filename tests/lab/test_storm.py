@@ -217,6 +217,18 @@ def test_a_machine_that_crashes_after_a_failed_migration_is_restarted(lab: Lab, 
     lab.wait_until(lambda: bool(lab.runs("web", *HOSTS)))
 
 
+def test_owners_that_exclude_the_node_of_a_machine_stay_only_if_it_migrates(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    (source,) = storm.truth.nodes["web"]
+    target = next(node for node in HOSTS if node != source)
+    for fails, status, node in ((True, "failed", source), (False, "succeeded", target)):
+        steps.set_weather(weather.FAILING_MIGRATIONS, on=fails)
+        storm.take(lambda _: steps.request("set-possible-owners", "resource", "web", possible_owners=[target]))
+        assert not storm.violations, "\n".join(storm.violations)
+        assert (pages.items("operations")[0]["status"], storm.truth.nodes["web"]) == (status, (node,))
+        assert world.is_barred(lab, "web", source) is not fails
+
+
 def test_a_shutdown_after_a_failed_migration_turns_no_machine_off(lab: Lab, pages: Pages) -> None:
     storm, steps = begin(lab, pages, 0)
     steps.set_weather(weather.FAILING_MIGRATIONS, on=True)

@@ -176,6 +176,10 @@ class Pacemaker(MovingCluster):
         # These were cancelled while they were being submitted. That failed, so they are in the queue again.
         for key in self._cancelled_moves & self._queue.queued.keys():
             await self.cancel(key)
+        with contextlib.suppress(TransportError, Unreachable):
+            await self._supervisor.settings.undo_failed(
+                view, partial(self.harm_checks.against_command, view=view, at=at)
+            )
         await self._supervise(view, at)
         ended = self._operations.ended
         # Check again before each change: a migration may have started. After a failure, try again next time.
@@ -267,7 +271,12 @@ class Pacemaker(MovingCluster):
             goal = self._draining.limited(key, command, goal)
         if waits_for(command) == ANY or isinstance(command, ManageRole | CleanUp):
             await self._supervisor.protect(view, self._cluster_time(view))
+        before = self._state
         await self.start_operation(key, programs, goal, node.name if node else "", handler.deadline_s)
+        leaving = self.harm_checks.leaving.get(key)
+        if leaving and key in self._operations.goals and (undo := command.undo(before)):
+            self._queue.record_sent(key, *leaving)
+            self._supervisor.settings.follow(key, undo, leaving, view)
 
     async def _resume(self, key: str, command: ResumeNode, view: View, goal: Callable[..., Task]) -> None:
         """Resume a node, in one or two steps. Steps that were taken before a restart of the console are skipped."""

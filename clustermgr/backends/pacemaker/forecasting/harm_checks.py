@@ -48,6 +48,7 @@ class HarmChecks:
     def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
         self.hypervisor: Hypervisor = NoHypervisor()
         self.confirmations = Confirmations()
+        self.leaving: dict[str, frozenset[str]] = {}  # the machines that the last checked setting moves, by its key
         self._transports = transports
         self._now = now
 
@@ -82,11 +83,9 @@ class HarmChecks:
             worst = side_effects.without_plan(command, view)
             machines = await self._running(worst.off)
             return say("may-stop-machines", machines=machines) if machines else await self._against(worst)
-        expected = SideEffects()
-        if isinstance(command, STOPS):
-            expected = SideEffects(off=effects.off, restarted=effects.restarted)
-        elif draining and may_restart:
-            expected = SideEffects(restarted=effects.restarted)
+        if key and isinstance(command, side_effects.SETTINGS):
+            self.leaving = {key: effects.leaving}
+        expected = _announced(command, effects, may_restart)
         if machines := await self._running(self.confirmations.unconfirmed(key, expected)):
             return say("more-than-confirmed", why=to_parameter([say("not-in-forecast", machines=machines)]))
         return await self._against(effects.without(expected))
@@ -273,6 +272,15 @@ class HarmChecks:
         asked_at = self._now()
         transport = self._transports.get(node)
         return Proof(node, await question(transport) if transport else None, asked_at)
+
+
+def _announced(command: Command, effects: SideEffects, may_restart: bool) -> SideEffects:
+    """Return the effects that the dialog of the command lists."""
+    if isinstance(command, STOPS):
+        return SideEffects(off=effects.off, restarted=effects.restarted)
+    if isinstance(command, DRAINS) and may_restart:
+        return SideEffects(restarted=effects.restarted)
+    return SideEffects()
 
 
 def _against_stopping_mirrors(node: str, view: View) -> Message:

@@ -32,6 +32,7 @@ from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.remarks import busy_roles
 from clustermgr.backends.pacemaker.supervision import leases, migration_block, migrations
 from clustermgr.backends.pacemaker.supervision.migrations import Migration
+from clustermgr.backends.pacemaker.supervision.moving_settings import MovingSettings
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import CleanUp
 
@@ -45,6 +46,7 @@ class Supervisor:
     def __init__(
         self, own: str, executor: Executor, operations: OperationTracker, now: Callable[[], float] = time.monotonic
     ) -> None:
+        self.settings = MovingSettings(executor, operations, now)
         self._own = own
         self._label = migration_block.label_of(own)
         self._executor = executor
@@ -174,13 +176,13 @@ class Supervisor:
         return [migration for migration in self._failed if self._clean_ups[migration.role] < MAX_CLEAN_UPS]
 
     def _cleanable(self, view: View) -> list[Migration]:
-        """Return the failed migrations whose operation has its result, and which no drain would start again."""
+        """Return the failed migrations whose operation has its result, and which nothing of ours would repeat."""
         found = []
         for migration in self._to_clean_up():
             moves = self._moves_of(migration, view)
             is_reported = all(move.cancelled or move.key in self._operations.ended for move in moves)
             is_drained = any(self._drains(ban, migration.role) for ban in self._bans_of(migration, view))
-            if is_reported and not is_drained:
+            if is_reported and not is_drained and not self.settings.moves(migration.role):
                 found.append(migration)
         return found
 

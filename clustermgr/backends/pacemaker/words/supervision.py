@@ -17,4 +17,9 @@ SENTENCES = Sentences({
         "%(node)s has not been fenced yet, so its roles cannot fail over. Pacemaker first waits for the migration, "
         "start or stop of: %(roles)s."
     ),
+    "setting-undone": lazy("The console undid the change, because it would interrupt a virtual machine. %(why)s"),
+    "setting-not-undone": lazy(
+        "The console could not undo the change, so Pacemaker may move the virtual machine by its offline action. "
+        "%(why)s"
+    ),
 })  # fmt: skip

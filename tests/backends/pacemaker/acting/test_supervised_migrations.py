@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from xml.etree.ElementTree import SubElement, fromstring, tostring
 
 import pytest
@@ -14,6 +15,8 @@ from clustermgr.backends.pacemaker.parsing.node_bans import NodeBan, Purpose
 from clustermgr.backends.pacemaker.state import emptying, overrides
 from clustermgr.backends.pacemaker.state.moves import LEASE, MoveKind, read_moves
 from clustermgr.backends.pacemaker.supervision import migrations, supervisor
+from clusters.domain.commands import AddAffinityRule, RemoveAffinityRule, SetResource, SetRole
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import RUNNING, Phase, Task
 from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy, meta, needs_pacemaker, read_view, run_program
 
@@ -32,6 +35,7 @@ class Cluster:
         resources = "".join(dummy(name, meta(name, allow_migrate="true")) for name in ("web", "db"))
         self.cib = build_cib(resources, running=[("web", "node1"), ("db", "node1")])
         self._folder, self._seconds, self.cleaned = folder, 0, []
+        self.harm_of_undoing = NOTHING
         self.operations = OperationTracker("own-")
         self.supervisor = supervisor.Supervisor("own-", self, self.operations, lambda: self._seconds)
 
@@ -74,7 +78,28 @@ class Cluster:
     async def observe(self, after_s=10):
         self._seconds += after_s
         self.supervisor.observe(view := self.view())
+        self.operations.update(view)
+        await self.supervisor.settings.undo_failed(view, self.against_undoing)
         await self.supervisor.step(view, None, ago(0))
+
+    async def against_undoing(self, command):
+        return self.harm_of_undoing
+
+    async def write(self, command):
+        for program in commands.HANDLERS[type(command)].programs(command, self.view()):
+            await self.change(program)
+
+    async def set_what_moves_web(self, command, undo):
+        await self.protect()
+        await self.write(command)
+        self.operations.goals["own-1"] = partial(commands.HANDLERS[type(command)].task, command)
+        self.supervisor.settings.follow("own-1", undo, ["web"], self.view())
+        await self.observe(after_s=1)
+        assert not self.operations.ended
+
+    @property
+    def constraints(self):
+        return list(fromstring(self.cib).find("configuration/constraints"))  # noqa: S314 generated here
 
     @property
     def has_block(self):
@@ -144,6 +169,69 @@ async def test_a_machine_that_a_rule_moves_again_and_again_is_left_to_pacemaker(
     for _ in range(3):
         await cluster.observe()
     assert (cluster.cleaned, cluster.has_block) == (["web", "web"], False)
+
+
+def owners(nodes):
+    return SetResource("web", (("possible_owners", nodes),))
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("command", "undo"),
+    [
+        (owners("2"), owners("all")),
+        (SetRole("web", (("preferred_owners", "2"),)), SetRole("web", (("preferred_owners", ""),))),
+        (
+            AddAffinityRule("apart", (("rule_type", "different-nodes"), ("members", "db,web"))),
+            RemoveAffinityRule("apart"),
+        ),
+    ],
+)
+async def test_a_setting_whose_migration_fails_is_undone(cluster, command, undo):
+    await cluster.set_what_moves_web(command, undo)
+    assert cluster.constraints
+    cluster.migrate("web", 1)
+    await cluster.observe()
+    assert (cluster.constraints, cluster.cleaned, cluster.has_block) == ([], ["web"], True)
+    result = cluster.operations.ended["own-1"]
+    assert (result.phase, result.message.code) == (Phase.FAILED, "setting-undone")
+
+
+@pytest.mark.slow
+async def test_neither_the_undo_nor_the_clean_up_happens_during_another_migration(cluster):
+    await cluster.set_what_moves_web(owners("2"), owners("all"))
+    cluster.migrate("web", 1)
+    cluster.migrate("db", RC_PENDING)
+    await cluster.observe()
+    assert (len(cluster.constraints), cluster.cleaned, cluster.has_block) == (2, [], True)
+
+
+@pytest.mark.slow
+async def test_a_setting_stays_if_its_undo_would_do_harm(cluster):
+    await cluster.set_what_moves_web(owners("2"), owners("all"))
+    cluster.harm_of_undoing = say("would-stop-machines", machines="db")
+    cluster.migrate("web", 1)
+    await cluster.observe()
+    assert (len(cluster.constraints), cluster.operations.ended["own-1"].message.code) == (2, "setting-not-undone")
+
+
+@pytest.mark.slow
+async def test_a_setting_that_somebody_has_changed_again_is_not_undone(cluster):
+    await cluster.set_what_moves_web(owners("2"), owners("all"))
+    await cluster.write(owners("3"))
+    cluster.migrate("web", 1)
+    await cluster.observe()
+    assert len(cluster.constraints) == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_migrating", [True, False])
+async def test_a_setting_waits_only_for_a_migration_that_begins(cluster, is_migrating):
+    await cluster.set_what_moves_web(owners("2"), owners("all"))
+    if is_migrating:
+        cluster.migrate("web", RC_PENDING)
+    await cluster.observe()
+    assert [task.phase for task in cluster.operations.ended.values()] == ([] if is_migrating else [Phase.SUCCEEDED])
 
 
 async def test_a_renewal_pins_the_migrating_machine_and_leaves_other_consoles_alone(cluster):
