@@ -10,6 +10,7 @@ from clusters.domain.incidents.outcomes import as_in_state, is_running, level_of
 from clusters.domain.incidents.problems import find_causes
 from clusters.domain.incidents.rules import STATE_RULES, IncidentLevel, RuleCode, family
 from clusters.domain.items import Role
+from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 
@@ -28,7 +29,8 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
             ended_at=_if_before(incident.ended_at, end),
         )
         level = then.level if then.ended_at else max([_level_of_cause(then, state), *map(level_of, then.roles)])
-        return replace(then, level=level, roles=(*then.roles, *_unknown_roles(then, state)))
+        all_roles = (*then.roles, *_unknown_roles(then, state))
+        return replace(then, level=level, summary=_summary(then, state), roles=all_roles)
     failures = [failure for failure in incident.earlier if failure.began_at < end]
     if not failures:
         return None
@@ -44,6 +46,15 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
         earlier=tuple(earlier),
     )
     return incident_before(former, end, state)
+
+
+def _summary(incident: Incident, state: State) -> Message:
+    """One incident covers a quorum that is at risk and one that is lost, so the state says which it was."""
+    if incident.identity != QUORUM or incident.cause_ended_at or incident.ended_at:
+        return incident.summary
+    # The threshold of that time is not stored. Whatever it was, the margin was below it.
+    problems = find_causes(state, {RuleCode.QUORUM: state.cluster.survives + 1})
+    return next((problem.summary for problem in problems if problem.identity == QUORUM), incident.summary)
 
 
 def _level_of_cause(incident: Incident, state: State) -> IncidentLevel:

@@ -326,3 +326,14 @@ def test_an_earlier_moment_has_the_level_of_that_moment() -> None:
     history.change(WEB)
     (incident,) = history.known.values()
     assert [incident_before(incident, *then).level.name for then in moments] == ["CRITICAL", "CRITICAL", "WARNING"]
+
+
+@pytest.mark.parametrize("quorums", [(False, True), (False, True, False)])
+def test_an_earlier_moment_says_whether_the_quorum_was_lost_or_at_risk(quorums):
+    history, moments = IncidentHistory(), []
+    for has_quorum in quorums:
+        history.change(replace(INFO, has_quorum=has_quorum, survives=0))
+        moments.append((history.at + timedelta(seconds=1), history.state))
+    (incident,) = history.known.values()
+    codes = [incident_before(incident, *moment).summary.code for moment in moments]
+    assert codes[:2] == ["incident-no-quorum", "incident-no-margin"]
