@@ -37,6 +37,7 @@ class Answer:
     roles_down: int
     cause: int | None
     roles_unknown: int = 0
+    problem: str = ""  # stays on the screen when the connection is lost
 
     @property
     def has_sign(self) -> bool:
@@ -57,7 +58,9 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
         return Answer("work" if moving else "calm", headline(None, 0, 0), why, facts, upcoming, down, None)
     first = findings[0]
     words, unknown = _headline(findings, down, clusters), sum(summary.unknown_roles for summary in summaries)
-    return Answer(first.look, words, _why(first), facts, upcoming, down, first.cause, unknown)
+    why = _why(first, first.where if len(clusters) > 1 and first.harm is not Harm.PLANNED else "")
+    problem = "" if first.harm is Harm.PLANNED else first.title.strip("[]")
+    return Answer(first.look, words, why, facts, upcoming, down, first.cause, unknown, problem)
 
 
 def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:
@@ -69,9 +72,13 @@ def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster
     return headline(first.harm, down, unknown, nodes)
 
 
-def _why(finding: Finding) -> str:
-    whole = f"{finding.title}. {finding.detail}".strip()
-    return whole if len(whole) <= MAX_WHY else f"{finding.title}."
+def _why(finding: Finding, cluster: str) -> str:
+    """Return the title, and then as much as fits of its detail and the name of the cluster."""
+    text = f"{finding.title}."
+    for part in filter(None, (finding.detail, f"({cluster})" if cluster else "")):
+        if len(text) + len(part) < MAX_WHY:
+            text = f"{text} {part}"
+    return text
 
 
 def _totals(summaries: Sequence[ClusterSummary]) -> str:

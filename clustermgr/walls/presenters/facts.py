@@ -14,6 +14,7 @@ from clusters.domain.incidents.harm import Harm
 from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.lists.causes import open_causes, restarting
 from clusters.presenters.lists.margins import margin_now
 from clusters.presenters.lists.summary import summarize
 
@@ -46,18 +47,30 @@ def facts_of(findings: Sequence[Finding], clusters: Sequence[Cluster], settings:
     first = findings[0]
     lasts = [Fact(_("For"), age_of=first.since, since=first.since)] if first.since else []
     own = [cluster for cluster in clusters if cluster.pk == first.cluster]
-    return (*lasts, *(_progress(findings) or _lowest_verdict(own, settings)), *_who(first))
+    return (*lasts, *(_progress(findings, clusters) or _lowest_verdict(own, settings)), *_who(first))
 
 
-def _progress(findings: Sequence[Finding]) -> list[Fact]:
+def _progress(findings: Sequence[Finding], clusters: Sequence[Cluster]) -> list[Fact]:
     """Roles that are down are added up, as in the headline."""
     first = findings[0]
-    same = [one for one in findings if one.harm is Harm.ROLES_DOWN] or [first]
-    if not (parts := [one.progress for one in same if one.progress]):
+    total = first.progress
+    if harmed := {one.cluster for one in findings if one.harm is Harm.ROLES_DOWN and one.progress}:
+        parts = [_recovery(cluster) for cluster in clusters if cluster.pk in harmed]
+        total = Progress(*map(sum, zip(*parts, strict=True)))
+    if total is None:
         return []
-    total = Progress(*map(sum, zip(*parts, strict=True)))
     value = _("%(done)s of %(total)s") % {"done": total.done, "total": total.total}
     return [Fact(first.progress_label or _("Running again"), value, progress=total)]
+
+
+@cached_until_change
+def _recovery(cluster: Cluster) -> Progress:
+    """A role that several failures have interrupted counts once."""
+    causes = [cause for cause in open_causes(cluster) if cause.rank.harm is Harm.ROLES_DOWN]
+    down = {role.id: role for cause in causes for role in cause.down}
+    running = {role for cause in causes for role in cause.running_ids} - down.keys()
+    affected = {role for cause in causes for role in cause.affected_ids} | down.keys()
+    return Progress(len(running), restarting(down.values()), len(affected))
 
 
 def _who(finding: Finding) -> Iterator[Fact]:

@@ -46,8 +46,16 @@ class Cause:
     nodes: tuple[str, ...]
     seen_by: str
     restarted: int  # of the roles that the first incident has affected
-    running: int  # of the restarted ones: those that still run
-    affected: int
+    running_ids: frozenset[str]  # of the restarted ones: those that still run
+    affected_ids: frozenset[str]
+
+    @property
+    def running(self) -> int:
+        return len(self.running_ids)
+
+    @property
+    def affected(self) -> int:
+        return len(self.affected_ids)
 
     @property
     def number(self) -> int:
@@ -151,6 +159,6 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
         nodes=nodes,
         seen_by=first.acknowledged_by_name if is_acknowledged else "",
         restarted=len(restarted),
-        running=sum(is_running(role) for role in restarted if role),
-        affected=len(first.roles) + len(preempted),
+        running_ids=frozenset(role.id for role in restarted if role and is_running(role)),
+        affected_ids=frozenset(role["id"] for role in first.roles) | {role.id for role in preempted},
     )

@@ -19,7 +19,8 @@
     const part = (name) => band.querySelector(`[data-old="${name}"]`);
     setText(part('age'), briefAge((now() - since) / 1e3));
     setText(part('since'), clock.format(since).slice(0, 5));
-    const { down, unknown } = find('wall-answer').dataset;
+    const { down, unknown, problem } = find('wall-answer').dataset;
+    setText(part('problem'), problem ? `[${problem}]` : '');
     setText(part('down'), Number(unknown) ? `[${down}–${Number(down) + Number(unknown)}]` : `[${down}]`);
   };
 

@@ -167,6 +167,7 @@ def test_a_lost_connection_leaves_no_colour(screen):
     wall.disconnect()
     expect(wall.page.locator("#wall-age")).to_have_text("Not live")
     assert re.match(r"UNKNOWN No connection to the console\. .* since 14:\d\d Last known \[10\]", wall.text("#band"))
+    assert re.search(r"\[AMS-HV0\d failed\]", wall.text("#band"))
     assert "[Can lose 2 nodes]" in wall.drawn()
     assert (wall.page.locator("#wall-answer").is_visible(), wall.page.evaluate(COLOURS)) == (False, [])
 
