@@ -51,6 +51,9 @@ def check_pages(office, facts):
     if down or unknown:
         assert answer.text().startswith(headline)
         assert headline in row.text()
+        assert f"{statuses.count('running')} running" in " ".join(row.text().split())
+    if down and (again := re.search(r"Running again ?(\d+) of (\d+)", answer.text())):
+        assert int(again[1]) + down <= int(again[2]) <= len(statuses)
     if unknown:
         assert headline in overview.find("strip").text()
     if not facts.cluster.has_quorum:

@@ -13,7 +13,7 @@ from clusters.domain.values.utilization import Utilization
 
 @dataclass(frozen=True, slots=True)
 class ClusterMemory:
-    """The memory of the `nodes` in service. Only those that take roles count for `free_mb` and `reserve_mb`.
+    """The memory of the `nodes` that take roles. `total` also has what roles still use on paused nodes.
 
     The failover reserve is the memory that the largest of them has for machines. A single node has none.
     """
@@ -43,7 +43,10 @@ def cluster_memory(hosts: Iterable[Node]) -> ClusterMemory | None:
     accepting = [node for node in serving if node.state is NodeState.UP and not (node.paused or is_down(node))]
     free_mb = sum(node.memory.free_mb for node in accepting if node.memory)
     reserve_mb = max(node.memory_for_machines_mb for node in accepting) if len(accepting) > 1 else 0
-    return ClusterMemory(total, len(serving), free_mb, reserve_mb)
+    if accepting:
+        closed_mb = sum(node.memory.free_mb for node in serving if node.memory) - free_mb
+        total = Utilization(total.used_mb, total.all_mb - closed_mb)
+    return ClusterMemory(total, len(accepting or serving), free_mb, reserve_mb)
 
 
 def volumes_by_fullness(disks: Iterable[Disk]) -> list[Disk]:

@@ -18,6 +18,8 @@ from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.places import selected
 from clusters.presenters.incidents.listing import joined_paths, paths_title
+from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.planned_work import upcoming_work
 from clusters.presenters.lists.summary import summarize
@@ -27,6 +29,7 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.incident_texts import level_mark
 from clusters.presenters.words.names import names_of, subject_name
 
+MINUTE = timedelta(minutes=1)
 RECENT = timedelta(days=7)
 MAX_RECENT = 4
 MAX_ROWS = 200
@@ -47,6 +50,7 @@ class Activity:
     detail: str = ""
     until: datetime | None = None
     tone: str = ""
+    is_worst: bool = False  # the first cause of its cluster
 
 
 def recent_incidents(clusters: Mapping[int, Cluster], now: datetime) -> list[Activity]:
@@ -88,20 +92,36 @@ def next_planned(clusters: Sequence[Cluster], now: datetime) -> Activity | None:
 def _incident(cluster: Cluster, same: Sequence[Incident], now: datetime) -> Activity:
     row = next((row for row in same if row.ended_at is None), same[0])
     incident = without_roles(row)
-    began, ended = row.began_at, row.ended_at
-    if summarize(cluster).simulated:  # its clock may be paused, or run faster
-        began, ended = row.recorded_at, row.changed_at if ended else None
+    began, ended = _times(cluster, row)
     mark = level_mark(IncidentLevel(row.highest_level if ended else row.level))
     lasted = incident.lasted if incident.is_observed else None
     return Activity(
         at=min(began, now),
         until=ended or now,
         title=paths_title(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster))),
-        detail=_("for %(duration)s") % {"duration": duration(lasted)} if lasted else "",
+        detail=_("for %(duration)s") % {"duration": _rounded(lasted)} if lasted else "",
         href=reverse("incident", args=[cluster.slug, row.pk]),
         symbol=f"s-{mark.shape}",
         tone="" if ended or row.acknowledged_at else mark.tone,
+        is_worst=any(row in cause.rows for cause in open_causes(cluster)[:1]),
     )
+
+
+def _times(cluster: Cluster, row: Incident) -> tuple[datetime, datetime | None]:
+    """Return beginning and end. The clock of a simulation may have been paused, or have run faster."""
+    if not summarize(cluster).simulated:
+        return row.began_at, row.ended_at
+    if row.ended_at is None:
+        return wall_time(cluster, row.began_at), None
+    # A lost quorum begins after its record, which is from when the quorum was at risk.
+    return max(row.recorded_at, row.changed_at - (row.ended_at - row.began_at)), row.changed_at
+
+
+def _rounded(lasted: timedelta) -> str:
+    """Return a duration that is short, and stays on one line."""
+    if lasted > 10 * MINUTE:
+        lasted = round(lasted / MINUTE) * MINUTE
+    return duration(lasted).replace(" ", "\N{NO-BREAK SPACE}")
 
 
 def _operations(clusters: Mapping[int, Cluster], now: datetime) -> QuerySet[Operation]:

@@ -52,8 +52,8 @@ def place_flags(entries: Iterable[Activity], start: datetime, end: datetime) -> 
     return tuple(sorted(_labelled(flags), key=lambda flag: flag.place))
 
 
-def _importance(entry: Activity) -> tuple[bool, bool, datetime]:
-    return bool(entry.tone), entry.symbol == "s-crit", entry.at
+def _importance(entry: Activity) -> tuple[bool, bool, bool, datetime]:
+    return bool(entry.tone), entry.symbol == "s-crit", entry.is_worst, entry.at
 
 
 def _labelled(flags: Sequence[Flag]) -> list[Flag]:
@@ -67,4 +67,6 @@ def _labelled(flags: Sequence[Flag]) -> list[Flag]:
                 taken.append((begin, end))
                 found[index] = replace(flag, side=side)
                 break
+        if flag.first.tone and not found[index].side:
+            break  # the label of something less important would seem to be the news
     return found

@@ -6,11 +6,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.items import Disk, key_of
+from clusters.domain.states import DiskState
 from clusters.domain.values.utilization import Utilization
-from clusters.domain.verdicts.totals import ClusterMemory, added_up, cluster_memory, memory_hosts, volumes_by_fullness
+from clusters.domain.verdicts.totals import ClusterMemory, added_up, cluster_memory, memory_hosts
 from clusters.models import Cluster
-from clusters.presenters.current_state import state_of
-from clusters.presenters.dashboard.shares import Fullness, full_objects, share_of
+from clusters.presenters.dashboard.shares import Fullness, full_objects, present_volumes, share_of
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words import values
 
@@ -40,7 +40,7 @@ def memory_fullness(cluster: Cluster) -> Fullness | None:
 
 
 def storage_fullness(cluster: Cluster) -> Fullness | None:
-    volumes = volumes_by_fullness(state_of(cluster).all(Disk))
+    volumes = present_volumes(cluster)
     if not volumes:
         return None
     total, fullest = added_up([disk.space for disk in volumes]), volumes[0]
@@ -51,7 +51,7 @@ def storage_fullness(cluster: Cluster) -> Fullness | None:
 
 
 def fullest_volume(cluster: Cluster) -> Fullness | None:
-    volumes = volumes_by_fullness(state_of(cluster).all(Disk))
+    volumes = present_volumes(cluster)
     if not volumes:
         return None
     fullest = volumes[0]
@@ -81,5 +81,7 @@ def _spare(memory: ClusterMemory, lacks_reserve: bool) -> str:
 
 
 def _unknown_volumes(volumes: Sequence[Disk]) -> str:
+    if failed := [disk.name for disk in volumes if disk.state is DiskState.FAILED]:
+        return f"{failed[0]}: {_('Failed')}"
     count = sum(disk.space is None for disk in volumes)
     return ngettext("%(count)s volume is unknown", "%(count)s volumes are unknown", count) % {"count": count}

@@ -5,12 +5,10 @@ from dataclasses import dataclass
 from clusters.domain.items import Disk, Node, key_of
 from clusters.domain.states import DiskState
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.totals import volumes_by_fullness
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
-from clusters.presenters.current_state import state_of
 from clusters.presenters.dashboard.meters import size
-from clusters.presenters.dashboard.shares import MAX_LINES, Share, full_objects, share_of
+from clusters.presenters.dashboard.shares import MAX_LINES, Share, full_objects, present_volumes, share_of
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.node_order import name_rank
 from clusters.presenters.lists.summary import summarize
@@ -56,7 +54,7 @@ def ranked_nodes(cluster: Cluster, has_processors: bool) -> Ranking:
 
 def ranked_volumes(cluster: Cluster) -> Ranking:
     """Return the volumes that have failed, and then the fullest."""
-    volumes = volumes_by_fullness(state_of(cluster).all(Disk))
+    volumes = present_volumes(cluster)
     volumes.sort(key=lambda disk: disk.state is not DiskState.FAILED)
     return Ranking(tuple(_volume_line(cluster, disk) for disk in volumes[:MAX_LINES]))
 

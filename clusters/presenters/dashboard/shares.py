@@ -1,15 +1,19 @@
 """How full something is, as a figure and a bar."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
 from clusters.domain.incidents.harm import SEVERITIES
 from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.items import Disk
 from clusters.domain.keys import Key
+from clusters.domain.states import DiskState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.totals import volumes_by_fullness
 from clusters.models import Cluster
-from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.words.states import TONES
 from clusters.presenters.words.values import percentage
@@ -51,3 +55,13 @@ def full_objects(cluster: Cluster) -> dict[Key, str]:
         for cause in open_causes(cluster)
         if cause.rows[0].rule in (RuleCode.VOLUME_FULL, RuleCode.NODE_OVERFILLED)
     }
+
+
+def present_volumes(cluster: Cluster) -> list[Disk]:
+    """Return the volumes, the fullest first. The last figure of one that no node can read is not the present one."""
+    state = state_of(cluster)
+    has_nodes = any(node.state in IN_SERVICE for node in state.nodes())
+    unreadable = (DiskState.FAILED, DiskState.UNKNOWN)
+    return volumes_by_fullness(
+        disk if has_nodes and disk.state not in unreadable else replace(disk, used_mb=None) for disk in state.all(Disk)
+    )

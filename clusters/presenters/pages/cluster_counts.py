@@ -50,6 +50,10 @@ def status_counts(summary: ClusterSummary) -> list[str]:
     return parts
 
 
+def running_count(summary: ClusterSummary) -> str:
+    return f"{summary.statuses.get(RoleStatus.RUNNING, 0)}\N{NO-BREAK SPACE}{_status_word(RoleStatus.RUNNING)}"
+
+
 def _status_word(status: str) -> str:
     word = states.mark(states.ROLE, status).word
     return word[:1].lower() + word[1:]

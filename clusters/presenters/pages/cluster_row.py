@@ -17,7 +17,7 @@ from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.attention import AttentionLine, attention_lines, silence_title
-from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, status_counts
+from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, running_count, status_counts
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.words.states import StateMark
 
@@ -65,7 +65,7 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
     """Return the row without its operations."""
     summary = summarize(cluster)
     is_read = not summary.never_responded
-    statuses = status_counts(summary) if form is RowForm.DETAILED and summary.roles else [str(summary.roles)]
+    statuses = _role_counts(summary) if form is RowForm.DETAILED and summary.roles else [str(summary.roles)]
     return ClusterRow(
         form=form,
         number=cluster.pk,
@@ -91,6 +91,13 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
         hint=_hint(summary),
         patching=patching_link(cluster),
     )
+
+
+def _role_counts(summary: ClusterSummary) -> list[str]:
+    """The next line counts the roles that are down or unknown. By their status, some would count as merely off."""
+    if summary.down_roles or (summary.unknown_roles and not summary.contact.old):
+        return [running_count(summary)]
+    return status_counts(summary)
 
 
 def _can_lose(summary: ClusterSummary) -> str:

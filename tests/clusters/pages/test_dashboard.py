@@ -17,7 +17,7 @@ from clusters.domain.commands import ClearFault, InjectFault, PauseNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Disk, Node, key_of
 from clusters.domain.keys import Key
-from clusters.domain.states import DiskUse, NodeState
+from clusters.domain.states import DiskState, DiskUse, NodeState
 from clusters.domain.verdicts.totals import cluster_memory, volumes_by_fullness
 from clusters.models import Grant
 from clusters.operations import services
@@ -54,7 +54,8 @@ def changed(slug="a", nodes=3, **changes):
         (node("b", 200, 50), (400, 200, 90)),
         (node("b", 200, 190), (400, 200, -50)),
         (node("b", 200, 50, host_memory_mb=8 * GB), (400, 192, 90)),
-        (node("b", 200, 0, paused=True), (400, 100, 40)),
+        (node("b", 200, 0, paused=True), (200, 100, 40)),
+        (node("b", 200, 10, paused=True), (210, 100, 40)),
         (node("b", 200, 0, state=NodeState.DOWN), (200, 100, 40)),
     ],
 )
@@ -76,6 +77,33 @@ def test_a_sum_with_an_unknown_part_is_unknown(db):
     cluster = changed(HV01={"memory_used_mb": None}, CSV01={"used_mb": None}, CSV02={"capacity_mb": 100, "used_mb": 70})
     assert memory_fullness(cluster).share[:2] == storage_fullness(cluster).share[:2] == ("unknown", None)
     assert fullest_volume(cluster).share.text == "≥ 70 %"
+
+
+def test_volumes_that_no_node_can_read_have_no_figure(db):
+    failed = changed(CSV01={"state": DiskState.FAILED})
+    assert storage_fullness(failed).note == fullest_volume(failed).brief == "CSV01: Failed"
+    dead = changed("b", nodes=1, HV01={"state": NodeState.DOWN})
+    assert storage_fullness(failed).share.used is storage_fullness(dead).share.used is None
+
+
+def test_a_lost_quorum_is_listed_at_its_own_time_and_names_its_flag(db, monkeypatch):
+    office = Office(monkeypatch)
+    cluster = office.add("N", nodes=2, profile="2012R2").cluster
+    for name in ("N-HV01", "N-HV02"):
+        began = office.now
+        services.request(cluster, InjectFault(Fault(FaultType.POWER, name)), office.user)
+        for seconds in (1, 30, 300):
+            office.observe(seconds)
+    load = present_load([cluster], office.now)
+    lost = load.chart.flags[-1].first
+    assert ("has lost its quorum" in lost.title, lost in load.recent, lost.at >= began) == (True, True, True)
+
+
+def test_a_past_event_has_no_label_while_an_open_one_has_no_room_for_its_own():
+    start = datetime(2026, 1, 1, tzinfo=UTC)
+    past = Activity(at=start + timedelta(hours=90), title="N-HV01 failed", href="", symbol="")
+    present = replace(past, at=start + timedelta(hours=100), tone="crit")
+    assert [flag.side for flag in place_flags([past, present], start, present.at)] == ["", ""]
 
 
 def test_the_reserve_is_amber_if_memory_allows_no_failure(db):
