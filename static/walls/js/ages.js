@@ -20,7 +20,7 @@
     setText(part('age'), briefAge((now() - since) / 1e3));
     setText(part('since'), clock.format(since).slice(0, 5));
     const { down, unknown, problem } = find('wall-answer').dataset;
-    setText(part('problem'), problem ? `[${problem}]` : '');
+    setText(part('problem'), problem ? ` [${problem}]` : '');
     setText(part('down'), Number(unknown) ? `[${down}–${Number(down) + Number(unknown)}]` : `[${down}]`);
   };
 
