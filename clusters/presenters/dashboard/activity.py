@@ -112,7 +112,7 @@ def _times(cluster: Cluster, row: Incident) -> tuple[datetime, datetime | None]:
     if not summarize(cluster).simulated:
         return row.began_at, row.ended_at
     if row.ended_at is None:
-        return wall_time(cluster, row.began_at), None
+        return min(wall_time(cluster, row.began_at), row.changed_at), None
     # A lost quorum begins after its record, which is from when the quorum was at risk.
     return max(row.recorded_at, row.changed_at - (row.ended_at - row.began_at)), row.changed_at
 
