@@ -58,8 +58,11 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
         return Answer("work" if moving else "calm", headline(None, 0, 0), why, facts, upcoming, down, None)
     first = findings[0]
     words, unknown = _headline(findings, down, clusters), sum(summary.unknown_roles for summary in summaries)
-    why = _why(first, first.where if len(clusters) > 1 and first.harm is not Harm.PLANNED else "")
-    problem = "" if first.harm is Harm.PLANNED else first.title.strip("[]")
+    problem = where = ""
+    if first.harm is not Harm.PLANNED:
+        problem = first.title.strip("[]")  # the browser adds brackets of its own
+        where = first.where if len(clusters) > 1 else ""
+    why = _why(first, where)
     return Answer(first.look, words, why, facts, upcoming, down, first.cause, unknown, problem)
 
 
