@@ -63,8 +63,11 @@ class Cluster:
         move = targets.plan_move(key, unit, target, kind, view, ago(minutes_ago))
         await self.change(commands.create_moves([(move, overrides.of_move(move, unit, view.cib, {}))], view.cib))
 
+    def _parsed(self):
+        return fromstring(self.cib)  # noqa: S314 generated here
+
     def migrate(self, role, code):
-        top = fromstring(self.cib)  # noqa: S314 generated here
+        top = self._parsed()
         status = "-1" if code == RC_PENDING else "0"
         record = {
             "id": f"{role}_last_failure_0", "operation": "migrate_to", "operation_key": f"{role}_migrate_to_0",
@@ -99,7 +102,7 @@ class Cluster:
 
     @property
     def constraints(self):
-        return list(fromstring(self.cib).find("configuration/constraints"))  # noqa: S314 generated here
+        return list(self._parsed().find("configuration/constraints"))
 
     @property
     def has_block(self):
