@@ -193,6 +193,9 @@ def themes() -> tuple[tuple[str, str], ...]:
 
 def no_access(request: UserRequest, slug: str) -> HttpResponse:
     """Return the same page for a missing permission and a missing cluster, so that guessing reveals nothing."""
+    if cluster := selectors.disabled_clusters(request.user).filter(slug=slug).first():
+        title = _("%(name)s is disabled") % {"name": cluster.name}
+        return render_denial(request, title, _("To enable it, select it under “All clusters”."), status=404)
     title = _("This cluster does not exist, or you do not have access to it")
     text = _("Ask an administrator of the console to give you the Reader or Operator role on this cluster.")
     return render_denial(request, title, text, status=404)

@@ -4,8 +4,11 @@ import json
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import UTC, datetime
+from functools import cache, partial
 from itertools import accumulate
+from operator import attrgetter
+from typing import NamedTuple
 
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.incident import SETTLED, UNOBSERVED, IncidentOutcome
@@ -18,6 +21,15 @@ from clusters.presenters.lists.down import failure_title
 CANDIDATES = 3
 """An incident also changes when its node returns, so the last one to change need not have the last outage."""
 MAX_STEPS = 120
+NOT_ENDED = datetime.max.replace(tzinfo=UTC)
+
+
+class Period(NamedTuple):
+    """When a role was down. `role` has the ids of the cluster and of the role."""
+
+    begin: datetime
+    end: datetime
+    role: tuple[int, str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,16 +42,21 @@ class Outage:
 
 
 def last_outage(clusters: Sequence[Cluster]) -> Outage | None:
-    """Return the worst outage that lasts, or else the one that has ended last."""
-    lasting = [(cause, cluster) for cluster in clusters for cause in open_causes(cluster) if cause.down]
-    if lasting:
-        cause, cluster = min(lasting, key=lambda found: found[0].rank)
-        outage = _outage(cluster, max(cause.rows, key=lambda row: len(row.roles)))
-        return outage and _with_preempted(outage, len(cause.down))
+    """Return the worst outage that lasts, or else the one that has ended last, with those at the same time."""
     by_id = {cluster.pk: cluster for cluster in clusters}
-    rows = Incident.objects.filter(cluster__in=by_id).exclude(roles=[]).order_by("-changed_at")
-    found = (_stored(by_id[cluster], number) for cluster, number in rows.values_list("cluster", "pk")[:CANDIDATES])
-    return max(filter(None, found), key=lambda outage: outage.steps[-1][0], default=None)
+    latest = Incident.objects.filter(cluster__in=by_id).exclude(roles=[]).order_by("-changed_at")
+    numbers = list(latest.values_list("pk", flat=True)[:CANDIDATES])
+    lasting = sorted((one for cluster in clusters for one in open_causes(cluster) if one.down), key=attrgetter("rank"))
+    open_rows = [max(cause.rows, key=lambda row: len(row.roles)) for cause in lasting]
+    others = Incident.objects.filter(pk__in=set(numbers) - {row.pk for row in open_rows})
+    periods = {row: found for row in (*open_rows, *others) if (found := _periods(by_id[row.cluster_id], row))}
+    first = open_rows[0] if open_rows else max(periods, key=lambda row: _last_change(periods[row]), default=None)
+    if first is None or first not in periods:
+        return None
+    together = [period for found in periods.values() if _overlap(found, periods[first]) for period in found]
+    outage = Outage(by_id[first.cluster_id], first, _steps(together))
+    down = {(cause.rows[0].cluster_id, role.id) for cause in lasting for role in cause.down}
+    return _with_preempted(outage, len(down))
 
 
 def present_outage(clusters: Sequence[Cluster], settings: WallSettings) -> str:
@@ -65,19 +82,36 @@ def _with_preempted(outage: Outage, down: int) -> Outage:
     return replace(outage, steps=[(at, count + more) for at, count in outage.steps])
 
 
-def _stored(cluster: Cluster, number: int) -> Outage | None:
-    row = Incident.objects.filter(pk=number).first()
-    return _outage(cluster, row) if row else None
-
-
-def _outage(cluster: Cluster, row: Incident) -> Outage | None:
-    changes = Counter[datetime]()
+def _periods(cluster: Cluster, row: Incident) -> list[Period]:
+    console_time = cache(partial(wall_time, cluster))
+    periods = []
     for role in (role for role in row.roles if role["state"] != IncidentOutcome.UNKNOWN):
         stopped_at = datetime.fromisoformat(role["stopped_at"]) if role.get("stopped_at") else row.began_at
-        changes[stopped_at] += 1
+        end = NOT_ENDED
         if role["state"] in SETTLED:
-            changes[max(datetime.fromisoformat(role["since"]), stopped_at)] -= 1
-    times = sorted(changes)
-    counts = accumulate(changes[at] for at in times)
-    steps = [(wall_time(cluster, at), count) for at, count in zip(times, counts, strict=True)]
-    return Outage(cluster, row, steps) if steps else None
+            end = console_time(max(datetime.fromisoformat(role["since"]), stopped_at))
+        periods.append(Period(console_time(stopped_at), end, (cluster.pk, role["id"])))
+    return periods
+
+
+def _last_change(periods: Sequence[Period]) -> datetime:
+    return max(period.begin if period.end == NOT_ENDED else period.end for period in periods)
+
+
+def _overlap(some: Sequence[Period], others: Sequence[Period]) -> bool:
+    begin = max(min(period.begin for period in periods) for periods in (some, others))
+    end = min(max(period.end for period in periods) for periods in (some, others))
+    return begin <= end
+
+
+def _steps(periods: Sequence[Period]) -> list[tuple[datetime, int]]:
+    """A role that several failures have interrupted counts once."""
+    changes = Counter[datetime]()
+    counted_until: dict[tuple[int, str], datetime] = {}
+    for period in sorted(periods):
+        begin = max(period.begin, counted_until.get(period.role, period.begin))
+        counted_until[period.role] = end = max(begin, period.end)
+        changes[begin] += 1
+        changes[end] -= 1
+    times = sorted(changes.keys() - {NOT_ENDED})
+    return list(zip(times, accumulate(changes[at] for at in times), strict=True))

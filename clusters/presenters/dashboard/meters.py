@@ -31,7 +31,8 @@ def memory_fullness(cluster: Cluster) -> Fullness | None:
     share = share_of(total.percent)
     if not memory.reserve_mb:
         return Fullness(share, amount, _("No failover reserve"), _("No failover reserve"))
-    lacks_reserve = summary.quorum.margin is not None and summary.quorum.margin.lacks_memory
+    margin = summary.quorum.margin
+    lacks_reserve = margin.lacks_memory if margin else memory.spare_mb < 0
     with_reserve = min(100, round(100 * (total.used_mb + memory.reserve_mb) / total.all_mb))
     reserve = _("%(amount)s failover reserve") % {"amount": size(memory.reserve_mb)}
     spare = _spare(memory, lacks_reserve)

@@ -5,12 +5,13 @@ import re
 import pytest
 
 from clustermgr.walls.models import Wall
+from clustermgr.walls.presenters.outages import last_outage
 from clusters.domain.commands import InjectFault, ShutDownNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.items import Role
 from clusters.domain.states import NodeState
 from clusters.incidents.acknowledging import acknowledge
-from clusters.models import Incident, Operation
+from clusters.models import Cluster, Incident, Operation
 from clusters.operations import services
 from tests.bulk.office import Office
 from tests.clusters.live.simulated_browser import read
@@ -121,3 +122,24 @@ def test_nothing_is_said_to_run_while_a_cluster_does_not_respond(office):
 def test_a_cluster_that_was_never_read_is_unknown(office):
     services.add_cluster("new", "NEW", "simulator")
     assert part(office, "wall-answer").startswith("UNKNOWN NEW has not been read yet.")
+
+
+def test_the_chart_counts_the_roles_of_all_failures_at_one_time(office):
+    office.add("B", nodes=4, machines=8)
+    for cluster in "BA":
+        request(office, InjectFault(Fault(FaultType.POWER, f"{cluster}-HV02")), cluster)
+    wait_until(office, is_down)
+    assert re.match(r"4 roles down ([AB])-HV02 failed\.", part(office, "wall-answer"))
+    assert last_outage(list(Cluster.objects.all())).steps[-1][1] == 4
+    wait_until(office, all_run)
+    office.observe(60)
+    counts = [count for _at, count in last_outage(list(Cluster.objects.all())).steps]
+    assert (max(counts), counts[-1]) == (4, 0)
+
+
+def test_the_answer_names_the_cluster_unless_its_title_does(office):
+    office.add("B", nodes=4, machines=8)
+    Cluster.objects.filter(name="A").update(name="Amsterdam")
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    wait_until(office, is_down)
+    assert "(Amsterdam)" in part(office, "wall-answer")

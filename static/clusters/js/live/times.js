@@ -96,6 +96,7 @@
   };
   /* While the clocks differ, times of the cluster are marked with "(cluster)", but not those of the console ("wall") */
   const isClockDifferent = (element) => !document.body.dataset.moment && Math.abs(clusterNow(element) - now()) > 60000;
+  const isOtherDay = (at) => Math.abs(now() - at) > 864e5 || day.format(at) !== day.format(now());
   const write = (element) => {
     const at = Date.parse(element.getAttribute('datetime'));
     if (Number.isNaN(at)) return;
@@ -114,7 +115,7 @@
                 ? (show === 'date' ? complete : day).format(at) +
                   (isMarked && isClockDifferent(element) ? ' (cluster)' : '')
                 : show === 'start'
-                  ? `${Math.abs(old) > 72e6 ? `${day.format(at)} ` : ''}${short.format(at)}`
+                  ? `${isOtherDay(at) ? `${day.format(at)} ` : ''}${short.format(at)}`
                   : (Math.abs(old) > 72e6 ? dated : clock).format(at) +
                     (show !== 'wall' && isClockDifferent(element) ? ' (cluster)' : '');
     setText(element, text);
