@@ -17,10 +17,12 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.items import GroupSet
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Status
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.requests.confirmed import part_for
+from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.values.impact import Impact, impact_json
 from clusters.ledger import ledger, notify, snapshots
 from clusters.ledger.endings import operation_ended
@@ -48,11 +50,18 @@ def request_cleared(
     cluster: Cluster, requests: Sequence[CommandRequest], user: User, reason: str, batch: str
 ) -> dict[str, Operation]:
     """Do the same for commands that were approved, or need no approval."""
+    if len(requests) > 1:
+        order = _power_order(cluster)
+        requests = sorted(requests, key=lambda request: order.position(request.command))
     refused = list[CommandRequest]()
     for first in range(0, len(requests), IN_ONE_TRANSACTION):
         with storing_together(cluster):
             refused += _request_some(cluster, requests[first : first + IN_ONE_TRANSACTION], user, reason, batch)
     return _refused_by_token(cluster, refused, user, reason, batch)
+
+
+def _power_order(cluster: Cluster) -> PowerOrder:
+    return PowerOrder(snapshots.current(cluster.pk).state.all(GroupSet))
 
 
 @contextmanager
@@ -152,7 +161,7 @@ def undo(
     permitted = [operation for operation in operations if operation.key not in denied]
     if len(permitted) > 1:
         _undo_without_approval(permitted, reasons[operations[0].key], user, now, impact)
-    for operation in operations:
+    for operation in sorted(operations, key=partial(_position_of_undo, _power_order(cluster))):
         try:
             if operation.key in denied:
                 raise Refused(denied[operation.key])
@@ -168,6 +177,13 @@ def undo(
                 refusals += _refusals(cluster, [request], user, reasons[operation.key], batch, now)
         _store(cluster, refusals, batch)
     return refused
+
+
+def _position_of_undo(order: PowerOrder, operation: Operation) -> int:
+    with suppress(codec.Unreadable):  # of another version
+        if operation.undo is not None:
+            return order.position(undoing.command(operation))
+    return 0
 
 
 def _denied_undos(operations: Sequence[Operation], user: User) -> dict[str, Message]:

@@ -18,7 +18,7 @@ from django.utils import timezone
 
 from clusters.contract.backend import MAIN_SOURCE, Backend, BackendError, Observation, Refused, Source
 from clusters.contract.submitting import submit_to
-from clusters.domain.items import ClusterInfo, key_of
+from clusters.domain.items import ClusterInfo, GroupSet, key_of
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Cancel, Effect, Operation, Phase, Status, Submit, Task
@@ -272,7 +272,11 @@ class Controller:
         if any(one.status is Status.QUEUED or one.key not in tasks for one in open_operations):
             overdue = interruptions.overdue_operations(self.cluster_id, now)
             by_key = {key: replace(one, is_overdue=key in overdue) for key, one in by_key.items()}
-        decision = advance_all(by_key.values(), tasks, self._cluster_time, sent, self._cancelled, is_fresh, silence)
+        has_queue = any(one.batch and one.status is Status.QUEUED for one in open_operations)
+        sets = snapshots.current(self.cluster_id).state.all(GroupSet) if has_queue else ()
+        decision = advance_all(
+            by_key.values(), tasks, self._cluster_time, sent, self._cancelled, is_fresh, silence, sets
+        )
         due = tuple(
             operation
             for operation in decision.changed

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from clusters.domain.commands import CopyOfRole
+from clusters.domain.items import GroupSet
 from clusters.domain.messages import say
 from clusters.domain.operations import (
     OPEN,
@@ -21,6 +22,7 @@ from clusters.domain.operations import (
     advance,
     advance_unreachable,
 )
+from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.times import pauses
 
 MAX_SILENCE = timedelta(hours=1)
@@ -43,17 +45,25 @@ def advance_all(
     cancelled: Container[str],
     fresh: bool,
     silence: timedelta = timedelta(0),
+    sets: Iterable[GroupSet] = (),
 ) -> Decision:
     """Decide about every open operation.
 
     `now` is cluster time. `sent` and `cancelled` are the keys whose command or cancellation this controller has sent.
     Without a `fresh` observation, only new requests and cancellations advance, and operations end that have waited too
     long for a cluster that does not respond. `silence` says for how long it has not responded, in wall time.
+    `sets` are the start order.
     """
     changed: list[Operation] = []
     effects: list[Effect] = []
     first: dict[str, Operation] = {}  # by queue: the operation that the others wait for
+    order = PowerOrder(sets)
     for operation in stored:
+        if _is_queued(operation) and (reason := order.reason_to_wait(operation)):
+            order.note_open(operation)
+            if reason != operation.message:
+                changed.append(replace(operation, message=reason))
+            continue
         earlier = first.get(operation.queue)
         if operation.queue and earlier and _is_queued(operation):
             changed += _with_queue_message(operation, earlier)
@@ -61,6 +71,7 @@ def advance_all(
         task = tasks.get(operation.key)
         if not fresh and not _needs_no_observation(operation, task):
             first.setdefault(operation.queue, operation)
+            order.note_open(operation)
             changed += _expire(operation, silence)
             continue
         after, following = advance(operation, task, now, sent)
@@ -71,6 +82,7 @@ def advance_all(
         # When an operation ends, the next one starts in the same step: the next observation may be seconds away.
         if after.status in OPEN:
             first.setdefault(operation.queue, operation)
+            order.note_open(operation)
         if after != operation:
             changed.append(after)
         effects += following or _repeated_cancel(operation, after, cancelled)

@@ -1,5 +1,6 @@
 """Finds and ends the open operation that a new command replaces."""
 
+from django.db.models import Q
 from django.utils import timezone
 
 from clusters.domain import codec
@@ -7,6 +8,7 @@ from clusters.domain.actions.registry import row_of
 from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.requests.power_order import STOP_WAITS
 from clusters.ledger.endings import end_operations
 from clusters.models import Claim, Cluster, Operation
 
@@ -15,12 +17,14 @@ def find_superseded(cluster: Cluster, command: Command) -> Operation | None:
     """Return the operation that ends because of this command: the drain of a node that is resumed, or the shutdown of
     a virtual machine that is turned off.
 
-    A queued operation does not end: the controller would still start it.
+    A queued operation does not end: the controller would still start it. One that waits for the stop of another role
+    does, so that the start order never keeps anybody from turning a machine off.
     """
     superseded = [other.name for other in row_of(command).supersedes]
     if not isinstance(command, ResumeNode) and not superseded:
         return None
-    begun = Operation.objects.filter(cluster=cluster, status__in=list(OPEN - {Status.QUEUED}))
+    is_replaceable = ~Q(status=Status.QUEUED) | Q(message__code=STOP_WAITS)
+    begun = Operation.objects.filter(is_replaceable, cluster=cluster, status__in=list(OPEN))
     if isinstance(command, ResumeNode):
         return begun.filter(action=PauseNode.name, command__drain=True, subject=command.node).first()
     on_subject = begun.filter(subject_kind=command.subject.kind, subject=command.subject.id)

@@ -24,7 +24,7 @@ from clusters.domain.commands import (
     StartRole,
 )
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.items import Role
+from clusters.domain.items import GroupSet, Role
 from clusters.domain.messages import say
 from clusters.domain.operations import Submit
 from clusters.incidents.evaluator import Evaluator
@@ -56,7 +56,8 @@ class SimulatedCluster:
             return
         open_operations = ledger.open_operations(self.cluster.pk)
         seen = self._last_known(now) if self.is_unreachable else self._read(now)
-        decision = advance_all(open_operations, self.engine.tasks, seen.at, (), (), not self.is_unreachable)
+        sets = seen.state.all(GroupSet)
+        decision = advance_all(open_operations, self.engine.tasks, seen.at, (), (), not self.is_unreachable, sets=sets)
         term = lease.acquire(self.cluster.pk, "a-test", now + timedelta(days=1))
         assert term
         ledger.commit(self.cluster.pk, term, seen, decision.changed, now, self.pace, open_operations)

@@ -23,8 +23,9 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.messages import say
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.values.impact import Impact
-from clusters.models import Operation
+from clusters.models import Cluster, Operation
 from clusters.operations import batches
+from clusters.operations.storing import by_token
 from clusters.operations.verdicts import verdict_now
 from clusters.presenters.actions.dialog import name_to_type
 from clusters.presenters.words.names import names_of
@@ -59,7 +60,7 @@ def request_action(request: ApiRequest, moment: LatestMoment, action: Action, bo
     tokens = [f"{beginning}-{position}" for position in range(last + 1)]
     if any(step.command and not step.is_reached and step.position not in denied for step in steps):
         steps = _store(request, moment, body, steps, tokens, beginning if len(tokens) > 1 else "", confirmed)
-    operations = list(cluster.operations.filter(token__in=tokens).order_by("pk"))
+    operations = _in_requested_order(cluster, tokens)
     # The same request may have arrived twice at the same time.
     stored = {operation.token for operation in operations}
     steps = [step for step in steps if tokens[step.position] not in stored]
@@ -106,3 +107,9 @@ def _store(
 
 def _with_refusal(step: Step, refused: Operation | None) -> Step:
     return replace(step, refusal=codec.decode(refused.message)) if refused else step
+
+
+def _in_requested_order(cluster: Cluster, tokens: Sequence[str]) -> list[Operation]:
+    """Starts and stops are stored in the start order."""
+    stored = by_token(cluster, tokens)
+    return [stored[token] for token in tokens if token in stored]

@@ -13,6 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.placement.choice import fits, rank
+from clusters.domain.placement.start_order import is_starting
 from clusters.domain.state import State, T
 from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, ResourceState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -143,7 +144,7 @@ def not_the_last_node(context: ActionContext, key: Key) -> Message:
 def role_not_running(role: Role) -> Message:
     if role.status in MISPLACED_STATUSES:
         return role.information  # a second copy would destroy the data of the first one
-    if role.state is RoleState.PENDING:
+    if role.state is RoleState.PENDING and not is_starting(role):
         return say("busy", doing=role.status)
     return say("already-running") if role.state is RoleState.ONLINE else NOTHING
 

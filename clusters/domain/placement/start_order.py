@@ -3,7 +3,13 @@
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 
-from clusters.domain.items import GroupSet
+from clusters.domain.items import GroupSet, Role
+from clusters.domain.values.role_statuses import RoleStatus
+
+
+def is_starting(role: Role) -> bool:
+    """Return whether a start is in progress. A further one follows it instead of failing."""
+    return role.status in (RoleStatus.STARTING, RoleStatus.RESTORING, RoleStatus.ONLINE_PENDING) and not role.target
 
 
 def providers_of(role: str, sets: Iterable[GroupSet]) -> tuple[GroupSet, ...]:

@@ -16,6 +16,7 @@ from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.recovery import MoveMethod
+from clusters.domain.placement.start_order import is_starting
 from clusters.domain.states import NodeState, ResourceState, RoleState
 
 
@@ -50,6 +51,10 @@ def start(engine: Engine, key: str, command: StartRole) -> None:
         engine.finish(key, reason)
         return
     role = engine.facts.role(command.role)
+    in_progress = engine.role_changes if is_starting(role) else engine.awaiting_providers
+    if change := in_progress.get(role.id):
+        change.tasks.append(key)
+        return
     reason = busy(engine, role.id)
     if role.state is RoleState.ONLINE or reason:
         engine.finish(key, reason)

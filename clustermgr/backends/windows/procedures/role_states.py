@@ -16,6 +16,7 @@ from clustermgr.backends.windows.procedures.role_progress import (
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.placement.start_order import is_starting
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 
@@ -65,7 +66,8 @@ async def _change(run: Run, group: str, goal: RoleState, name: str) -> None:
             raise Failed(_failure(view.state, role, goal))
         return False
 
-    await run.send(name, Call(pipeline(WsfcKind.GROUP, group, CMDLETS[goal], Wait=0)), Check(has_begun, [group]))
+    if not (goal is RoleState.ONLINE and before.persistent_online and is_starting(before)):
+        await run.send(name, Call(pipeline(WsfcKind.GROUP, group, CMDLETS[goal], Wait=0)), Check(has_begun, [group]))
     await run.wait(f"{name}: end", Check(has_ended, [group]))
     await read_machine_of(run, group)
 

@@ -26,6 +26,8 @@ SENTENCES = Sentences({
     "node-not-returned": lazy("%(node)s did not return to the cluster within %(minutes)s min. Check the node."),
     "cancelled-by-user": lazy("Cancelled by a user."),
     "cancelled-by-resume": lazy("Cancelled because the node was resumed. The result is shown with that operation."),
+    "start-waits-for-role": lazy("Follows the start order: %(role)s starts first."),
+    "stop-waits-for-role": lazy("Follows the start order in reverse: %(role)s stops first."),
     "drain-waits": lazy("Starts when %(node)s is drained."),
     "copy-waits": lazy("%(name)s is created after the earlier clones."),
     "cancelled-before-start": lazy("Cancelled before it started."),
