@@ -1,7 +1,7 @@
 """Tickets that allow a browser to send a large file.
 
-The server decides on the size of a request before it knows the user. The page of the upload, which only superusers can
-open, therefore sets a signed cookie that can be checked without the database.
+The server decides on the size of a request before it knows the user. The page of an upload therefore sets a signed
+cookie with its URL and its limit, which can be checked without the database.
 """
 
 from django.conf import settings
@@ -11,22 +11,22 @@ from django.http import HttpResponse
 COOKIE = "upload"
 
 
-def give_ticket(response: HttpResponse, address: str) -> None:
+def give_ticket(response: HttpResponse, address: str, max_bytes: int) -> None:
     """Allow large requests to this address for as long as an idle session lasts."""
     response.set_cookie(
-        COOKIE, _signer().sign(COOKIE), max_age=settings.SESSION_COOKIE_AGE, path=address,
+        COOKIE, _signer().sign_object([address, max_bytes]), max_age=settings.SESSION_COOKIE_AGE, path=address,
         secure=settings.SESSION_COOKIE_SECURE, httponly=True, samesite="Lax",
     )  # fmt: skip
 
 
-def is_ticket(value: str) -> bool:
-    """Return whether the value of the cookie is from this console, and has not expired."""
+def allowed_bytes(ticket: str, path: str) -> int:
+    """Return how large a file for this path may be; 0 unless the ticket is for it, and valid."""
     try:
-        _signer().unsign(value, max_age=settings.SESSION_COOKIE_AGE)
+        address, max_bytes = _signer().unsign_object(ticket, max_age=settings.SESSION_COOKIE_AGE)
     except signing.BadSignature:
-        return False
-    return True
+        return 0
+    return int(max_bytes) if path == address else 0
 
 
 def _signer() -> signing.TimestampSigner:
-    return signing.TimestampSigner(salt="upload of a set-up")
+    return signing.TimestampSigner(salt="upload")

@@ -8,8 +8,6 @@ import pytest
 import yaml
 from django.conf import settings
 
-from clustermgr.rehearsals.domain.setup_files import MAX_BYTES
-from clustermgr.server.web_server.request_size import FILE_ADDRESS
 from tests.project.test_packages import pins
 from tests.support.source_code import ROOT
 
@@ -57,9 +55,14 @@ def test_the_extras_have_one_version_in_the_image_and_in_the_tests():
 
 
 def test_the_proxy_passes_the_largest_requests_of_the_console():
-    limits = dict(re.findall(r"location (\S+) \{\s+client_max_body_size (\d+)m;", text("container/proxy/nginx.conf")))
+    limits = dict(
+        re.findall(r"location (?:~ )?(\S+) \{\s+client_max_body_size (\d+)m?;", text("container/proxy/nginx.conf"))
+    )
     assert int(limits["/"]) * 1024**2 >= settings.DATA_UPLOAD_MAX_MEMORY_SIZE
-    assert int(limits[FILE_ADDRESS.decode()]) * 1024**2 >= settings.DATA_UPLOAD_MAX_MEMORY_SIZE + MAX_BYTES
+    (uploads,) = (location for location, size in limits.items() if size == "0")
+    assert uploads in text("docs/run/install.md")
+    for path in ("/clusters/add/file/", "/admin/vms/virtualmachine/import/", "/admin/clusters/role/import/"):
+        assert re.match(uploads, path)
 
 
 def test_every_variable_is_documented():

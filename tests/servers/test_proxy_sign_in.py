@@ -61,7 +61,7 @@ def proxy(console, tmp_path_factory):
     with ThreadingHTTPServer(("127.0.0.1", 0), SignInService) as service:
         Thread(target=service.serve_forever, daemon=True).start()
         lines = printed("proxy_bind 127.0.0.2;   # tells nginx from other connections on this computer")
-        site = re.sub(r"location / \{.*?\}", lambda found: lines, SITE, count=1, flags=re.DOTALL)
+        site = re.sub(r"location / \{.*?\n    \}", lambda found: lines, SITE, count=1, flags=re.DOTALL)
         site = site.replace(":8000", f":{console.port}").replace(":9091", f":{service.server_port}")
         with nginx(tmp_path_factory.mktemp("nginx"), site.replace("192.0.2.16/28", SCREEN)) as proxy:
             yield proxy

@@ -14,7 +14,7 @@ from clustermgr.connections.views.wizard_steps import KIND, WizardStep
 from clustermgr.rehearsals.domain.setup_files import MAX_BYTES
 from clustermgr.rehearsals.forms import FileForm
 from clustermgr.rehearsals.services.setup_files import TOO_LARGE, add_from_file
-from clustermgr.rehearsals.services.upload_tickets import give_ticket
+from clusters.access.upload_tickets import give_ticket
 from clusters.operations.services import Refused
 from clusters.presenters.words.sentences import sentence
 from clusters.views.frame import Crumb, UserRequest, themes
@@ -51,7 +51,7 @@ def page(request: UserRequest) -> HttpResponse:
         "too_large": sentence(TOO_LARGE),
     }
     response = render(request, "rehearsals/copies/file.html", context, status=422 if form.errors else 200)
-    give_ticket(response, address)
+    give_ticket(response, address, MAX_BYTES)
     return response
 
 

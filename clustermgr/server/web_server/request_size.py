@@ -7,15 +7,24 @@ from collections.abc import Callable
 
 from django.conf import settings
 
-from clustermgr.rehearsals.domain.setup_files import MAX_BYTES
-from clustermgr.rehearsals.services.upload_tickets import COOKIE, is_ticket
+from clusters.access.upload_tickets import COOKIE, allowed_bytes
 
-FILE_ADDRESS = b"/clusters/add/file/"  # receives the set-up of a cluster, which is larger than any other request
 TOO_LARGE = b"HTTP/1.1 413 Content Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
 ADDRESS_TOO_LONG = b"HTTP/1.1 414 URI Too Long\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
 
 
-def max_bytes(address: bytes, cookie: Callable[[bytes], bytes | None]) -> int:
-    """Return how large the body of a request may be. `cookie` returns the value of a cookie."""
-    has_file = address.endswith(FILE_ADDRESS) and is_ticket((cookie(COOKIE.encode()) or b"").decode("latin-1"))
-    return (settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0) + (MAX_BYTES if has_file else 0)
+def max_file_bytes(address: bytes, cookie: Callable[[bytes], bytes | None]) -> int:
+    """Return how large a file the request is entitled to, or 0. `cookie` returns the value of a cookie."""
+    ticket = cookie(COOKIE.encode())
+    return allowed_bytes(ticket.decode("latin-1"), address.partition(b"?")[0].decode("latin-1")) if ticket else 0
+
+
+def max_bytes(file_bytes: int) -> int:
+    """Return how large the body of a request may be."""
+    return (settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0) + file_bytes
+
+
+def file_too_large(file_bytes: int) -> bytes:
+    """Return the response for a program. A browser checks the size itself, and says this in its language."""
+    text = b"The file is larger than %d MB.\n" % (file_bytes // 1024**2)
+    return TOO_LARGE.replace(b"Length: 0", b"Type: text/plain\r\nContent-Length: %d" % len(text)) + text

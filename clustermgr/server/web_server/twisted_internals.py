@@ -76,7 +76,7 @@ class LimitedRequest(Request):
     channel: Any
     content: Any
     _refused = False
-    _max_bytes = 0
+    _file_bytes = 0
 
     def __init__(self, *args: Any, **options: Any) -> None:
         # Django reads the forms. Twisted would read them first, with up to 26 times their size in memory.
@@ -86,7 +86,7 @@ class LimitedRequest(Request):
         """Check the length in the header."""
         super().gotLength(length)  # type: ignore[no-untyped-call]
         # Only the channel knows the address before the request is complete.
-        self._max_bytes = request_size.max_bytes(self.channel._path, self.getCookie)
+        self._file_bytes = request_size.max_file_bytes(self.channel._path, self.getCookie)
         self._allow(length or 0)
 
     def handleContentChunk(self, data: bytes) -> None:
@@ -96,12 +96,17 @@ class LimitedRequest(Request):
 
     def process(self) -> Any:
         """Handle the complete request."""
-        return None if self._refused else super().process()  # type: ignore[no-untyped-call]
+        if self._refused:
+            return self.channel.loseConnection() if self._file_bytes else None
+        return super().process()  # type: ignore[no-untyped-call]
 
     def _allow(self, size: int) -> bool:
-        if size > self._max_bytes and not self._refused:
+        if size > request_size.max_bytes(self._file_bytes) and not self._refused:
             self._refused = True
-            _refuse(self.channel, request_size.TOO_LARGE)
+            if self._file_bytes:  # the rest is discarded, because many clients read no response until they have sent it
+                self.channel.transport.write(request_size.file_too_large(self._file_bytes))
+            else:
+                _refuse(self.channel, request_size.TOO_LARGE)
         return not self._refused
 
 
