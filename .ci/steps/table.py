@@ -46,6 +46,7 @@ FULL = (
     Step("simulation", PARALLEL, Selection("full", "nothing", "^tests/simulation/")),
     Step("variants", PARALLEL, Selection("full", "nothing", excluding="^tests/simulation/")),
     Step("kill", f"env KILLS=50 {PYTEST}", Selection("ci,full", "kill")),
+    Step("office-packages", ".ci/packages office"),
     Step("clients", f"env EXAMPLES=30 {POWERSHELL}", Selection("ci,full", CLIENTS, excluding=RELEASED_CLIENTS)),
     *(
         Step(f"clients-{commit}", POWERSHELL, Selection("full", CLIENTS, f"^tests/released/clients/.*{commit}"))

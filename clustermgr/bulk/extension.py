@@ -1,13 +1,15 @@
 """What the app for bulk edits adds to the core."""
 
 from clustermgr.bulk import admin, words
+from clustermgr.bulk.presenters.settings_sheet import import_columns
 from clustermgr.bulk.services import edits
 from clusters.extending import Extension
 from clusters.operations.retention import OLD_ROWS
+from clusters.presenters.sheets.sheets import IMPORT_COLUMNS
 from clusters.presenters.words.sentences import catalogue_plus
 
 EXTENSION = Extension(
     rules=(OLD_ROWS.plus_new({"bulk edits": edits.old_edits}),),
-    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
-    workers=("clustermgr.bulk.worker.BulkWorker",),
+    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS, IMPORT_COLUMNS.plus(import_columns)),
+    workers=("clustermgr.bulk.worker.BulkWorker", "clustermgr.bulk.services.reading.SettingsReader"),
 )

@@ -19,6 +19,10 @@ class BulkEdit(models.Model):
     origin = models.CharField(max_length=20)  # a value of `Origin`
     source = models.CharField(max_length=255, blank=True)  # the name of the file, or the key of the earlier edit
     remarks = models.JSONField(default=list)  # about parts of the file that belong to no role
+    notices = models.JSONField(default=list)  # messages of `domain.notices`
+    list_query = models.TextField(blank=True, default="")  # the search and the filters of the list on which it began
+    unread = models.IntegerField(default=0, db_index=True)  # so many roles are still to be read from the cluster
+    selection = models.JSONField(default=list)  # the roles with their wishes, until the lines are planned after that
     lines = models.JSONField(default=list)  # as `domain.lines` writes them
     requested_by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     requested_by_name = models.CharField(max_length=255)

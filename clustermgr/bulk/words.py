@@ -14,9 +14,21 @@ REFUSALS = {
     "bulk-no-room": lazy(
         "%(node)s has too little free memory for all these changes. Move virtual machines to other nodes first."
     ),
+    "bulk-conflict": lazy("Somebody else has also changed an edited setting since the export."),
+    "bulk-error-cell": lazy("“%(value)s” is an error of a formula or a script. Enter the value."),
+    "bulk-lost-characters": lazy("“%(value)s” has lost characters. Save the file as UTF-8."),
     "bulk-changed-meanwhile": lazy("Left out, because somebody has changed this setting meanwhile: %(setting)s."),
 }
+NOTICES = {
+    "bulk-no-export-id": lazy("Lines without an export ID replace the present values, whoever has changed them."),
+    "bulk-export-unknown": lazy(
+        "The exported values of some lines are no longer known. These lines may revert what others have changed since."
+    ),
+    "bulk-settings-not-read": lazy("Some settings were not read again, and can be 15 minutes old or older. %(why)s"),
+    "bulk-read-skipped": lazy("The preview has not waited for the cluster."),
+}
 ENDINGS = {
+    "bulk-requested-before": lazy("You have already requested approval for the same changes."),
     "bulk-not-reported": lazy("The operation has succeeded, but the cluster does not report the new value."),
     "bulk-stopped": lazy("Stopped by %(user)s."),
     "bulk-not-approved": lazy("The request was not approved."),
@@ -25,6 +37,6 @@ ENDINGS = {
 }
 
 SENTENCES = Sentences(
-    {**REFUSALS, **ENDINGS},
+    {**REFUSALS, **NOTICES, **ENDINGS},
     {("bulk-changed-meanwhile", "setting"): field_word},
 )

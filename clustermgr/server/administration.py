@@ -1,4 +1,4 @@
-"""The start page of the administration. Bulk edits come first. Tables that the console shows itself are folded away."""
+"""The start page of the administration. Bulk edits come first. Only tables with a task are offered."""
 
 from typing import Any
 
@@ -11,10 +11,15 @@ from django.utils.translation import gettext_lazy as lazy
 
 BULK = "bulk"
 ACCOUNTS = "accounts"
-INTERNALS = "internals"
-TITLES = {BULK: lazy("Edit in bulk"), ACCOUNTS: lazy("Local accounts"), INTERNALS: lazy("All other tables")}
+ACCESS = "access"
+TITLES = {BULK: lazy("Edit in bulk"), ACCOUNTS: lazy("Local accounts"), ACCESS: lazy("Clusters and access")}
 RECENT_EDITS = 5
-LOCAL = frozenset({"auth.User", "auth.Group"})
+OFFERED = {
+    BULK: ("vms.VirtualMachine", "clusters.Role"),
+    ACCOUNTS: ("auth.User", "auth.Group", "clusters.WrongTries", "clusters.RefusedSignIn"),
+    ACCESS: ("clusters.Cluster", "clusters.Grant", "clusters.GroupGrant", "clusters.LimitedPermission"),
+}
+"""All other tables keep their URLs."""
 
 
 class Administration(AdminSite):
@@ -30,17 +35,12 @@ class Administration(AdminSite):
         self.add_action(delete_selected)
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
-        """Return the tables that the user may see: those with bulk edits, the local accounts, and all others."""
+        """Return the offered tables that the user may see."""
         apps: list[Any] = super().get_app_list(request, app_label)
+        allowed = {table["model"]._meta.label: table for app in apps for table in app["models"]}
+        groups = {name: [allowed[label] for label in labels if label in allowed] for name, labels in OFFERED.items()}
         if app_label is not None:
-            return apps
-        groups: dict[str, list[Any]] = {BULK: [], ACCOUNTS: [], INTERNALS: []}
-        for app in apps:
-            for table in app["models"]:
-                has_bulk_edits = hasattr(self.get_model_admin(table["model"]), "bulk_card")
-                group = BULK if has_bulk_edits else ACCOUNTS if table["model"]._meta.label in LOCAL else INTERNALS
-                groups[group].append(table)
-        groups[BULK].sort(key=lambda table: table["model"]._meta.app_label != "vms")
+            return [{**app, "models": [table for tables in groups.values() for table in tables]} for app in apps]
         index = reverse("admin:index", current_app=self.name)
         return [
             {"name": TITLES[name], "app_label": name, "app_url": f"{index}#{name}", "models": tables}
@@ -56,7 +56,7 @@ class Administration(AdminSite):
         parts = {name: [app for app in apps if app["app_label"] == name] for name in TITLES}
         pages: list[Any] = [self.get_model_admin(table["model"]) for app in parts[BULK] for table in app["models"]]
         content = {**parts, "title": TITLES[BULK], "cards": [page.bulk_card(request) for page in pages]}
-        edits = recent_edits(request.user, RECENT_EDITS) if pages else []
+        edits = recent_edits(request.user, RECENT_EDITS)
         return super().index(request, {**(extra_context or {}), **content, "recent": edits})
 
 

@@ -90,7 +90,8 @@ class Observation:
 @dataclass(frozen=True, slots=True)
 class Question:
     """A question to the cluster: "forecast" (what would this command do), "reach" (which nodes respond), "details"
-    (read more about `subject`, for later observations), "updating" (likewise, about Cluster-Aware Updating), or
+    (read more about `subject`, for later observations), "updating" (likewise, about Cluster-Aware Updating),
+    "settings" (read those of the `roles` now, and answer with the state or an error), or
     "unused-files" (which of the `files` would the harm gate let the console delete)."""
 
     kind: str
@@ -98,6 +99,7 @@ class Question:
     also: tuple[Command, ...] = ()  # further commands of the same action
     subject: Key | None = None
     files: tuple[str, ...] = ()
+    roles: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

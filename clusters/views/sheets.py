@@ -8,6 +8,7 @@ from django.utils import timezone, translation
 from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
+from clusters.presenters import editable_csv
 from clusters.presenters.lists.conditions import problem
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
@@ -26,7 +27,8 @@ def listed(request: UserRequest, visit: Visit, kind: str) -> HttpResponseBase:
     spec = parse_spec(kind, request.GET)
     if wrong := problem(spec.conditions):  # an empty file would look like a result
         return HttpResponseBadRequest(wrong, content_type="text/plain; charset=utf-8")
-    return sheet_response(request, f"{visit.cluster.slug}-{kind}s", sheets.list_sheet(visit.cluster, spec))
+    write = sheets.editable_roles_sheet if kind == "role" and editable_csv.is_wanted(request) else sheets.list_sheet
+    return sheet_response(request, f"{visit.cluster.slug}-{kind}s", write(visit.cluster, spec))
 
 
 @require_safe
@@ -44,7 +46,7 @@ def separator_of(request: UserRequest) -> str:
 
 def sheet_response(request: UserRequest, name: str, lines: Iterable[Line]) -> StreamingHttpResponse:
     """Return the lines as a download."""
-    separator = separator_of(request)
+    separator = editable_csv.list_separator(request) if editable_csv.is_wanted(request) else separator_of(request)
     written = streamed(sheets.csv_text(lines, separator), translation.get_language() or "en")
     response = StreamingHttpResponse(written, content_type="text/csv; charset=utf-8")
     # Keys come from clusters and may contain line breaks, which are not allowed in a header.

@@ -1,8 +1,10 @@
 """Simulated clusters with their controllers, the worker of bulk edits, and an administrator who uses the pages."""
 
+import csv
 import re
 from datetime import timedelta
 from html import unescape
+from io import StringIO
 
 from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -11,10 +13,12 @@ from django.utils import timezone
 
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.bulk.models import BulkEdit
+from clustermgr.bulk.services import edits
 from clustermgr.bulk.worker import BulkWorker
 from clusters.models import Role as StoredRole
 from clusters.operations import services
 from tests.simulation.simulated_site import EVENING, SimulatedCluster
+from tests.support import responses
 from vms.domain.items import VirtualMachine
 from vms.models import VirtualMachine as StoredMachine
 
@@ -31,6 +35,31 @@ def text_of(answer):
 def hidden_fields(answer):
     found = re.findall(r'<input type="hidden" name="([\w-]+)" value="([^"]*)"', answer.text)
     return {name: unescape(value) for name, value in found}
+
+
+def lines_of(preview):
+    parts = BulkEdit.objects.filter(key=hidden_fields(preview)["edit"])
+    return [line for part in parts for line in edits.lines_of(part)]
+
+
+def planned(preview):
+    """Return the new values of each machine. No line may be refused."""
+    assert "is refused" not in text_of(preview), text_of(preview)
+    lines = lines_of(preview)
+    assert not [line.refusal for line in lines if line.refusal]
+    return {line.name: {one.setting: one.after for one in line.changes} for line in lines if line.changes}
+
+
+def edited(text, name, **cells):
+    """Return the file with other cells in the line of one machine. An underscore in a heading is a space."""
+    separator = re.search("[,;]", text)[0]
+    headings, *rows = csv.reader(StringIO(text.removeprefix("\ufeff"), newline=""), delimiter=separator)
+    (row,) = (row for row in rows if name in row[:2])
+    for heading, cell in cells.items():
+        row[headings.index(heading.replace("_", " "))] = cell
+    written = StringIO()
+    csv.writer(written, delimiter=separator).writerows([headings, *rows])
+    return written.getvalue()
 
 
 class Office:
@@ -89,6 +118,19 @@ class Office:
             how, value = (wish, "") if isinstance(wish, str) else wish
             fields |= {f"how-{setting}": how, f"value-{setting}": value}
         return self.client.post(address, fields, follow=True)
+
+    def export(self, address=f"{MACHINES}export/?editable=1", **headers):
+        answer = self.client.get(address, headers=headers)
+        return responses.text(answer) if answer.streaming else answer.content.decode()
+
+    def change(self, name, cluster="A", **values):
+        """Change a machine or its role outside the console."""
+        engine = self.clusters[cluster].engine
+        for field, value in values.items():
+            for item in (engine.facts.find(VirtualMachine, name), engine.facts.role(name)):
+                if hasattr(item, field):
+                    engine.change(item, **{field: value})
+        self.observe()
 
     def upload(self, raw, address=MACHINES, **fields):
         file = SimpleUploadedFile("sizes.csv", raw.encode() if isinstance(raw, str) else raw)

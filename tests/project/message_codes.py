@@ -11,11 +11,13 @@ from clustermgr.alerts.services.transport import UNCONFIRMED as UNCONFIRMED_ALER
 from clustermgr.backends.pacemaker.libvirt import hosts, obstacles
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS
 from clustermgr.backends.pacemaker.state import nodes
+from clustermgr.bulk.domain.lines import CONFLICT
 from clusters.contract.ssh import errors
 from clusters.domain import faults, states
 from clusters.domain.incidents.incident import UNOBSERVED
 from clusters.domain.placement.capacity import REFUSING_STATES
 from clusters.domain.pools.mirrors import CopyState
+from clusters.domain.requests.power_order import START_WAITS, STOP_WAITS
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions import features as versions
 from tests.support.source_code import PRODUCT, Module, calls, modules
@@ -35,6 +37,8 @@ PATTERNS: dict[str, tuple[str, ...]] = {
 """Codes that contain a value, and all codes that can result."""
 
 TABLES: dict[str, tuple[str, ...]] = {
+    "clustermgr.bulk.domain.planning": (CONFLICT,),
+    "clusters.domain.requests.power_order": (START_WAITS, STOP_WAITS),
     "clusters.domain.pools.mirrors": tuple(CopyState),
     "clusters.domain.versions.features": tuple(code for _feature, code in versions.FEATURES.values()),
     "clustermgr.backends.pacemaker.libvirt.checks.disk_check": (

@@ -17,7 +17,7 @@ PASS_ON = {
     "clustermgr.server.management.cluster_files": "clustermgr.backends.simulator.scenario.encoding",
     "clustermgr.server.management.commands.scenario": "clustermgr.backends.simulator.scenario.encoding",
     "clustermgr.rehearsals.forms": "clustermgr.backends.simulator.scenario.encoding",
-    "clustermgr.bulk.admin.sheets": "clustermgr.bulk.forms.table",
+    "clustermgr.bulk.forms.upload": "clustermgr.bulk.forms.table",
 }
 """Modules that get the bytes of a person's file, with the module that gives them to the reader."""
 NOT_SAVED_BY_PEOPLE = frozenset(

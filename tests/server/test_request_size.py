@@ -15,8 +15,8 @@ from twisted.internet.error import ConnectionDone
 from twisted.internet.testing import StringTransport
 from twisted.python.failure import Failure
 
-from clustermgr.rehearsals.services.upload_tickets import COOKIE
 from clustermgr.server.web_server.daphne_internals import LeanServer, limit_requests
+from clusters.access.upload_tickets import COOKIE
 
 MAX_BYTES = settings.DATA_UPLOAD_MAX_MEMORY_SIZE or 0
 FILE_PAGE = "/clusters/add/file/"
@@ -136,3 +136,17 @@ def test_only_superusers_get_a_ticket(db: None) -> None:
     assert COOKIE not in browser.get(FILE_PAGE).cookies
     browser.force_login(User.objects.create_user("bob"))
     assert COOKIE not in browser.get(FILE_PAGE).cookies
+
+
+def test_an_import_has_its_own_limit_and_a_larger_file_is_not_kept(client, admin_client):
+    page = "/admin/vms/virtualmachine/import/"
+    ticket = f"{COOKIE}={admin_client.get(page).cookies[COOKIE].coded_value}"
+    allowed = large_upload(ticket, f"{page}?tag=web")
+    client.send(allowed.replace(b"%d" % (4 * MAX_BYTES), b"%d" % (8 * MAX_BYTES)))
+    assert client.transport.value().endswith(b"\r\n\r\nThe file is larger than 8 MB.\n")
+    for _ in range(8):
+        assert not client.transport.disconnecting
+        assert client.protocol._channel.requests[0].content.tell() == 0
+        client.send(b"x" * MAX_BYTES)
+    assert client.is_refused
+    assert not client.requests

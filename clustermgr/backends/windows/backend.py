@@ -10,6 +10,7 @@ from clustermgr.backends.windows.acting.limits import creates_program, limited, 
 from clustermgr.backends.windows.history.history import History
 from clustermgr.backends.windows.mirror import Mirror
 from clustermgr.backends.windows.observing.observer import Observer
+from clustermgr.backends.windows.observing.settings_reads import read_settings
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.outage import can_start, during_outage
 from clustermgr.backends.windows.refusing_nodes import RefusingNodes
@@ -148,6 +149,8 @@ class Windows:
         if observer and question.kind == "details" and question.subject:
             await observer.read_details(question.subject.id)
             return Answer()
+        if observer and question.kind == "settings":
+            return await read_settings(observer, question.roles)
         if observer and question.kind == "updating":
             observer.updating.request()
             return Answer()

@@ -35,6 +35,8 @@ class Part(StrEnum):
     REPLICATION = "Replication"  # of the machines of a node, or of one machine
 
 
+MAX_SINGLE_READS = 5
+"""For more machines of one node, a read of the whole node is faster."""
 OF_POOLS = (Part.POOLS, Part.POOL_DISKS)
 """Only clusters with a pool are asked for these."""
 FIXED_STEPS: Mapping[Part, Step] = {

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.bulk.forms.typed_values import compared
+from clustermgr.bulk.presenters.parts import CLUSTER_FILTER
 from clustermgr.bulk.services import edits
 from clusters.admin.readonly import readable
 from clusters.admin.wording import InWords
@@ -39,7 +40,7 @@ class _Listed(admin.SimpleListFilter):
 
     def __init__(self, request: HttpRequest, params: Any, model: Any, model_admin: Any) -> None:
         clusters = load_states_once(readable(request))
-        chosen = [one for one in clusters if str(one.pk) == request.GET.get("cluster__id__exact")]
+        chosen = [one for one in clusters if str(one.pk) == request.GET.get(CLUSTER_FILTER)]
         self.clusters = chosen or all_clusters(clusters)
         ids = [one.pk for one in self.clusters]
         self.rows = model_admin.get_queryset(request).filter(cluster_id__in=ids, gone=False).order_by()
@@ -63,7 +64,9 @@ class ByTag(_Listed):
         return list(self.rows.values_list("pk", "tags"))
 
     def lookups(self, request: HttpRequest, model_admin: Any) -> list[tuple[str, str]]:
-        counts = Counter(tag for _row, tags in self._tags for tag in tags or [NO_TAG])
+        spellings = {wanted.casefold(): wanted} if (wanted := self.value()) else {}
+        used = (tag for _row, tags in self._tags for tag in tags or [NO_TAG])
+        counts = Counter(spellings.setdefault(tag.casefold(), tag) for tag in used)
         found = sorted(counts.items(), key=lambda item: (item[0] == NO_TAG, -item[1], item[0]))
         words = {NO_TAG: _("No tag")}
         return [(tag, f"{words.get(tag, tag)} ({count})") for tag, count in found]
@@ -71,7 +74,8 @@ class ByTag(_Listed):
     def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
         if (wanted := self.value()) is None:
             return queryset
-        return queryset.filter(pk__in=[row for row, tags in self._tags if wanted in (tags or [NO_TAG])])
+        found = [row for row, tags in self._tags if wanted.casefold() in map(str.casefold, tags or [NO_TAG])]
+        return queryset.filter(pk__in=found)
 
 
 class ByNode(_Listed):

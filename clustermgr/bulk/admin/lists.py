@@ -13,7 +13,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clustermgr.bulk.admin import filters, selecting, sheets
+from clustermgr.bulk.admin import filters, role_page, selecting, sheets
 from clustermgr.bulk.admin.cards import BulkList
 from clustermgr.bulk.presenters import texts
 from clusters.admin.observed import ObservedAdmin
@@ -35,10 +35,9 @@ class PresentRows(ChangeList):
 
 
 class EditedList(BulkList, ObservedAdmin):
-    """`kind` is "vm" or "role". The names of the addresses for CSV files begin with `sheet_names`."""
+    """`kind` is "vm" or "role"."""
 
     kind: str
-    sheet_names: str
     change_list_template = "bulk/list.html"
     show_facets = admin.ShowFacets.NEVER
 
@@ -82,6 +81,15 @@ class EditedList(BulkList, ObservedAdmin):
         links = {name: reverse(f"admin:{self.sheet_names}_{name}") for name in ("export", "import")}
         return super().changelist_view(request, {"links": links, "is_nav_sidebar_enabled": False})
 
+    def change_view(self, request: HttpRequest, object_id: str, *others: Any, **options: Any) -> HttpResponse:
+        row = self.get_object(request, object_id)
+        if row is None or request.method == "POST":  # Django refuses both
+            return super().change_view(request, object_id, *others, **options)
+        return role_page.show(request, self.kind, row)
+
+    def history_view(self, request: HttpRequest, object_id: str, extra_context: Any = None) -> HttpResponse:
+        return self.change_view(request, object_id)
+
     def get_urls(self) -> list[URLPattern]:
         view = self.admin_site.admin_view
         return [
@@ -107,10 +115,6 @@ class VirtualMachineAdmin(EditedList):
     bulk_text = lazy("Memory, processors, tags and all other settings. Also move, start and shut down.")
     bulk_button = lazy("Select machines")
     shortcuts = ((lazy("By offline action"), "offline_action"),)
-    tools = (
-        (lazy("Export settings (CSV)"), "admin:vms_settings_export"),
-        (lazy("Import settings (CSV)"), "admin:vms_settings_import"),
-    )
     list_display = tuple("name cluster node status memory processors priority offline_action tag_list".split())
     list_filter = (
         "cluster", filters.ByEdit, filters.ByTag, filters.ByNode, "offline_action", filters.ByPriority,
@@ -154,10 +158,6 @@ class RoleAdmin(EditedList):
     bulk_text = lazy("Startup priority, owners and failover, for every type of role. Also move, start and stop.")
     bulk_button = lazy("Select roles")
     shortcuts = ((lazy("By priority"), "priority"), (lazy("By type"), "type"))
-    tools = (
-        (lazy("Export settings (CSV)"), "admin:roles_settings_export"),
-        (lazy("Import settings (CSV)"), "admin:roles_settings_import"),
-    )
     list_display = ("name", "cluster", "node", "shown_status", "type", "priority", "preferred", "tag_list")
     list_filter = (
         "cluster", filters.ByEdit, filters.ByTag, filters.ByNode, "type", ("priority", filters.Folded),

@@ -1,6 +1,7 @@
 """The lasting address of a bulk edit: its preview, and after the confirmation its result."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from django.contrib import messages
 from django.core.exceptions import PermissionDenied
@@ -18,17 +19,18 @@ from clustermgr.bulk.forms.impacts import IMPACTS, field_value, read_field
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import each_line
 from clustermgr.bulk.presenters.consequences import Consequences
-from clustermgr.bulk.presenters.parts import Part, address, summary
+from clustermgr.bulk.presenters.parts import Part, address, list_query, summary
 from clustermgr.bulk.presenters.preview import Preview
 from clustermgr.bulk.presenters.result import Result, recent_edits
 from clustermgr.bulk.presenters.settings_sheet import RELEASED
-from clustermgr.bulk.services import edits
+from clustermgr.bulk.services import edits, reading
 from clustermgr.bulk.services.edits import Plan
 from clustermgr.bulk.services.sending import Sender
 from clusters.access import permissions
 from clusters.access.permissions import Denied
 from clusters.audit.origin import note_refusal
 from clusters.domain.values.impact import NO_HARM, Impact
+from clusters.presenters import editable_csv
 from clusters.presenters.words.sentences import sentence
 
 REASON = f"{released.PREFIX}reason"
@@ -53,10 +55,11 @@ def page(request: HttpRequest, key: str, hidden: Mapping[str, str] | None = None
     """Show the preview or the result. `hidden` are further fields of the confirmation."""
     parts = parts_or_404(request, key)
     if parts[0].row.confirmed_at is None:
+        reading.plan_again(request.user, [part.row for part in parts])
         return _preview(request, parts, _consequences(request, parts), hidden=hidden)
     result = Result(parts, request.user)
     content = {"result": result, "key": key, "recent": recent_edits(request.user, RECENT)}
-    return frame.render(request, result.row.kind, "result", result.title, content)
+    return frame.render(request, result.row.kind, "result", result.title, content, _query(request, result.row))
 
 
 @require_safe
@@ -65,6 +68,38 @@ def progress(request: HttpRequest, key: str) -> HttpResponse:
     result = Result(parts_or_404(request, key), request.user)
     content = {"result": result, "key": key, "recent": recent_edits(request.user, RECENT)}
     return TemplateResponse(request, "bulk/_result.html", content)
+
+
+@require_safe
+def read_progress(request: HttpRequest, key: str) -> HttpResponse:
+    """Return how far the clusters have been read for a preview."""
+    parts = parts_or_404(request, key)
+    reading.end_overdue([part.row for part in parts])
+    return TemplateResponse(request, "bulk/_reading.html", {"key": key, "reading": _read_progress(parts)})
+
+
+def _read_progress(parts: Sequence[Part]) -> list[tuple[str, int, int]]:
+    """Return the name of each cluster that is being read, with the number of its roles that are ready, and of all."""
+    unread = (part for part in parts if part.row.unread)
+    return [(part.cluster_name, len(part.row.lines) - part.row.unread, len(part.row.lines)) for part in unread]
+
+
+@require_POST
+def stop_waiting(request: HttpRequest, key: str) -> HttpResponse:
+    reading.stop_waiting([part.row for part in parts_or_404(request, key)])
+    return redirect(address(key))
+
+
+@require_POST
+def use_file(request: HttpRequest, key: str) -> HttpResponse:
+    """Decide the conflicts of an import."""
+    rows = [part.row for part in parts_or_404(request, key)]
+    return redirect(address(key if rows[0].confirmed_at else edits.preview_without_conflicts(request.user, rows)))
+
+
+def _query(request: HttpRequest, row: BulkEdit) -> str:
+    """The search of the author can name machines of clusters that others may not read."""
+    return list_query(row, with_search=row.requested_by_id == request.user.pk)
 
 
 def _consequences(request: HttpRequest, parts: Sequence[Part]) -> list[Consequences]:
@@ -99,13 +134,16 @@ def _preview(
         "key": row.key,
         "hidden": {**(hidden or {}), IMPACTS: field_value(_impacts(consequences))},
         "has_form": bool(row.wishes) and row.origin in (Origin.FORM, Origin.RELEASED_FORM),
+        "list_query": list_query(row),
+        "reading": _read_progress(parts),
         "error": error,
         "differences": list(_differences(request, consequences)) if error else [],
         "errors": bool(error),
         "reason": request.POST.get(REASON, ""),
         "ticked": request.POST.getlist("accept"),
     }
-    return frame.render(request, row.kind, "preview", preview.title, content)
+    title = _("Reading the present settings") if content["reading"] else preview.title
+    return frame.render(request, row.kind, "preview", title, content, list_query(row))
 
 
 def confirm(request: HttpRequest, key: str) -> HttpResponse:
@@ -190,7 +228,7 @@ def follow_up(request: HttpRequest, key: str, origin: Origin) -> HttpResponse:
     plan = Plan(
         kind=row.kind, origin=origin, action=row.action, answers=row.answers, wishes=edits.wishes_of(row), source=key
     )
-    edits.preview(request.user, plan, selection)
+    edits.preview(request.user, replace(plan, list_query=_query(request, row)), selection)
     return redirect(address(plan.key))
 
 
@@ -200,6 +238,6 @@ def lines(request: HttpRequest, key: str) -> HttpResponse:
     parts = parts_or_404(request, key)
     shown = each_line.shown_lines(parts, request.GET.dict())
     if request.GET.get("format") == "csv":
-        return frame.download("bulk-edit", each_line.sheet(shown))
+        return frame.download(request, "bulk-edit", each_line.sheet(shown, is_editable=editable_csv.is_wanted(request)))
     content = {"key": key, "page": Paginator(shown, LINES_PER_PAGE).get_page(request.GET.get("page"))}
-    return frame.render(request, parts[0].row.kind, "lines", summary(parts[0]), content)
+    return frame.render(request, parts[0].row.kind, "lines", summary(parts[0]), content, _query(request, parts[0].row))

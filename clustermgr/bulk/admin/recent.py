@@ -11,13 +11,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from clustermgr.bulk.admin import frame, pages, selecting
+from clustermgr.bulk.admin.cards import ByConsoleRights
 from clustermgr.bulk.domain.lines import Origin
 from clustermgr.bulk.forms.changes import fields_of
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters.parts import address
 from clustermgr.bulk.presenters.result import recent_edits
 from clustermgr.bulk.services import edits
-from clusters.admin.readonly import ReadOnly
 from clusters.domain.text.amounts import is_between
 from clusters.models import Role
 from vms.models import VirtualMachine
@@ -26,16 +26,12 @@ MAX_EDITS = 100
 
 
 @admin.register(BulkEdit)
-class BulkEditAdmin(ReadOnly):
-    def has_view_permission(self, request: HttpRequest, obj: Any = None) -> bool:
-        needed = ("vms.view_virtualmachine", "clusters.view_role", "clusters.view_bulkedit")
-        return any(map(request.user.has_perm, needed))
-
+class BulkEditAdmin(ByConsoleRights):
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
         return edits.visible(request.user)
 
     def changelist_view(self, request: HttpRequest, extra_context: dict[str, Any] | None = None) -> HttpResponse:
-        recent = recent_edits(request.user, MAX_EDITS) if self.has_view_permission(request) else []
+        recent = recent_edits(request.user, MAX_EDITS)
         return frame.render(request, "vm", "recent", _("Recent bulk edits"), {"recent": recent})
 
     def change_view(self, request: HttpRequest, object_id: str, *others: Any, **options: Any) -> HttpResponse:
@@ -45,7 +41,8 @@ class BulkEditAdmin(ReadOnly):
     def get_urls(self) -> list[URLPattern]:
         views: dict[str, Any] = {
             "form": back_to_form, "lines": pages.lines, "progress": pages.progress, "leave-out": pages.leave_out,
-            "stop": pages.stop,
+            "stop": pages.stop, "reading": pages.read_progress, "stop-waiting": pages.stop_waiting,
+            "use-file": pages.use_file,
         }  # fmt: skip
         guarded, key = self.admin_site.admin_view, r"^(?P<key>[0-9a-f]{32})/"
         return [

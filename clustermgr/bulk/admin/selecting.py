@@ -3,6 +3,7 @@
 import json
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from hashlib import sha256
 from typing import Any
 from uuid import uuid4
@@ -36,6 +37,7 @@ from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.sentences import sentence
 from vms.domain.shared_settings import PresentValues
+from vms.domain.windows.windows_settings import is_real_windows
 
 MAX_ROLES = 10_000
 CHANGE = "change-settings"
@@ -119,8 +121,11 @@ def settings_form(
         "sections": list(form.sections(wanted)),
         "focus": next(iter((*form.errors, *wanted)), ""),
         "error": error,
+        "has_windows": any(is_real_windows(values.state) for values, _roles in selection),
     }
-    return frame.render(request, kind, "form", title, {**_selection(name, chosen), **content})
+    return frame.render(
+        request, kind, "form", title, {**_selection(name, chosen), **content}, frame.filters_of(request)
+    )
 
 
 def _move_form(
@@ -131,7 +136,8 @@ def _move_form(
         action, answers = form.action()
         return _preview(request, Plan(kind=kind, origin=Origin.FORM, action=action, answers=answers), chosen.roles)
     title = _("Move %(what)s") % {"what": texts.counted(kind, len(chosen.ids))}
-    return frame.render(request, kind, "move", title, {**_selection(name, chosen), "form": form, "error": error})
+    content = {**_selection(name, chosen), "form": form, "error": error}
+    return frame.render(request, kind, "move", title, content, frame.filters_of(request))
 
 
 def _selection(name: str, chosen: Chosen) -> dict[str, object]:
@@ -147,7 +153,7 @@ def _selection(name: str, chosen: Chosen) -> dict[str, object]:
 
 
 def _preview(request: HttpRequest, plan: Plan, selection: edits.Selection) -> HttpResponse:
-    edits.preview(request.user, plan, selection)
+    edits.preview(request.user, replace(plan, list_query=frame.filters_of(request)), selection)
     return redirect(address(plan.key))
 
 
@@ -161,7 +167,7 @@ def _from_released_form(request: HttpRequest, kind: str, name: str, chosen: Chos
     key, batch = released_keys(request, name, chosen.ids, answers, [repr(wish) for wish in wishes])
     plan = Plan(
         kind=kind, origin=Origin.RELEASED_FORM, action="" if is_setting else name, answers=answers, wishes=wishes,
-        key=key, batch=batch,
+        key=key, batch=batch, list_query=frame.filters_of(request),
     )  # fmt: skip
     edits.preview(request.user, plan, chosen.with_wishes(wishes))
     return pages.confirm(request, key) if "agreed" in request.POST else pages.page(request, key)

@@ -1,11 +1,10 @@
 """Export and import of settings as a CSV file."""
 
 from copy import copy
-from typing import Any, cast
+from typing import Any
 from urllib.parse import quote_plus
 from uuid import uuid4
 
-from django import forms
 from django.contrib.admin import ModelAdmin
 from django.contrib.admin.options import IncorrectLookupParameters
 from django.core.exceptions import ValidationError
@@ -13,7 +12,6 @@ from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.bulk.admin import frame, pages
 from clustermgr.bulk.admin.selecting import released_keys
@@ -21,27 +19,21 @@ from clustermgr.bulk.domain.lines import Origin
 from clustermgr.bulk.domain.planning import Selected
 from clustermgr.bulk.forms.released_sheet import ReleasedSheet
 from clustermgr.bulk.forms.settings_sheet import SettingsSheet
-from clustermgr.bulk.forms.table import decoded
-from clustermgr.bulk.presenters.parts import LISTS
-from clustermgr.bulk.presenters.settings_sheet import sheet
+from clustermgr.bulk.forms.table import MAX_BYTES
+from clustermgr.bulk.forms.upload import FileForm
+from clustermgr.bulk.presenters.parts import CLUSTER_FILTER, LISTS
+from clustermgr.bulk.presenters.settings_sheet import editable_sheet, sheet
 from clustermgr.bulk.services import edits
 from clusters.access import permissions, selectors
+from clusters.access.upload_tickets import give_ticket
 from clusters.models import Cluster
+from clusters.presenters import editable_csv
 from clusters.presenters.current_state import load_states_once
-from clusters.presenters.words.copies import marked_name
 
 FILTERS = frozenset({"q", "tag", "node", "priority", "volume", "edit"})
 """Besides those with the name of a field."""
 MAX_HIDDEN_BYTES = 2 * 1024**2
 """With a longer text, the confirmation would exceed the size limit of a request."""
-
-
-class FileForm(forms.Form):
-    """Programs of released versions send `text` instead of the file."""
-
-    file = forms.FileField(label=lazy("CSV file"), required=False)
-    text = forms.CharField(widget=forms.HiddenInput, required=False, strip=False)
-    cluster = forms.ChoiceField(label=lazy("Cluster of lines that name none"), required=False)
 
 
 def export(page: "ModelAdmin[Any]", kind: str, request: HttpRequest) -> HttpResponse:
@@ -59,20 +51,17 @@ def export(page: "ModelAdmin[Any]", kind: str, request: HttpRequest) -> HttpResp
     for cluster, key, name in sorted(rows.order_by().values_list("cluster", "key", "name"), key=lambda row: row[2]):
         if cluster in selection:
             selection[cluster][1].append(Selected(key, name))
-    lines = sheet(kind, {cluster: roles for cluster, roles in selection.values() if roles})
-    return frame.download("virtual-machines" if kind == "vm" else "roles", lines)
+    write = editable_sheet if editable_csv.is_wanted(request) else sheet
+    lines = write(kind, {cluster: roles for cluster, roles in selection.values() if roles})
+    return frame.download(request, "virtual-machines" if kind == "vm" else "roles", lines)
 
 
 def upload(kind: str, request: HttpRequest) -> HttpResponse:
     """Ask for the file, show its preview, or confirm an edit."""
     if "edit" in request.POST and not _reads_file_again(kind, request):
         return pages.confirm(request, request.POST["edit"])
-    clusters = {str(cluster.pk): cluster for cluster in _clusters(request)}
-    form = FileForm(request.POST or None, request.FILES or None, label_suffix="")
-    cast(forms.ChoiceField, form.fields["cluster"]).choices = [
-        ("", _("Find it by the name")),
-        *((number, marked_name(cluster)) for number, cluster in clusters.items()),
-    ]
+    initial = {"cluster": request.GET.get(CLUSTER_FILTER)}
+    form = FileForm(list(_readable(request)), request.POST or None, request.FILES or None, initial=initial)
     remarks: list[str] = []
     hidden: dict[str, str] = {}
     if form.is_valid():
@@ -80,9 +69,10 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
         only = set(filter(None, request.POST.get("lines", "").split(",")))
         reader = ReleasedSheet if _is_agreed(request) and pages.is_released_import(kind, request) else SettingsSheet
         try:
-            text = decoded(file.read()) if file else form.cleaned_data["text"]
+            text = form.content()
             hidden = _released_fields(kind, request, text)
-            read = reader(text, list(clusters.values()), clusters.get(form.cleaned_data["cluster"]), only)
+            read = reader(text, form.destination(), only)
+            hidden = {} if read.has_export_ids else hidden
         except ValidationError as error:
             form.add_error("file", error)
         else:
@@ -91,13 +81,17 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
                 key = request.POST.get("edit", key)
                 source = file.name if file else ""
                 plan = edits.Plan(
-                    kind=kind, origin=Origin.FILE, source=source, remarks=read.remarks, key=key, batch=batch
-                )
+                    kind=kind, origin=Origin.FILE, source=source, remarks=read.remarks, notices=read.notices, key=key,
+                    batch=batch, list_query=frame.filters_of(request),
+                )  # fmt: skip
                 edits.replace_preview(request.user, plan, read.selection)
                 return pages.confirm(request, key) if _is_agreed(request) else pages.page(request, key, hidden)
             remarks = read.remarks
     content = {"form": form, "remarks": remarks, "hidden": hidden}
-    return frame.render(request, kind, "import", _("Import settings"), content)
+    response = frame.render(request, kind, "import", _("Import settings"), content, frame.filters_of(request))
+    if request.path.endswith("/import/"):
+        give_ticket(response, request.path, MAX_BYTES)
+    return response
 
 
 def _reads_file_again(kind: str, request: HttpRequest) -> bool:
@@ -119,14 +113,10 @@ def _released_fields(kind: str, request: HttpRequest, text: str) -> dict[str, st
     if kind != "vm" or len(quote_plus(text)) > MAX_HIDDEN_BYTES:
         return {}
     fields = {"token": request.POST.get("token") or uuid4().hex, "agreed": "1", "text": text}
-    for name in ("cluster", "lines"):
+    for name in ("cluster", "others", "lines"):
         if value := request.POST.get(name):
             fields[name] = value
     return fields
-
-
-def _clusters(request: HttpRequest) -> list[Cluster]:
-    return list(_readable(request))
 
 
 def _readable(request: HttpRequest) -> QuerySet[Cluster]:

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from clustermgr.bulk.domain.lines import Line
 from clusters.domain.actions.command_risks import NAMES, Assessment
 from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import Command
@@ -29,3 +30,13 @@ def _harmful(commands: Iterable[Command], state: State) -> Iterator[Message]:
 def loses_spare_node(before: Margin, after: Margin) -> bool:
     """Return whether the cluster could lose a node before, and then cannot, or no longer certainly."""
     return bool((before.nodes and not after.nodes) or (before.certain and not after.certain))
+
+
+def too_large(lines: Iterable[Line], state: State) -> list[str]:
+    """Return the names of the machines that get more memory than any node is known to have for them."""
+    sizes = [node.memory_for_machines_mb for node in state.nodes() if node.memory_mb]
+    if not sizes:
+        return []
+    most = max(sizes)
+    changes = ((line.name, change) for line in lines if line.is_sent for change in line.changes)
+    return [name for name, change in changes if change.setting == "memory_mb" and int(change.after) > most]

@@ -7,6 +7,9 @@ from typing import Any, NamedTuple
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.renamed_codes import current_code
 
+CONFLICT = "bulk-conflict"
+"""The parameters of this refusal are the exported values of the settings that both sides have changed."""
+
 
 class Origin(StrEnum):
     """How a bulk edit was made. The values are stored."""

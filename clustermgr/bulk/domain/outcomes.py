@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import Any, NamedTuple
 
 from clustermgr.bulk.domain.lines import Line, message_json, read_message
+from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
@@ -81,6 +82,13 @@ def outcome_of(line: Line, reports: Collection[Report], values: PresentValues, n
     if Status.SUCCEEDED in statuses or any(reached):
         return Outcome(Stage.PARTLY, why)
     return Outcome(Stage.STOPPED if statuses == {Status.CANCELLED} else Stage.FAILED, why)
+
+
+def as_start(outcome: Outcome) -> Outcome:
+    """A start that was refused because another one was faster has not failed."""
+    why = outcome.why
+    is_requested = why.code == "operation-in-progress" and ("action", StartRole.name) in why.params
+    return Outcome(Stage.UNCHANGED, why) if is_requested or why.code == "already-running" else outcome
 
 
 def _waits(line: Line, values: PresentValues) -> bool:

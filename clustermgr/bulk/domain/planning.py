@@ -2,9 +2,10 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
-from clustermgr.bulk.domain.lines import Change, Line
-from clustermgr.bulk.domain.wishes import ABSOLUTE, Wish, wanted
+from clustermgr.bulk.domain.lines import CONFLICT, Change, Line, line_json, read_line
+from clustermgr.bulk.domain.wishes import ABSOLUTE, How, Wish, wanted
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands.role_settings import POSSIBLE_OWNERS, wrong_setting
@@ -26,6 +27,17 @@ class Selected:
     earlier: Line | None = None
 
 
+def selected_json(selected: Selected) -> list[Any]:
+    wishes = [[one.setting, one.how.value, one.text, one.expected, one.exported] for one in selected.wishes]
+    return [selected.role, selected.name, wishes, selected.earlier and line_json(selected.earlier)]
+
+
+def read_selected(stored: list[Any]) -> Selected:
+    role, name, wishes, earlier = stored
+    read = [Wish(setting, How(how), *texts) for setting, how, *texts in wishes]
+    return Selected(role, name, read, read_line(earlier) if earlier else None)
+
+
 def plain_line(values: PresentValues, selected: Selected) -> Line:
     """Return the line without changes. It is refused if the role is gone."""
     identity = identity_of(values.state, selected.role)
@@ -38,24 +50,39 @@ def line_of_settings(values: PresentValues, selected: Selected) -> Line:
     line = plain_line(values, selected)
     if line.refusal:
         return line
+    by_setting: dict[str, list[Wish]] = {}
+    for wish in selected.wishes:
+        by_setting.setdefault(wish.setting, []).append(wish)
     try:
-        changes = [change for wish in selected.wishes if (change := _change(values, selected.role, wish))]
+        changes = [change for wishes in by_setting.values() if (change := _change(values, selected.role, *wishes))]
         changes += _following(values, selected.role, changes)
     except WrongValue as wrong:
         return replace(line, refusal=wrong.refusal)
-    return Line(line.role, line.name, line.identity, tuple(changes), is_unchanged=not changes)
+    return Line(line.role, line.name, line.identity, tuple(changes), _conflict(selected.wishes, changes), not changes)
 
 
-def _change(values: PresentValues, role: str, wish: Wish) -> Change | None:
-    """Raises WrongValue."""
+def _conflict(wishes: Sequence[Wish], changes: Sequence[Change]) -> Message:
+    exported = {wish.setting: wish.exported for wish in wishes if wish.exported is not None}
+    changed_by_both = {
+        name: exported[name]
+        for name, before, _after in changes
+        if name in exported and not is_same(name, before or "", exported[name])
+    }
+    return say(CONFLICT, **changed_by_both) if changed_by_both else NOTHING
+
+
+def _change(values: PresentValues, role: str, wish: Wish, *further: Wish) -> Change | None:
+    """All wishes are for one setting. Raises WrongValue."""
     name, present = wish.setting, values.of(wish.setting, role)
-    needs_present = wish.how not in ABSOLUTE or wish.expected is not None
+    needs_present = wish.how not in ABSOLUTE or wish.expected is not None or wish.exported is not None
     if isinstance(present, Message) and (needs_present or present != NOT_READ):
         raise WrongValue(wrong_setting(name, present))
     before = present if isinstance(present, str) else None
     kind = SHARED[name].kind
     try:
         after = wanted(kind, wish, before or "")
+        for other in further:
+            after = wanted(kind, other, after)
     except WrongValue as wrong:
         raise WrongValue(wrong_setting(name, wrong.refusal)) from None
     if is_same(name, present, after):

@@ -25,12 +25,16 @@ ABSOLUTE = frozenset({How.SET, How.CLEAR})
 
 @dataclass(frozen=True, slots=True)
 class Wish:
-    """`text` is as commands contain it. With `expected`, the role is left out if it has a third value by now."""
+    """`text` is as commands contain it. With `expected`, the role is left out if it has a third value by now.
+
+    With `exported`, a third value is a conflict, which the user can decide.
+    """
 
     setting: str
     how: How
     text: str = ""
     expected: str | None = None
+    exported: str | None = None
 
 
 def cleared(kind: ValueKind) -> str:

@@ -22,6 +22,9 @@ from vms.forms.new_machine import choices_of
 
 HOW = "how-"
 VALUE = "value-"
+ADDED = "added-"
+REMOVE_AND_ADD = "remove-and-add"
+"""This option has a second field."""
 CHOSEN = "="
 """Begins an option that is a value itself."""
 HINTS = {
@@ -47,6 +50,7 @@ class SettingLine:
     options: Sequence[Option]
     how: str
     value: str
+    added: str | None
     error: str
     unit: str
     hint: str
@@ -67,7 +71,7 @@ class ChangesForm:
         self.wishes: list[Wish] = []
         for setting in (setting for setting in self._settings if sent.get(HOW + setting)):
             try:
-                self.wishes.append(self._wish(setting))
+                self.wishes += self._wishes(setting)
             except WrongValue as wrong:
                 self.errors[setting] = sentence(wrong.refusal)
             except ValueError as missing:
@@ -89,6 +93,7 @@ class ChangesForm:
             options=self._options(setting),
             how=self._sent.get(HOW + setting, ""),
             value=self._sent.get(VALUE + setting, ""),
+            added=self._sent.get(ADDED + setting, "") if _is_list(setting) else None,
             error=self.errors.get(setting, ""),
             unit="GB" if isinstance(kind, Megabytes) else "",
             hint=HINTS[setting]() if setting in HINTS else _("Separated by commas.") if _is_list(setting) else "",
@@ -103,11 +108,17 @@ class ChangesForm:
             return [Option(CHOSEN + value, capfirst(label)) for value, label in choices.items()]
         return [Option(how, label, how is not How.CLEAR) for how, label in _ways(setting, SHARED[setting].kind)]
 
-    def _wish(self, setting: str) -> Wish:
+    def _wishes(self, setting: str) -> list[Wish]:
         """Raises WrongValue, or ValueError with a text for the user."""
         how, text = self._sent[HOW + setting], self._sent.get(VALUE + setting, "").strip()
         if how not in {option.value for option in self._options(setting)}:
             raise ValueError(_("Select an option."))
+        if how == REMOVE_AND_ADD:
+            added = self._sent.get(ADDED + setting, "").strip()
+            return [self._wish(setting, How.REMOVE, text), self._wish(setting, How.ADD, added)]
+        return [self._wish(setting, how, text)]
+
+    def _wish(self, setting: str, how: str, text: str) -> Wish:
         if how.startswith(CHOSEN):
             return Wish(setting, How.SET, how.removeprefix(CHOSEN))
         if how == How.CLEAR:
@@ -124,8 +135,12 @@ class ChangesForm:
 
 def fields_of(wishes: Sequence[Wish], nodes: Mapping[str, str]) -> dict[str, str]:
     """Return the fields with which the form shows these wishes."""
-    fields = {}
+    fields: dict[str, str] = {}
     for wish in wishes:
+        if HOW + wish.setting in fields:
+            fields[HOW + wish.setting] = REMOVE_AND_ADD
+            fields[ADDED + wish.setting] = texts.value_text(wish.setting, wish.text, nodes)
+            continue
         kind = SHARED[wish.setting].kind
         is_chosen = texts.choices(wish.setting) or (wish.setting in OF_ONE_CLUSTER and not isinstance(kind, Nodes))
         fields[HOW + wish.setting] = CHOSEN + wish.text if is_chosen else wish.how.value
@@ -140,7 +155,7 @@ def _is_list(setting: str) -> bool:
     return isinstance(SHARED[setting].kind, Names) and not texts.choices(setting)
 
 
-def _ways(setting: str, kind: ValueKind) -> Iterator[tuple[How, str]]:
+def _ways(setting: str, kind: ValueKind) -> Iterator[tuple[str, str]]:
     if isinstance(kind, Number):
         yield from ((How.SET, _("Set to")), (How.INCREASE, _("Increase by")), (How.DECREASE, _("Decrease by")))
         if kind.may_be_empty or setting == "memory_max_mb":
@@ -148,7 +163,8 @@ def _ways(setting: str, kind: ValueKind) -> Iterator[tuple[How, str]]:
     elif isinstance(kind, Text):
         yield from ((How.ADD, _("Add a line")), (How.SET, _("Replace with")), (How.CLEAR, _("Remove the text")))
     else:
-        yield from ((How.ADD, _("Add")), (How.REMOVE, _("Remove")), (How.SET, _("Replace all with")))
+        yield from ((How.ADD, _("Add")), (How.REMOVE, _("Remove")), (REMOVE_AND_ADD, _("Remove and add")))
+        yield How.SET, _("Replace all with")
         if setting != POSSIBLE_OWNERS:
             yield How.CLEAR, _("Remove all")
 

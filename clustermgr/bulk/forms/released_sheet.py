@@ -6,15 +6,15 @@ from functools import cache, cached_property
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.wishes import How, Wish
-from clustermgr.bulk.forms.settings_sheet import CLUSTER, NAME, RolesByName, SettingsSheet, cell_value
-from clustermgr.bulk.forms.table import unmarked
+from clustermgr.bulk.forms.settings_sheet import CLUSTER, EXPORT_ID, NAME, SettingsSheet, cell_value
+from clustermgr.bulk.forms.sheet_lines import Found, Kinds
 from clustermgr.bulk.forms.typed_values import compared, in_all_languages
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.each_line import before_heading
-from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, RELEASED, Cells
+from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, RELEASED
 from clusters.domain.commands import setting_text
-from clusters.models import Cluster
 from clusters.presenters.sheets.sheets import FORMULAS
+from vms.domain.items import VirtualMachine
 
 
 class ReleasedSheet(SettingsSheet):
@@ -23,17 +23,18 @@ class ReleasedSheet(SettingsSheet):
     def _known_headings(self) -> Mapping[str, str]:
         return _headings()
 
-    def _roles_by_name(self, cluster: Cluster) -> RolesByName:
-        return self._machines_by_name(cluster)
+    def _kinds(self) -> Kinds:
+        return (VirtualMachine,)
 
     def _read(self, number: int, row: Sequence[str]) -> None:
         """Ignore cells after the last heading."""
         super()._read(number, row[: len(self._columns)])
 
-    def _wish(self, cells: Cells, role: str, setting: str, cell: str) -> Wish | None:
-        if self._is_result:
-            return super()._wish(cells, role, setting, cell)
-        if self._is_as_exported(cells, role, setting, unmarked(cell)):
+    def _wish(self, found: Found, setting: str, cell: str) -> Wish | None:
+        if self._is_result or self.has_export_ids:
+            return super()._wish(found, setting, cell)
+        cells, role = found.cells, found.role
+        if self._is_present(found, setting, cell):
             return None
         if not cell and setting not in EMPTY_REMOVES:
             return None
@@ -57,6 +58,7 @@ def _headings() -> Mapping[str, str]:
     def labels() -> Iterator[tuple[str, str]]:
         yield NAME, _("Name")
         yield CLUSTER, _("Cluster")
+        yield EXPORT_ID, _("Export ID")
         for setting in RELEASED:
             yield setting, texts.label(setting)
 

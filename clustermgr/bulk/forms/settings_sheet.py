@@ -2,62 +2,66 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache, partial
 
+from django.conf import settings
 from django.core.exceptions import ValidationError
+from django.utils import translation
 from django.utils.translation import gettext as _
 
+from clustermgr.bulk.domain import notices
+from clustermgr.bulk.domain.export_ids import parse_export_id
+from clustermgr.bulk.domain.lines import Line
 from clustermgr.bulk.domain.planning import Selected
-from clustermgr.bulk.domain.wishes import How, Wish
+from clustermgr.bulk.domain.wishes import How, Wish, wanted
 from clustermgr.bulk.forms.changes import objects_of
+from clustermgr.bulk.forms.damaged_cells import edited_text, is_unedited
+from clustermgr.bulk.forms.sheet_lines import Destination, Found, Kinds, LineFinder, WrongLine
 from clustermgr.bulk.forms.table import Table, read_table, unmarked
 from clustermgr.bulk.forms.typed_values import compared, in_all_languages, typed_value
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import short
-from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, RELEASED, Cells
+from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, RELEASED, Cells, editable_cell
+from clusters.domain.commands.role_settings import ROLE_SETTINGS
 from clusters.domain.commands.setting_values import Number, WrongValue
 from clusters.domain.items import Role
-from clusters.domain.messages import say
-from clusters.ledger import snapshots
+from clusters.domain.messages import Message, say
+from clusters.domain.observing.identities import identity_of
 from clusters.models import Cluster
-from clusters.models.cluster import all_clusters
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.words import values
 from clusters.presenters.words.sentences import sentence
 from vms.domain.items import VirtualMachine
-from vms.domain.shared_settings import SHARED, PresentValues
+from vms.domain.shared_settings import SHARED, Present, is_same
+from vms.domain.windows.windows_settings import is_real_windows
 
 NAME = "name"
 CLUSTER = "cluster"
-
-RolesByName = dict[str, list[tuple[str, str]]]
-"""By compared name: the id and the name of each role."""
-
-
-class WrongLine(ValueError):
-    """Its text says why the line is refused."""
+EXPORT_ID = "export-id"
+POWERSHELL_TITLE = "#TYPE "
 
 
 class SettingsSheet:
     """The roles of a file with their wishes, and `remarks` about all that is not used. Raises ValidationError.
 
-    `default` is the cluster of lines that name none. With `only`, all other lines are skipped.
+    With `only`, all other lines are skipped.
     """
 
-    def __init__(
-        self, text: str, clusters: Sequence[Cluster], default: Cluster | None = None, only: Collection[str] = ()
-    ) -> None:
+    def __init__(self, text: str, destination: Destination, only: Collection[str] = ()) -> None:
         known = self._known_headings()
         table = read_table(text, partial(_count_headings, known))
         self._table = table
-        self._clusters = clusters
-        self._default = default
         self._columns = _columns(known, table)
         self._is_list_of_roles = not _list_headings().keys().isdisjoint(map(compared, table.headings))
-        self._cells = cache(lambda cluster: Cells(PresentValues(snapshots.current(cluster.pk).state)))
-        self._roles = cache(self._roles_by_name)
+        may_be_of_copy = self._is_list_of_roles or bool(destination.others)
+        self._finder = LineFinder(destination, self._kinds(), may_be_of_copy=may_be_of_copy)
+        self._exported_texts = cache(_exported_texts)
         self._first_lines: dict[tuple[int, str], int] = {}
+        self.has_export_ids = EXPORT_ID in self._columns
+        self._is_protected = self.has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
         self.selection = defaultdict[Cluster, list[Selected]](list)
+        self.notices = defaultdict[Cluster, set[Message]](set)
         self.remarks = list(_ignored(table, self._columns))
         for number, cells in (row for row in table.rows if not only or str(row[0]) in only):
             try:
@@ -70,75 +74,105 @@ class SettingsSheet:
     def _known_headings(self) -> Mapping[str, str]:
         return _headings()
 
+    def _kinds(self) -> Kinds:
+        return (Role, VirtualMachine) if self._is_list_of_roles else (VirtualMachine, Role)
+
     def _read(self, number: int, row: Sequence[str]) -> None:
         if any(row[len(self._columns) :]):
             raise WrongLine(_("It has more cells than headings. Put quotation marks around a text with a separator."))
+        if self.has_export_ids and len(row) <= self._columns.index(EXPORT_ID) and parse_export_id(row[-1]):
+            raise WrongLine(_("It has fewer cells than headings. Check its separators."))
         cells = {column: cell for column, cell in zip(self._columns, row, strict=False) if column}
-        cluster, role, name = self._find(unmarked(cells.pop(NAME, "")), unmarked(cells.pop(CLUSTER, "")))
-        if (first := self._first_lines.setdefault((cluster.pk, role), number)) != number:
+        name, cluster_name, export_id = (unmarked(cells.pop(column, "")) for column in (NAME, CLUSTER, EXPORT_ID))
+        found, exported = self._finder.find(name, cluster_name, export_id)
+        if (first := self._first_lines.setdefault((found.cluster.pk, found.role), number)) != number:
             error = _("This virtual machine is already in line %(number)s. Keep one line for each virtual machine.")
             raise WrongLine(error % {"number": first})
         wishes = []
         for setting, cell in cells.items():
             try:
-                if wish := self._wish(self._cells(cluster), role, setting, cell):
-                    wishes.append(wish)
+                wish = self._edit(found, exported, setting, cell) if exported else self._wish(found, setting, cell)
             except WrongValue as wrong:
                 raise WrongLine(f"{texts.label(setting)}: {sentence(wrong.refusal)}") from None
-        self.selection[cluster].append(Selected(role, name, wishes))
+            if wish:
+                wishes.append(wish)
+        earlier = None
+        if wishes and exported is None:
+            self.notices[found.cluster].add(notices.EXPORT_UNKNOWN if export_id else notices.NO_EXPORT_ID)
+        elif wishes and exported and exported.cluster == found.cluster:
+            earlier = Line(found.role, found.name, identity_of(exported.cells.values.state, found.role))
+        self.selection[found.cluster].append(Selected(found.role, found.name, wishes, earlier))
 
-    def _wish(self, cells: Cells, role: str, setting: str, cell: str) -> Wish | None:
-        """Return None for a cell that the console has written like this. Raises WrongValue."""
-        cell = unmarked(cell)
-        if self._is_as_exported(cells, role, setting, cell) or compared(cell) in _placeholders():
+    def _edit(self, found: Found, exported: Found, setting: str, cell: str) -> Wish | None:
+        """Return None unless the cell has another value than in the export. Raises WrongValue."""
+        if self._is_unedited(exported, setting, cell):
             return None
-        present = cells.values.of(setting, role)
-        kind = SHARED[setting].kind
-        if not cell or (cell in (texts.NONE, "-") and setting != "notes"):
-            is_number_needed = isinstance(kind, Number) and not kind.may_be_empty and setting in RELEASED
-            removes = setting in EMPTY_REMOVES if not cell else not (is_number_needed or texts.choices(setting))
-            return Wish(setting, How.CLEAR) if removes and isinstance(present, str) else None
-        if objects := objects_of(setting, cells.values.state):
-            return Wish(setting, How.SET, _one_of(objects, cell))
-        return Wish(setting, How.SET, cell_value(setting, cell, cells.nodes))
+        text = edited_text(cell, exported.cells.editable_text(setting, exported.role), is_protected=True)
+        before = exported.cells.values.of(setting, exported.role)
+        if not isinstance(before, str):
+            return _wish_of(found, setting, text) if text else None
+        wish = _wish_of(found, setting, text, empty_removes=True)
+        if wish is None or is_same(setting, before, wanted(SHARED[setting].kind, wish, before)):
+            return None
+        return replace(wish, exported=before)
 
-    def _is_as_exported(self, cells: Cells, role: str, setting: str, cell: str) -> bool:
-        found = cells.values.role(role)
-        if setting == "memory_mb" and self._is_list_of_roles and found and cell == values.memory(found.memory_mb):
-            return True  # that list has rounded figures
-        return cell == cells.text(setting, role)
+    def _wish(self, found: Found, setting: str, cell: str) -> Wish | None:
+        """Return the wish of a cell whose exported value is unknown. Raises WrongValue."""
+        if self._is_present(found, setting, cell):
+            return self._kept(found, setting) if cell else None
+        if cell == "?" and setting not in EMPTY_REMOVES:  # a dash, saved as ASCII
+            raise WrongValue(say("bulk-lost-characters", value=cell))
+        present = found.cells.editable_text(setting, found.role)
+        is_protected = self._is_protected or present.startswith("'")
+        return _wish_of(found, setting, edited_text(cell, present, is_protected=is_protected))
 
-    def _find(self, name: str, cluster_name: str) -> tuple[Cluster, str, str]:
-        """Return the cluster of the role, its id and its name. Raises WrongLine."""
-        if not name:
-            raise WrongLine(_("The name is missing."))
-        clusters = [self._default] if self._default else all_clusters(self._clusters)
-        if wanted := compared(cluster_name):
-            clusters = [one for one in self._clusters if wanted in (compared(one.name), one.slug)]
-            if not clusters:
-                raise WrongLine(_("There is no cluster named %(name)s.") % {"name": short(cluster_name)})
-        found = [(cluster, *role) for cluster in clusters for role in self._roles(cluster).get(compared(name), ())]
-        if not found:
-            raise WrongLine(_("There is no such virtual machine."))
-        if len({cluster for cluster, *_role in found}) > 1:
-            raise WrongLine(_("Several clusters have this virtual machine. Add a column with the cluster."))
-        if len(found) > 1:
-            raise WrongLine(_("The cluster has several virtual machines with this name. Select them in the list."))
-        return found[0]
+    def _kept(self, found: Found, setting: str) -> Wish | None:
+        """Windows may turn out to have another value. A file with chosen columns means its own then."""
+        values = found.cells.values
+        is_chosen = len(self._columns) < len(ROLE_SETTINGS) and not self._is_list_of_roles
+        if is_chosen and is_real_windows(values.state) and isinstance(present := values.of(setting, found.role), str):
+            return Wish(setting, How.SET, present)
+        return None
 
-    def _roles_by_name(self, cluster: Cluster) -> RolesByName:
-        """On Windows, a machine and its role can have different names. Each file has the one or the other."""
-        machines = self._machines_by_name(cluster)
-        roles: RolesByName = defaultdict(list)
-        for role in self._cells(cluster).values.state.all(Role):
-            roles[compared(role.name)].append((role.id, role.name))
-        return machines | roles if self._is_list_of_roles else roles | machines
+    def _is_present(self, found: Found, setting: str, cell: str) -> bool:
+        """Return whether one of the console's files would have this cell now."""
+        if not self.has_export_ids and is_unedited(cell, found.cells.text(setting, found.role)):
+            return True
+        return self._is_unedited(found, setting, cell)
 
-    def _machines_by_name(self, cluster: Cluster) -> RolesByName:
-        machines: RolesByName = defaultdict(list)
-        for machine in self._cells(cluster).values.state.all(VirtualMachine):
-            machines[compared(machine.name)].append((machine.role, machine.name))
-        return machines
+    def _is_unedited(self, found: Found, setting: str, cell: str) -> bool:
+        if cell == found.cells.editable_text(setting, found.role):
+            return True
+        role = found.cells.values.role(found.role)
+        listed_mb = role.known_memory_mb if role and self._is_list_of_roles and setting == "memory_mb" else None
+        spellings = self._exported_texts(found.cells, setting, found.cells.values.of(setting, found.role), listed_mb)
+        return any(is_unedited(cell, text) for text in spellings)
+
+
+def _exported_texts(cells: Cells, setting: str, value: Present, listed_mb: int | None) -> set[str]:
+    """Return the cell in each language. The page Roles has its own, rounded figure for the memory."""
+    found = set()
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            found.add(editable_cell(setting, value, cells.nodes))
+            if listed_mb is not None:
+                found.add(str(values.memory(listed_mb)))
+    return found
+
+
+def _wish_of(found: Found, setting: str, text: str, *, empty_removes: bool = False) -> Wish | None:
+    """Raises WrongValue."""
+    cells, kind = found.cells, SHARED[setting].kind
+    if compared(text) in _placeholders() or not (text or empty_removes or setting in EMPTY_REMOVES):
+        return None
+    if not text or (text in (texts.NONE, "-") and setting != "notes"):
+        is_number_needed = isinstance(kind, Number) and not kind.may_be_empty and setting in RELEASED
+        is_removable = not (is_number_needed or texts.choices(setting))
+        is_known = isinstance(cells.values.of(setting, found.role), str)
+        return Wish(setting, How.CLEAR) if is_removable and is_known else None
+    if objects := objects_of(setting, cells.values.state):
+        return Wish(setting, How.SET, _one_of(objects, text))
+    return Wish(setting, How.SET, cell_value(setting, text, cells.nodes))
 
 
 def cell_value(setting: str, cell: str, nodes: Mapping[str, str]) -> str:
@@ -161,7 +195,12 @@ def _headings() -> Mapping[str, str]:
     """Return the settings by heading. The list of roles has its own word for the priority."""
 
     def labels() -> Iterator[tuple[str, str]]:
-        yield from ((NAME, _("Name")), (CLUSTER, _("Cluster")), ("priority", _("Priority")))
+        yield from (
+            (NAME, _("Name")),
+            (CLUSTER, _("Cluster")),
+            (EXPORT_ID, _("Export ID")),
+            ("priority", _("Priority")),
+        )
         yield from ((setting, texts.label(setting)) for setting in SHARED)
 
     return in_all_languages(labels)
@@ -203,8 +242,9 @@ def _columns(known: Mapping[str, str], table: Table) -> list[str]:
 
 
 def _ignored(table: Table, columns: Sequence[str]) -> Iterator[str]:
-    for number, _cells in table.titles:
-        yield _("Line %(number)s is ignored, because it is above the headings.") % {"number": number}
+    for number, cells in table.titles:
+        if not cells[0].startswith(POWERSHELL_TITLE):
+            yield _("Line %(number)s is ignored, because it is above the headings.") % {"number": number}
     names = [
         short(heading) or _("column %(number)s") % {"number": place + 1}
         for place, (heading, column) in enumerate(zip(table.headings, columns, strict=False))

@@ -37,10 +37,14 @@ class Table:
     rows: list[Row]
 
 
+def too_large() -> str:
+    return _("The file is larger than %(size)s MB.") % {"size": MAX_BYTES // 1024**2}
+
+
 def decoded(raw: bytes) -> str:
     """Return the text of a file. Raises ValidationError if it is too large or no text."""
     if len(raw) > MAX_BYTES:
-        raise ValidationError(_("The file is larger than %(size)s MB.") % {"size": MAX_BYTES // 1024**2})
+        raise ValidationError(too_large())
     try:
         return text_of(raw)
     except DamagedText as damaged:

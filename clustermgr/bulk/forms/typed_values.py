@@ -8,6 +8,7 @@ from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from clustermgr.bulk.forms.damaged_cells import as_ascii
 from clustermgr.bulk.presenters import texts
 from clusters.domain.commands.role_settings import POSSIBLE_OWNERS
 from clusters.domain.commands.setting_values import Flag, Nodes, WrongValue
@@ -28,7 +29,8 @@ def in_all_languages(words: Callable[[], Iterable[tuple[str, str]]]) -> dict[str
     found: dict[str, str] = {}
     for code, _name in settings.LANGUAGES:
         with translation.override(code):
-            found |= {compared(text): value for value, text in words()}
+            for value, text in words():
+                found[compared(text)] = found[as_ascii(compared(text))] = value
     return found
 
 

@@ -8,18 +8,21 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain import harms
+from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import Part
+from clustermgr.bulk.presenters.routes import Route, expected_routes
 from clustermgr.bulk.services.checks import Checks
 from clusters.access.permissions import Audience
 from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import NAMES, Assessment
 from clusters.domain.commands import Command
 from clusters.domain.editing.weakening import changed_items
-from clusters.domain.items import key_of
+from clusters.domain.items import GroupSet, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.requests.confirmed import beyond
+from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
 from clusters.domain.verdicts.margin import Margin, margin
@@ -74,6 +77,10 @@ class Consequences:
     @property
     def harms(self) -> list[Harm]:
         found = [self._harm(self.warning, "")] if self.warning else []
+        if self.count and EXPORT_UNKNOWN in self.part.notices:
+            found.append(
+                self._harm(f"{self.part.cluster_name}: {self.part.sentence(EXPORT_UNKNOWN)}", "", EXPORT_UNKNOWN)
+            )
         for effect, roles in self._effects.items():
             names = texts.first_names([self._names[role] for role in roles])
             text = self.part.sentence(replace(effect, params=(*effect.params, (NAMES, names))))
@@ -81,8 +88,16 @@ class Consequences:
         return found
 
     @property
-    def meetings(self) -> list[str]:
-        return [self.part.sentence(meeting) for meeting in self._meetings[:MAX_EFFECTS]]
+    def warnings(self) -> list[str]:
+        """What needs no acceptance."""
+        found = [self.part.sentence(meeting) for meeting in self._meetings[:MAX_EFFECTS]]
+        if names := harms.too_large(self.part.lines, self.state):
+            text = _("No node of %(cluster)s has enough memory to start %(names)s. Memory without a unit is in GB.")
+            found.append(text % {"cluster": self.part.cluster_name, "names": texts.first_names(names)})
+        return found
+
+    def routes(self) -> list[Route]:
+        return expected_routes(self.part, self._commands, self._names)
 
     @property
     def needs_approval(self) -> bool:
@@ -99,6 +114,8 @@ class Consequences:
             for effect in registry.consequences(action, self.part.state, keys):
                 if effect.code != "offline-action-runs":  # the impact says that, with names
                     yield self.part.sentence(effect)
+            if PowerOrder(self.state.all(GroupSet)).orders_any(self._commands):
+                yield _("They follow the start order: a role starts after those that it needs, and stops before them.")
 
     def _harm(self, text: str, roles: str, effect: Message | None = None) -> Harm:
         return Harm(_digest(f"{self.part.row.cluster_id} {effect}"), _digest(roles), text)

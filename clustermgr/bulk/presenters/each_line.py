@@ -5,12 +5,14 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from clustermgr.bulk.domain.lines import Line
+from clustermgr.bulk.domain.lines import Change, Line
 from clustermgr.bulk.domain.outcomes import Outcome, Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import Part, short
 from clustermgr.bulk.presenters.preview import change_texts
 from clustermgr.bulk.presenters.result import stage_mark
+from clustermgr.bulk.presenters.settings_sheet import EMPTY_REMOVES, editable_cell
+from clusters.presenters.editable_csv import protected
 from clusters.presenters.words.states import StateMark
 
 
@@ -57,7 +59,7 @@ def before_heading(setting: str) -> str:
     return _("%(setting)s (before)") % {"setting": texts.label(setting)}
 
 
-def sheet(lines: Sequence[ShownLine]) -> Iterator[Sequence[str]]:
+def sheet(lines: Sequence[ShownLine], *, is_editable: bool = False) -> Iterator[Sequence[str]]:
     """Yield the headings and the lines. The settings have their new values, so the file can be imported."""
     settings = list(dict.fromkeys(change.setting for shown in lines for change in shown.line.changes))
     labels = [texts.label(setting) for setting in settings]
@@ -67,6 +69,13 @@ def sheet(lines: Sequence[ShownLine]) -> Iterator[Sequence[str]]:
         part, changes = shown.part, {change.setting: change for change in shown.line.changes}
         found = [changes.get(setting) for setting in settings]
         # An empty cell would remove tags and notes.
-        after = [part.value(one.setting, one.after) if one else _("unchanged") for one in found]
+        after = [_new_value(part, one, is_editable) if one else _("unchanged") for one in found]
         before = [part.value(one.setting, one.before) if one else "" for one in found]
-        yield [part.row.cluster.name, shown.line.name, shown.mark.word, shown.why, *after, *before]
+        names = (part.row.cluster.name, shown.line.name)
+        yield [*(map(protected, names) if is_editable else names), shown.mark.word, shown.why, *after, *before]
+
+
+def _new_value(part: Part, change: Change, is_editable: bool) -> str:
+    if not is_editable:
+        return part.value(change.setting, change.after)
+    return editable_cell(change.setting, change.after, part.nodes) or ("" if change.setting in EMPTY_REMOVES else "-")

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from clustermgr.bulk.domain.lines import Line, Origin
+from clustermgr.bulk.domain.lines import Line, Origin, read_message
 from clustermgr.bulk.domain.outcomes import Outcome, Stage
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
@@ -25,6 +25,7 @@ from clusters.presenters.words.sentences import sentence
 LISTS = {"vm": "admin:vms_virtualmachine_changelist", "role": "admin:clusters_role_changelist"}
 NAMES_SHOWN = 3
 MAX_CHARACTERS = 120
+CLUSTER_FILTER = "cluster__id__exact"
 
 
 class Part:
@@ -40,6 +41,10 @@ class Part:
     @cached_property
     def outcomes(self) -> list[Outcome]:
         return edits.outcomes_of(self.row)
+
+    @cached_property
+    def notices(self) -> list[Message]:
+        return list(map(read_message, self.row.notices))
 
     @cached_property
     def state(self) -> State:
@@ -77,9 +82,20 @@ def address(key: str, page: str = "page") -> str:
     return reverse(f"admin:bulk_{page}", args=[key])
 
 
+def list_address(kind: str, query: str) -> str:
+    return f"{reverse(LISTS[kind])}?{query}" if query else reverse(LISTS[kind])
+
+
+def list_query(row: BulkEdit, *, with_search: bool = True) -> str:
+    """Return the filters of the list from which the edit came. From a copy, they never lead to real machines."""
+    query, of_cluster = row.list_query if with_search else "", f"{CLUSTER_FILTER}={row.cluster_id}"
+    return of_cluster if row.cluster.is_copy and of_cluster not in query.split("&") else query
+
+
 def address_in_list(row: BulkEdit, stage: Stage) -> str:
     """Return the address of the list that has only the roles in this stage, ready for another action."""
-    return f"{reverse(LISTS[row.kind])}?edit={row.key}-{stage}"
+    of_copy = f"&{CLUSTER_FILTER}={row.cluster_id}" if row.cluster.is_copy else ""
+    return list_address(row.kind, f"edit={row.key}-{stage}{of_copy}")
 
 
 def summary(part: Part) -> str:

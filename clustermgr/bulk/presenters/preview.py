@@ -7,7 +7,8 @@ from functools import cache
 
 from django.utils.translation import gettext as _
 
-from clustermgr.bulk.domain.lines import Change
+from clustermgr.bulk.domain.lines import CONFLICT, Change
+from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN, NO_EXPORT_ID
 from clustermgr.bulk.domain.outcomes import Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import MAX_EFFECTS, Consequences, Harm
@@ -46,8 +47,21 @@ class ChangeLine:
 
 @dataclass(frozen=True, slots=True)
 class Reason:
+    """`clusters` are only named in an edit of several."""
+
     text: str
     group: Group
+    clusters: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict:
+    name: str
+    cluster: str
+    label: str
+    exported: str
+    present: str
+    wanted: str
 
 
 class Preview:
@@ -73,7 +87,14 @@ class Preview:
         self.harms: list[Harm] = [harm for one in by_warning for harm in one.harms]
         self.effects = list(dict.fromkeys(text for one in consequences for text in one.usual_effects()))[:MAX_EFFECTS]
         self.impacts = [(one.part.cluster_name, one.impact) for one in consequences if one.impact.groups]
-        self.meetings = [text for one in consequences for text in one.meetings]
+        self.warnings = [text for one in consequences for text in one.warnings]
+        self.routes = [route for one in consequences for route in one.routes()]
+        self.has_best_node = not row.answers.get("target")
+        self.conflicts = [conflict for part in parts for conflict in _conflicts(part)]
+        self.note = next((part.sentence(NO_EXPORT_ID) for part in parts if NO_EXPORT_ID in part.notices), "")
+        for part in parts:
+            unread = (notice for notice in part.notices if notice not in (NO_EXPORT_ID, EXPORT_UNKNOWN))
+            self.warnings += [f"{part.cluster_name}: {part.sentence(notice)}" for notice in unread]
         self.needs_approval = any(one.needs_approval for one in consequences)
 
     @property
@@ -108,6 +129,14 @@ class Preview:
                 yield ChangeLine("", "", _("Other values"), waits, group_of(others, self._key, setting=setting))
 
 
+def _conflicts(part: Part) -> Iterator[Conflict]:
+    for line in part.lines:
+        exported = dict(line.refusal.params) if line.refusal.code == CONFLICT else {}
+        for setting, present, wanted in (change for change in line.changes if change.setting in exported):
+            values = (part.value(setting, value) for value in (exported[setting], present, wanted))
+            yield Conflict(line.name, part.cluster_name, texts.label(setting), *values)
+
+
 def change_texts(part: Part, change: Change) -> tuple[str, str]:
     """Return the value before and after. For a list that only gains or only loses names, return these."""
     setting, before, after = change
@@ -128,13 +157,20 @@ def change_texts(part: Part, change: Change) -> tuple[str, str]:
 def reasons(parts: Sequence[Part], stage: Stage) -> list[Reason]:
     """Return why lines are in this stage, the most frequent reason first."""
     names = defaultdict[str, list[str]](list)
+    clusters = defaultdict[str, set[str]](set)
     for part in (part for part in parts if part.row.counts.get(stage)):
         for line, outcome in zip(part.lines, part.outcomes, strict=True):
             if outcome.stage is stage:
-                names[part.sentence(outcome.why)].append(line.name)
+                text = part.sentence(outcome.why)
+                names[text].append(line.name)
+                if len(parts) > 1 and text:
+                    clusters[text].add(part.cluster_name)
     key = parts[0].row.key
     groups = sorted(names.items(), key=lambda item: -len(item[1]))
-    found = [Reason(text, group_of(names, key, stage=stage, why=short(text))) for text, names in groups[:MAX_GROUPS]]
+    found = [
+        Reason(text, group_of(names, key, stage=stage, why=short(text)), texts.first_names(sorted(clusters[text])))
+        for text, names in groups[:MAX_GROUPS]
+    ]
     others = [name for _text, names in groups[MAX_GROUPS:] for name in names]
     return [*found, Reason(_("Other reasons."), group_of(others, key, stage=stage))] if others else found
 

@@ -4,7 +4,6 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from zoneinfo import ZoneInfo
 
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -25,12 +24,12 @@ from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import margin_text
 from clustermgr.bulk.presenters.parts import Part, address, address_in_list, summary
 from clustermgr.bulk.presenters.preview import Reason, reasons
+from clustermgr.bulk.presenters.routes import Route, taken_routes
 from clustermgr.bulk.services import edits
 from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.lists.margins import margin_now
-from clusters.presenters.person_zone import person_zone
 from clusters.presenters.words.states import StateMark
 
 STAGES: dict[Stage, tuple[str, str, Promise]] = {
@@ -49,6 +48,8 @@ STAGES: dict[Stage, tuple[str, str, Promise]] = {
 }
 PROBLEMS = (Stage.FAILED, Stage.PARTLY, Stage.UNKNOWN, Stage.LEFT_OUT)
 EXPLAINED = (*PROBLEMS, Stage.STOPPED, Stage.NEXT_START, Stage.REFUSED)
+LISTED_AT_END = (Stage.DONE, Stage.UNCHANGED)
+"""While an edit runs, these would need all its lines every second."""
 BAR = {"done": SUCCESSES, "failed": PROBLEMS, "working": (Stage.WORKING,)}
 
 
@@ -109,6 +110,15 @@ class Result:
             if part.row.idle_since is None and part.row.approval and part.row.approval.decided_at is None
         ]
 
+    def routes(self) -> list[Route]:
+        has_moves = self.row.action and not self.is_running
+        return [route for part in self._parts for route in taken_routes(part)] if has_moves else []
+
+    def first_edits(self) -> list[str]:
+        """Return the URLs of the edits that had requested approval for the same changes."""
+        keys = {edits.first_of_same(part.row) for part in self._parts if part.row.counts.get(Stage.STOPPED)}
+        return sorted({address(key) for key in BulkEdit.objects.filter(key__in=keys).values_list("key", flat=True)})
+
     def stages(self) -> list[tuple[StateMark, int]]:
         found = ((stage, self.counts.by_stage[stage]) for stage in STAGES if stage not in NEVER_SENT)
         return [(stage_mark(stage), count) for stage, count in found if count]
@@ -123,12 +133,11 @@ class Result:
 
     @property
     def confirmed_at(self) -> datetime | None:
-        """In the zone of the person, which templates would change."""
-        at = self.row.confirmed_at
-        return at and at.astimezone(ZoneInfo(person_zone() or "UTC")).replace(tzinfo=None)
+        return self.row.confirmed_at and texts.local_time(self.row.confirmed_at)
 
     def sections(self) -> Iterator[Section]:
-        for stage in (stage for stage in EXPLAINED if self.counts.by_stage[stage]):
+        stages = EXPLAINED if self.is_running else (*EXPLAINED, *LISTED_AT_END)
+        for stage in (stage for stage in stages if self.counts.by_stage[stage]):
             select = address_in_list(self.row, stage)
             yield Section(stage_mark(stage), self.counts.by_stage[stage], reasons(self._parts, stage), select)
 

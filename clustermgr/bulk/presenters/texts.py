@@ -1,7 +1,9 @@
 """The labels and the values of shared settings in words. They are those of the dialog "Settings"."""
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from itertools import permutations
+from zoneinfo import ZoneInfo
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
@@ -11,6 +13,7 @@ from clustermgr.bulk.domain.wishes import How, Wish, cleared
 from clusters.domain.commands.role_settings import POSSIBLE_OWNERS, ROLE_SETTINGS
 from clusters.domain.commands.setting_values import Choice, Flag, Names, Nodes
 from clusters.domain.text.name_lists import split_names
+from clusters.presenters.person_zone import person_zone
 from clusters.presenters.words import property_headings
 from clusters.presenters.words.property_headings import Heading
 from clusters.presenters.words.questions import question_label
@@ -100,3 +103,8 @@ def first_names(names: Sequence[str], shown: int = 3) -> str:
     if len(names) <= shown + 1:
         return ", ".join(names)
     return _("%(names)s and %(count)s more") % {"names": ", ".join(names[:shown]), "count": len(names) - shown}
+
+
+def local_time(at: datetime) -> datetime:
+    """Return the time in the zone of the person. It is naive, because templates would change the zone."""
+    return at.astimezone(ZoneInfo(person_zone() or "UTC")).replace(tzinfo=None)

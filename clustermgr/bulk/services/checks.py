@@ -1,6 +1,6 @@
 """Asks whether a user may request the commands of a line, and whether the cluster accepts them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from clustermgr.bulk.domain import planning
@@ -12,8 +12,10 @@ from clusters.access.permissions import Audience
 from clusters.domain.actions import answer_checks, registry
 from clusters.domain.actions.definition import Action, Tier
 from clusters.domain.commands import Command
+from clusters.domain.items import GroupSet
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.operations import admitting, services
@@ -59,8 +61,14 @@ class Checks:
         """Return the line of each role, as the preview shows it."""
         if self._action:
             lines = self._lines_of_action(self._action, selection)
+            order = PowerOrder(self._state.all(GroupSet))  # the lines are sent a few at a time
+            lines.sort(key=lambda line: order.position(self.commands(line)[0]))
         else:
             lines = [planning.line_of_settings(self.values, selected) for selected in selection]
+        return self.checked(lines)
+
+    def checked(self, lines: Iterable[Line]) -> list[Line]:
+        """Return the lines, and refuse those that are not possible now."""
         unavailable = services.unavailable_reason(self._cluster)
         return list(planning.within_room(self.values, (self._checked(line, unavailable) for line in lines)))
 

@@ -1,7 +1,8 @@
 """Stores the preview of a bulk edit, and what users then decide about it."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -11,7 +12,7 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from clustermgr.bulk.domain.lines import Line, Origin, line_json, read_line
+from clustermgr.bulk.domain.lines import CONFLICT, Line, Origin, line_json, message_json, read_line
 from clustermgr.bulk.domain.outcomes import (
     MAY_HAVE_CHANGED,
     Outcome,
@@ -20,7 +21,7 @@ from clustermgr.bulk.domain.outcomes import (
     read_outcome,
     repeatable,
 )
-from clustermgr.bulk.domain.planning import Selected
+from clustermgr.bulk.domain.planning import Selected, selected_json
 from clustermgr.bulk.domain.wishes import How, Wish
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.services.checks import Checks
@@ -30,11 +31,13 @@ from clusters.audit import origin
 from clusters.audit.recording import record
 from clusters.domain import codec
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.impact import NO_HARM, Impact, impact_json
 from clusters.ledger import snapshots
 from clusters.models import Cluster
 from clusters.operations import approvals
+from clusters.operations.availability import unavailable_reason
+from vms.domain.windows.windows_settings import is_real_windows
 
 PREVIEWS_KEPT = timedelta(days=1)
 
@@ -52,6 +55,8 @@ class Plan:
     wishes: Sequence[Wish] = ()
     source: str = ""
     remarks: Sequence[str] = ()
+    notices: Mapping[Cluster, Collection[Message]] = field(default_factory=dict)
+    list_query: str = ""
     key: str = field(default_factory=lambda: uuid4().hex)
     batch: str = ""
 
@@ -84,11 +89,38 @@ def _planned_parts(user: User, plan: Plan, selection: Selection) -> list[BulkEdi
             key=plan.key, cluster=cluster, batch=plan.batch or plan.key, kind=plan.kind, action=plan.action,
             answers=dict(plan.answers), wishes=[[one.setting, one.how.value, one.text] for one in plan.wishes],
             origin=plan.origin.value, source=plan.source[:255], remarks=list(plan.remarks),
-            lines=[line_json(line) for line in lines], requested_by_id=user.pk, requested_by_name=user.get_username(),
-            created_at=now, idle_since=now, **outcome_fields([first_outcome(line) for line in lines]),
+            notices=[message_json(notice) for notice in plan.notices.get(cluster, ())], list_query=plan.list_query,
+            requested_by_id=user.pk, requested_by_name=user.get_username(), created_at=now, idle_since=now,
+            **line_fields(lines),
         )  # fmt: skip
+        # Windows announces no change of these settings, so `reading` asks for them.
+        if (
+            is_real_windows(checks.values.state)
+            and audience.has_actions(cluster.pk)
+            and not unavailable_reason(cluster)
+        ):
+            part.unread = sum(bool(one.wishes) for one in selected)
+            part.selection = list(map(selected_json, selected)) if part.unread else []
         parts.append(part)
     return parts
+
+
+def preview_without_conflicts(user: User, parts: Sequence[BulkEdit]) -> str:
+    """Store another preview, in which the values of the file count for all conflicts. Return its key."""
+    key = uuid4().hex
+    copies = list(map(copy, parts))
+    for part in copies:
+        lines = [replace(one, refusal=NOTHING) if one.refusal.code == CONFLICT else one for one in lines_of(part)]
+        fields = {"pk": None, "key": key, "batch": key, **line_fields(checks_for(user, part).checked(lines))}
+        for name, value in fields.items():
+            setattr(part, name, value)
+    _store(copies)
+    return key
+
+
+def checks_for(user: User, part: BulkEdit) -> Checks:
+    state = snapshots.current(part.cluster_id).state
+    return Checks(part.cluster, state, permissions.audience(user), part.action, part.answers)
 
 
 @transaction.atomic
@@ -120,6 +152,10 @@ def wishes_of(part: BulkEdit) -> list[Wish]:
     return [Wish(setting, How(how), text) for setting, how, text in part.wishes]
 
 
+def line_fields(lines: Sequence[Line]) -> dict[str, Any]:
+    return {"lines": list(map(line_json, lines)), **outcome_fields(list(map(first_outcome, lines)))}
+
+
 def outcome_fields(outcomes: Sequence[Outcome]) -> dict[str, Any]:
     counts = Counter(outcome.stage.value for outcome in outcomes)
     return {"outcomes": list(map(outcome_json, outcomes)), "counts": dict(counts)}
@@ -132,7 +168,7 @@ def confirm(parts: Sequence[BulkEdit], reason: str, shown: Mapping[int, Impact])
     for part in parts:
         BulkEdit.objects.filter(pk=part.pk, confirmed_at=None).update(
             confirmed_at=now, seen_at=now, idle_since=None, reason=reason[:500], address=origin.current().address,
-            impact=impact_json(shown.get(part.cluster_id, NO_HARM)),
+            impact=impact_json(shown.get(part.cluster_id, NO_HARM)), unread=0, selection=[],
         )  # fmt: skip
 
 
@@ -158,6 +194,13 @@ def withdraw_request(part: BulkEdit, user: User) -> None:
     own = Q(pk=part.approval_id) | Q(content__batch=part.batch)
     for approval in approvals.waiting(timezone.now()).filter(own, cluster=part.cluster_id):
         approvals.withdraw(approval, user, "the bulk edit was stopped")
+
+
+def first_of_same(part: BulkEdit) -> str:
+    """Return the key of the earlier request for approval that had the same changes; "" if the part has its own."""
+    tokens = part.approval.content.get("tokens", ()) if part.approval else ()
+    key = tokens[0].partition("-")[0] if tokens else ""
+    return "" if key == part.key else key
 
 
 def to_try_again(part: BulkEdit) -> list[Selected]:

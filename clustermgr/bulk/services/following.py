@@ -3,13 +3,15 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from functools import cached_property
 
 from clustermgr.bulk.domain.lines import Line
-from clustermgr.bulk.domain.outcomes import OPEN_STAGES, Outcome, Report, Stage, outcome_of
+from clustermgr.bulk.domain.outcomes import OPEN_STAGES, Outcome, Report, Stage, as_start, outcome_of
 from clustermgr.bulk.models import BulkEdit
-from clustermgr.bulk.services.edits import outcome_fields, outcomes_of
+from clustermgr.bulk.services.edits import first_of_same, outcome_fields, outcomes_of
 from clustermgr.bulk.services.sending import line_number
 from clusters.domain import codec
+from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Status
 from clusters.domain.requests.approvals import Outcome as Decision
@@ -47,7 +49,8 @@ class Follower:
             if outcome.stage not in OPEN_STAGES:
                 continue
             if reports := self._reports.get(number):
-                outcomes[number] = outcome_of(self._lines[number], reports.values(), values, now)
+                reported = outcome_of(self._lines[number], reports.values(), values, now)
+                outcomes[number] = as_start(reported) if part.action == StartRole.name else reported
             else:
                 outcomes[number] = without_operation if number < part.sent else unsent
         is_sent = bool(part.stop_reason) or part.sent == len(self._lines)
@@ -57,6 +60,11 @@ class Follower:
             row.update(**outcome_fields(outcomes), idle_since=now if has_ended else None)
             self._outcomes = outcomes
         return has_ended
+
+    @cached_property
+    def _is_repetition(self) -> bool:
+        """Only for a part that has its approval request."""
+        return bool(first_of_same(self._part))
 
     def _read_operations(self) -> None:
         part = self._part
@@ -74,6 +82,8 @@ class Follower:
         approval = Approval.objects.filter(pk=self._part.approval_id or 0).only("outcome", "decided_at").first()
         if approval is None:
             return Outcome(Stage.UNKNOWN, say("bulk-operation-missing"))
+        if self._is_repetition:
+            return Outcome(Stage.STOPPED, say("bulk-requested-before"))
         if approvals.waiting(now).filter(pk=approval.pk).exists():
             return Outcome(Stage.APPROVAL)
         approval.refresh_from_db(fields=["outcome", "decided_at"])

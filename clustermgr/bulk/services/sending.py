@@ -14,7 +14,7 @@ from clustermgr.bulk.domain.impacts import from_accepted, impact_of_line
 from clustermgr.bulk.domain.lines import Line
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.services.checks import Checks
-from clustermgr.bulk.services.edits import lines_of
+from clustermgr.bulk.services.edits import checks_for, lines_of
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.audit.origin import Origin, coming_from
@@ -28,7 +28,6 @@ from clusters.domain.requests.confirmed import beyond
 from clusters.domain.times import pauses
 from clusters.domain.values.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.values.impact import Impact, stored_impact
-from clusters.ledger import snapshots
 from clusters.models import Operation
 from clusters.operations import approvals, batches, services
 from clusters.operations.batches import IN_ONE_TRANSACTION
@@ -76,8 +75,7 @@ class Sender:
     def _send(self, user: User) -> None:
         part, cluster = self.part, self.part.cluster
         permissions.require_any_action(user, cluster)
-        state = snapshots.current(cluster.pk).state
-        checks = Checks(cluster, state, permissions.audience(user), part.action, part.answers)
+        checks = checks_for(user, part)
         rest = range(part.sent, len(self.lines))
         requests = list(self._requests(checks, rest[:IN_ONE_TRANSACTION]))
         # The second person decides about all lines together, so the first step looks at all of them.

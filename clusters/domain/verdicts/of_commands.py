@@ -74,7 +74,7 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     return join((
         others,
         *map(judge.suffer, outages),
-        *(_move(command, state, judge.failover.capacity) for command in moves),
+        *(booked_move(command, state, judge.failover.capacity)[1] for command in moves),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
         *(_start(command, state, judge.failover.capacity) for command in starts),
         judge.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
@@ -111,17 +111,17 @@ def _start(command: Command, state: State, capacity: Capacity) -> Verdict:
     return _booked(role, target, Way.STARTS, capacity)
 
 
-def _move(command: Command, state: State, capacity: Capacity) -> Verdict:
-    """Return whether the role can run on its target, and book it there. One that is offline only gets another owner."""
+def booked_move(command: Command, state: State, capacity: Capacity) -> tuple[str, Verdict]:
+    """Return the target and whether the role can run there, and book it. An offline role only gets another owner."""
     role = state.find(Role, command.subject.id)
     if role is None or role.state in INACTIVE:
-        return YES
+        return commands.target_in(command), YES
     way = MOVES[command.name]
     target = commands.target_in(command) or choice.best(role, capacity, {role.owner}, way)
     if not target:
         why = choice.why_nowhere(role, capacity, {role.owner}, way)
-        return no(limit_of(why), why, [role.id])
-    return _booked(role, target, way, capacity)
+        return "", no(limit_of(why), why, [role.id])
+    return target, _booked(role, target, way, capacity)
 
 
 def _booked(role: Role, target: str, way: Way, capacity: Capacity) -> Verdict:

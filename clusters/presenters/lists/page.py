@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.items import ClusterInfo
 from clusters.domain.values.tables import Table
 from clusters.models import Cluster
+from clusters.presenters import editable_csv
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists import listing, specification
 from clusters.presenters.lists.definition import Column
@@ -111,6 +112,8 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
         heads = (*heads, Head(_("Until"), UNTIL, "", ""))
     around = edge(cluster, spec, found.matching, len(shown))
     sheet = reverse("list-sheet", args=[cluster.slug, spec.kind]) + spec.url(offset=0, limit=specification.LIMIT)
+    if spec.kind == "role":
+        sheet += f"{'&' if '?' in sheet else '?'}{editable_csv.PARAMETER}=1"
     return ListPage(
         spec=spec,
         kind=spec.kind,

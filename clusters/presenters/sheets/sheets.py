@@ -8,7 +8,7 @@ with an apostrophe, which marks them as text.
 
 import csv
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from io import StringIO
 from itertools import chain, islice
@@ -19,9 +19,11 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from clusters.domain.values.tables import Rows
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.why import PastMove, present_move, transitions
+from clusters.presenters.editable_csv import protected
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.kinds import KINDS
@@ -56,6 +58,9 @@ LAST_FIELDS = {"operation": {gettext_lazy("Token"): "token_name"}}
 PLAIN_FIELDS = {"operation": {"who": "requested_by_name"}}
 
 Line = Sequence[str]
+
+IMPORT_COLUMNS: Rows[Callable[[Cluster], Mapping[str, Callable[[str], str]]]] = Rows()
+"""Functions that return the columns that an import of roles needs: by heading, the cell for the id of a role."""
 
 
 def csv_text(lines: Iterable[Line], separator: str = ",") -> Iterator[str]:
@@ -100,6 +105,15 @@ def list_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
         cells += zip(*(changesheet.cells(row, names) for row in rows), strict=True) if changes else ()
         cells += [_field_texts(field, rows) for field in last.values()]
         yield from zip(*cells, strict=True)
+
+
+def editable_roles_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
+    """Yield the list of roles, so that it can be edited and imported. The state of the cluster must be loaded once."""
+    added = {heading: cell for columns in IMPORT_COLUMNS for heading, cell in columns(cluster).items()}
+    lines = list_sheet(cluster, spec)
+    yield [*next(lines), *added]
+    for role, (name, *cells) in zip(_all(cluster, spec), lines, strict=True):
+        yield [protected(name), *cells, *(cell(role.id) for cell in added.values())]
 
 
 def move_sheet(cluster: Cluster, kind: str, key: str, cause: str) -> Iterator[Line]:

@@ -28,6 +28,11 @@
     event.target.setRangeText(lines.join(','), event.target.selectionStart, event.target.selectionEnd, 'end');
   });
 
+  document.querySelector('[data-max-bytes]')?.addEventListener('change', ({ target: field }) => {
+    field.setCustomValidity(field.files[0]?.size > Number(field.dataset.maxBytes) ? field.dataset.tooLarge : '');
+    field.reportValidity();
+  });
+
   const form = document.getElementById('changes');
   const summarize = () => {
     const chosen = [...form.querySelectorAll('select')].filter((list) => list.value);
@@ -36,7 +41,8 @@
         const option = list.selectedOptions[0];
         const field = 'needsValue' in option.dataset && list.parentElement.querySelector('input, textarea');
         const unit = field && /^[\d.,\s]+$/.test(field.value) && list.parentElement.querySelector('.unit');
-        const words = [option.text, field && field.value.slice(0, 40), unit && unit.textContent];
+        const added = list.value === 'remove-and-add' && `→ ${list.parentElement.querySelector('.added input').value}`;
+        const words = [option.text, field && field.value.slice(0, 40), unit && unit.textContent, added];
         return `${list.labels[0].textContent}: ${words.filter(Boolean).join(' ')}`;
       })
       .join('; ');
@@ -59,6 +65,10 @@
     const isSame = (other) => (focused.id ? other.id === focused.id : other.href === focused.href);
     before.replaceWith(after);
     if (focused) [...after.querySelectorAll('a, button')].find(isSame)?.focus({ preventScroll: true });
+    if (after.dataset.preview) {
+      if (!after.dataset.progress) location.replace(after.dataset.preview);
+      return;
+    }
     const title = after.querySelector('h1').textContent;
     document.title = document.title.replace(before.querySelector('h1').textContent, title);
     if (!after.dataset.progress) document.getElementById('announced').textContent = title;

@@ -6,13 +6,17 @@ MACHINES = "/admin/vms/virtualmachine/"
 END_MILLISECONDS = 300_000
 
 
-def open_form(page, search=""):
-    """Select all machines that the search finds, and choose "Change settings"."""
+def open_form(page, search="", action="change-settings"):
+    """Select all machines that the search finds, and choose the action."""
     page.goto(f"{MACHINES}?q={search}")
+    choose_all(page, action)
+
+
+def choose_all(page, action):
     page.locator("#action-toggle").check()
     if (of_all_pages := page.locator(".actions .question a")).is_visible():
         of_all_pages.click()
-    page.locator("select[name=action]").select_option("change-settings")
+    page.locator("select[name=action]").select_option(action)
     page.locator("button[name=index]").click()
 
 

@@ -122,14 +122,16 @@ def test_a_search_matches_hidden_identifiers_only_as_a_whole() -> None:
     assert hidden == prose | in_first_column
 
 
-def test_the_start_page_begins_with_bulk_edits_and_folds_other_tables_away(root: Client) -> None:
-    used, _, other = root.get("/admin/").content.decode().partition('<details id="internals">')
+def test_the_start_page_begins_with_bulk_edits_and_offers_only_tables_with_a_task(root: Client) -> None:
+    used = root.get("/admin/").text
     assert re.findall(r'<form action="(/admin/\w+/\w+/)"', used) == [
         "/admin/vms/virtualmachine/",
         "/admin/clusters/role/",
     ]
     assert "/admin/auth/user/" in used
-    assert ("/admin/clusters/operation/" in used, "/admin/clusters/operation/" in other) == (False, True)
+    for page in ("/admin/", "/admin/clusters/", "/admin/auth/user/"):
+        assert "/admin/clusters/blob/" not in root.get(page).text
+    assert root.get("/admin/clusters/blob/").status_code == 200
 
 
 def test_the_start_page_leads_to_the_machines_with_an_offline_action(root):

@@ -50,8 +50,7 @@ class WithKeptTags:
             await self._save_due(seen.tasks)
             seen = replace(seen, tasks=self._tasks(seen.tasks))
         if self._overlay is None:
-            kept = await in_database_thread(store.kept_tags, self._cluster_id, self._reported_id)
-            self._overlay = TagOverlay(kept, cluster_has_tags=self._cluster_has_tags)
+            self._overlay = await self._new_overlay()
         state = self._overlay.tagged(seen.state)
         return seen if state is seen.state else replace(seen, state=state)
 
@@ -70,7 +69,10 @@ class WithKeptTags:
             await self.backend.cancel(key)
 
     async def ask(self, question: Question) -> Answer:
-        return await self.backend.ask(question)
+        answer = await self.backend.ask(question)
+        if question.kind != "settings" or answer.state is None:
+            return answer
+        return replace(answer, state=(await self._new_overlay()).tagged(answer.state))
 
     async def open_screen(self, role: str, state: State) -> Stream:
         return await self.backend.open_screen(role, state)
@@ -80,6 +82,10 @@ class WithKeptTags:
 
     async def close(self) -> None:
         await self.backend.close()
+
+    async def _new_overlay(self) -> TagOverlay:
+        kept = await in_database_thread(store.kept_tags, self._cluster_id, self._reported_id)
+        return TagOverlay(kept, cluster_has_tags=self._cluster_has_tags)
 
     def _is_own(self, key: str) -> bool:
         """Return whether the cluster has no part in the operation."""

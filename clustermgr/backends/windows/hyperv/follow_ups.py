@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from clustermgr.backends.windows.hyperv.notes import work_of
 from clustermgr.backends.windows.hyperv.power import CHANGING, STARTED
 from clustermgr.backends.windows.hyperv.summaries import Summaries
-from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import MAX_SINGLE_READS, Part, Read
 from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS
@@ -21,8 +21,6 @@ AFTER_START = (timedelta(minutes=1), timedelta(minutes=2), timedelta(minutes=5))
 OWNERS_AGAIN_SECONDS = 20.0
 MAX_READS_FOR_OWNERS = 100
 """One read finds the possible owners of only so many machines, and those of some may never be readable."""
-MAX_SINGLE_READS = 5
-"""For more machines of one node, a read of the whole node is faster."""
 
 
 class FollowUps:

@@ -1,0 +1,40 @@
+"""The last cell of each exported line. With it, an import tells the edited cells from what others have changed."""
+
+import re
+from dataclasses import dataclass
+from hashlib import blake2s
+
+from clusters.domain.observing.identities import identity_of
+from vms.domain.shared_settings import SHARED, PresentValues
+
+PATTERN = re.compile(r"([\dT:-]{16}Z)/(\w{1,8})/(\d{1,18})/(\w{1,20})", re.ASCII)
+
+
+@dataclass(frozen=True, slots=True)
+class ExportId:
+    """`time` is for people. `cluster` is `Cluster.instance`, and `seq` the position in its history.
+
+    The `digest` proves that values are the exported ones, also after a restore or after old history was deleted.
+    """
+
+    time: str
+    cluster: str
+    seq: int
+    digest: str
+
+    def __str__(self) -> str:
+        return f"{self.time}/{self.cluster}/{self.seq}/{self.digest}"
+
+
+def parse_export_id(cell: str) -> ExportId | None:
+    found = PATTERN.fullmatch(cell)
+    return ExportId(found[1], found[2], int(found[3]), found[4]) if found else None
+
+
+def digest_of(values: PresentValues, role: str) -> str:
+    """Return the digest of the role and its settings. The page Roles exports the memory that a role uses."""
+    found = values.role(role)
+    settings = (values.of(setting, role) for setting in SHARED)
+    known = [value if isinstance(value, str) else None for value in settings]
+    content = (role, identity_of(values.state, role), found and found.memory_mb, known)
+    return blake2s(ascii(content).encode(), digest_size=5).hexdigest()

@@ -1,0 +1,52 @@
+"""The form of an import: the file, and the cluster that it may change."""
+
+from collections.abc import Sequence
+from typing import Any, cast
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+
+from clustermgr.bulk.forms.sheet_lines import Destination, OtherClusters
+from clustermgr.bulk.forms.table import MAX_BYTES, decoded, too_large
+from clusters.models import Cluster
+from clusters.presenters.words.copies import marked_name
+
+
+class FileForm(forms.Form):
+    """Programs of released versions send `text` instead of the file, and no `others`."""
+
+    file = forms.FileField(label=lazy("CSV file"), required=False)
+    text = forms.CharField(widget=forms.HiddenInput, required=False, strip=False)
+    cluster = forms.ChoiceField(label=lazy("Cluster"), required=False)
+    others = forms.ChoiceField(
+        label=lazy("Lines of another cluster"),
+        choices=[
+            (OtherClusters.REFUSE.value, lazy("Refuse them")),
+            (OtherClusters.APPLY.value, lazy("Apply them to the chosen cluster, by name")),
+        ],
+        required=False,
+    )
+
+    def __init__(self, clusters: Sequence[Cluster], *sent: Any, **options: Any) -> None:
+        super().__init__(*sent, **options)
+        self.label_suffix = ""
+        self._clusters = {str(cluster.pk): cluster for cluster in clusters}
+        self.fields["file"].widget.attrs |= {
+            "data-max-bytes": MAX_BYTES,
+            "data-too-large": too_large(),
+            "required": True,
+        }
+        cast(forms.ChoiceField, self.fields["cluster"]).choices = [
+            ("", _("As in the file")),
+            *((number, marked_name(cluster)) for number, cluster in self._clusters.items()),
+        ]
+
+    def content(self) -> str:
+        """Return the text of the file. Raises ValidationError."""
+        file = self.cleaned_data["file"]
+        return decoded(file.read(MAX_BYTES + 1)) if file else str(self.cleaned_data["text"])
+
+    def destination(self) -> Destination:
+        chosen = self._clusters.get(self.cleaned_data["cluster"])
+        return Destination(list(self._clusters.values()), chosen, OtherClusters(self.cleaned_data["others"]))

@@ -1,0 +1,87 @@
+"""Starts and stops of one request follow the start order: VM-0002 needs VM-0003, which needs VM-0001."""
+
+import pytest
+
+from clusters.domain.commands import StartRole
+from clusters.domain.items import GroupSet
+from clusters.domain.requests.command_request import CommandRequest
+from clusters.domain.requests.power_order import PowerOrder
+from clusters.models import Incident, Operation
+from clusters.operations import batches
+from tests.bulk.office import text_of
+from vms.domain.commands import ShutDownMachine, TurnOffMachine
+
+DATABASE, APPLICATION, WEB = CHAIN = ("VM-0001", "VM-0003", "VM-0002")
+
+
+def group(role, *providers):
+    return GroupSet(id=role, name=role, members=(role,), providers=providers)
+
+
+@pytest.fixture
+def office(office):
+    for one in (group(DATABASE), group(APPLICATION, DATABASE), group(WEB, APPLICATION)):
+        office.clusters["A"].engine.put(one)
+    office.observe()
+    return office
+
+
+def request(office, *commands):
+    requests = [CommandRequest(f"{command.name}-{command.role}", command) for command in commands]
+    assert not batches.request_each(office.clusters["A"].cluster, requests, office.user, batch=requests[0].token)
+
+
+def turns(office):
+    """Return the machines that the cluster worked on together, until all operations have ended."""
+    seen = []
+    for _ in range(60):
+        office.worker.step()
+        office.observe(5)
+        running = sorted(Operation.objects.filter(status__in=["running", "waiting"]).values_list("subject", flat=True))
+        if not running:
+            return seen
+        if running not in seen:
+            seen.append(running)
+    raise AssertionError(seen)
+
+
+@pytest.mark.slow
+def test_a_bulk_edit_stops_in_reverse_and_starts_in_order(office, monkeypatch):
+    monkeypatch.setattr("clustermgr.bulk.services.sending.IN_ONE_TRANSACTION", 1)
+    for action, order in (("shut-down", CHAIN[::-1]), ("start-role", CHAIN)):
+        preview = office.choose(action, *CHAIN)
+        assert "follow the start order" in text_of(preview)
+        office.confirm(preview)
+        assert turns(office) == [[role] for role in order]
+        assert "Done: 3 of 3" in text_of(office.apply(preview))
+    assert not Incident.objects.exists()
+
+
+def test_any_request_follows_it_also_through_a_role_that_is_not_selected(office):
+    request(office, *map(ShutDownMachine, (DATABASE, WEB, "VM-0004")))
+    assert turns(office) == [[WEB, "VM-0004"], [WEB], [DATABASE]]
+
+
+def test_a_machine_whose_shutdown_waits_can_be_turned_off(office):
+    request(office, *map(ShutDownMachine, CHAIN))
+    office.observe(1)
+    request(office, TurnOffMachine(DATABASE))
+    assert Operation.objects.get(subject=DATABASE, action=ShutDownMachine.name).status == "cancelled"
+
+
+def test_a_start_follows_one_that_is_in_progress(office):
+    request(office, *map(TurnOffMachine, (DATABASE, APPLICATION)))
+    turns(office)
+    request(office, StartRole(APPLICATION))
+    office.observe(0.1)
+    office.observe(0.1)
+    assert office.clusters["A"].engine.facts.role(DATABASE).status == "starting"
+    result = text_of(office.apply(office.choose("start-role", DATABASE, APPLICATION)))
+    assert "Done: 1 of 1" in result
+    assert f"No change needed 1 Show in the list {APPLICATION}" in result
+    assert not Incident.objects.exists()
+
+
+def test_a_cycle_and_a_missing_set_still_give_an_order():
+    order = PowerOrder([group("a", "b"), group("b", "a", "gone")])
+    assert [order.position(StartRole(role)) for role in "abc"] == [2, 2, 0]
