@@ -1,6 +1,6 @@
 """Requests an action for the objects that need it."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import replace
 from typing import Annotated
 
@@ -60,7 +60,7 @@ def request_action(request: ApiRequest, moment: LatestMoment, action: Action, bo
     tokens = [f"{beginning}-{position}" for position in range(last + 1)]
     if any(step.command and not step.is_reached and step.position not in denied for step in steps):
         steps = _store(request, moment, body, steps, tokens, beginning if len(tokens) > 1 else "", confirmed)
-    operations = _in_requested_order(cluster, tokens)
+    operations = _in_requested_order(cluster, tokens, earlier)
     # The same request may have arrived twice at the same time.
     stored = {operation.token for operation in operations}
     steps = [step for step in steps if tokens[step.position] not in stored]
@@ -109,7 +109,8 @@ def _with_refusal(step: Step, refused: Operation | None) -> Step:
     return replace(step, refusal=codec.decode(refused.message)) if refused else step
 
 
-def _in_requested_order(cluster: Cluster, tokens: Sequence[str]) -> list[Operation]:
-    """Starts and stops are stored in the start order."""
+def _in_requested_order(cluster: Cluster, tokens: Sequence[str], earlier: Container[int]) -> list[Operation]:
+    """Starts and stops are stored in another order. The positions that an `earlier` attempt has stored come first."""
     stored = by_token(cluster, tokens)
-    return [stored[token] for token in tokens if token in stored]
+    positions = sorted(range(len(tokens)), key=lambda position: position not in earlier)
+    return [stored[tokens[position]] for position in positions if tokens[position] in stored]
