@@ -7,16 +7,20 @@ from clustermgr.rehearsals.domain.comparison import harm
 from clustermgr.rehearsals.domain.results import Report, Verdict
 from clustermgr.rehearsals.services.runs import report_of, with_reports
 from clusters.models import Cluster
+from clusters.models.lookups import Prepared
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.facts import Fact
 
+_newest = Prepared(lambda cluster: with_reports(cluster).defer("earlier")[:1])
+
 
 def rehearsal_fact(cluster: Cluster) -> Fact:
     """Return the result of the newest report."""
-    moment = moment_of(cluster)
-    rows = with_reports(cluster).filter(ended_at__lt=moment.wall) if moment else with_reports(cluster)
-    row = rows.defer("earlier").first()
+    if moment := moment_of(cluster):
+        row = with_reports(cluster).filter(ended_at__lt=moment.wall).defer("earlier").first()
+    else:
+        row = next(iter(_newest(cluster.pk)), None)
     report = report_of(row) if row else None
     href = page_address("rehearsals", cluster.slug)
     if row is None or report is None:

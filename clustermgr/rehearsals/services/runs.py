@@ -82,7 +82,7 @@ def loss_in(row: DrillRun, key: str) -> Outcome:
     return outcome
 
 
-def with_reports(cluster: Cluster) -> QuerySet[DrillRun]:
+def with_reports(cluster: Cluster | int) -> QuerySet[DrillRun]:
     """Return the runs that have a report, newest first."""
     return DrillRun.objects.filter(cluster=cluster, report__isnull=False)
 

@@ -37,14 +37,15 @@ def memory_hosts(nodes: Iterable[Node]) -> list[Node]:
 def cluster_memory(hosts: Iterable[Node]) -> ClusterMemory | None:
     """Return None if no node is in service, or the memory of one of them is unknown."""
     serving = [node for node in hosts if node.state in IN_SERVICE]
-    total = added_up([node.memory for node in serving])
+    memories = {node.id: node.memory for node in serving}
+    total = added_up(list(memories.values()))
     if total is None:
         return None
     accepting = [node for node in serving if node.state is NodeState.UP and not (node.paused or is_down(node))]
-    free_mb = sum(node.memory.free_mb for node in accepting if node.memory)
+    free_mb = sum(memory.free_mb for node in accepting if (memory := memories[node.id]))
     reserve_mb = max(node.memory_for_machines_mb for node in accepting) if len(accepting) > 1 else 0
     if accepting:
-        closed_mb = sum(node.memory.free_mb for node in serving if node.memory) - free_mb
+        closed_mb = sum(memory.free_mb for memory in memories.values() if memory) - free_mb
         total = Utilization(total.used_mb, total.all_mb - closed_mb)
     return ClusterMemory(total, len(accepting or serving), free_mb, reserve_mb)
 

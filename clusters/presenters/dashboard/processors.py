@@ -35,7 +35,8 @@ class ProcessorUse:
 
 
 def has_machines(cluster: Cluster) -> bool:
-    return any(role.type is RoleType.VIRTUAL_MACHINE for role in state_of(cluster).all(Role))
+    roles = state_of(cluster).kinds.get(Role.kind, {}).values()  # `all` would copy thousands after each change
+    return any(isinstance(role, Role) and role.type is RoleType.VIRTUAL_MACHINE for role in roles)
 
 
 def is_measured(cluster: Cluster) -> bool:

@@ -60,7 +60,7 @@ def ranked_volumes(cluster: Cluster) -> Ranking:
 
 
 def _importance(node: Node) -> tuple[bool, bool, float, str]:
-    percent = node.memory.percent if node.memory else 100
+    percent = memory.percent if (memory := node.memory) else 100
     return node.state in IN_SERVICE, states.node_word(node) == "up", -percent, name_rank(node.name)
 
 

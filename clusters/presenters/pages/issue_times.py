@@ -10,10 +10,11 @@ from clusters.domain.items import ClusterInfo, Item, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.states import DrainState
 from clusters.domain.values.role_statuses import WARNING, role_severity
-from clusters.models import Cluster, Incident, Transition
+from clusters.models import Cluster, Transition
 from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.summary import summarize
-from clusters.presenters.past_records import happened, open_incidents
+from clusters.presenters.past_records import happened
 from clusters.presenters.words import states
 
 
@@ -23,10 +24,14 @@ def issue_times(cluster: Cluster) -> dict[tuple[str, str], datetime]:
     state = state_of(cluster)
     keys = [Key(issue.kind, issue.id) for issue in summarize(cluster).issues]
     fields = {(key.kind, key.id): _field(state.get(key)) for key in keys}
-    transitions = Transition.objects.filter(happened(cluster), cluster=cluster, key__in=[key.id for key in keys])
-    changed = transitions.filter(what__in=set(fields.values())).order_by().values_list("kind", "key", "what")
-    times = {(kind, key): at for kind, key, what, at in changed.annotate(Max("at")) if fields.get((kind, key)) == what}
-    return dict(_incident_times(cluster, [issue for issue in fields if not fields[issue]])) | times
+    times = dict(_incident_times(cluster, [issue for issue in fields if not fields[issue]]))
+    if any(fields.values()):
+        transitions = Transition.objects.filter(happened(cluster), cluster=cluster, key__in=[key.id for key in keys])
+        changed = transitions.filter(what__in=set(fields.values())).order_by().values_list("kind", "key", "what")
+        times |= {
+            (kind, key): at for kind, key, what, at in changed.annotate(Max("at")) if fields.get((kind, key)) == what
+        }
+    return times
 
 
 def _field(item: Item | None) -> str:
@@ -44,7 +49,6 @@ def _field(item: Item | None) -> str:
 
 def _incident_times(cluster: Cluster, issues: list[tuple[str, str]]) -> Iterator[tuple[tuple[str, str], datetime]]:
     """Yield the beginnings of the open incidents of these objects, such as a setting that was changed outside."""
-    rows = Incident.objects.filter(cluster=cluster, key__in=[key for _kind, key in issues]).defer("roles", "earlier")
-    for row in open_incidents(cluster, rows.exclude(rule=RuleCode.OPERATION_FAILED)):
-        if (row.kind, row.key) in issues:
+    for row in (row for cause in open_causes(cluster) for row in cause.rows):
+        if (row.kind, row.key) in issues and row.rule != RuleCode.OPERATION_FAILED:
             yield (row.kind, row.key), row.began_at
