@@ -11,5 +11,5 @@ from clusters.presenters.words.sentences import catalogue_plus
 EXTENSION = Extension(
     rules=(OLD_ROWS.plus_new({"bulk edits": edits.old_edits}),),
     texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS, IMPORT_COLUMNS.plus(import_columns)),
-    workers=("clustermgr.bulk.worker.BulkWorker", "clustermgr.bulk.services.reading.SettingsReader"),
+    workers=("clustermgr.bulk.worker.BulkWorker", "clustermgr.bulk.services.reading.ReadingWorker"),
 )

@@ -77,7 +77,7 @@ def test_the_export_of_8000_machines_is_imported(send):
     assert len(file.encode("utf-16")) > 3 * MB
     apply(edited(file, "VM-0001", Notes="first"))
     apply(edited(file, "VM-8000", Notes="second"))
-    assert re.findall("first|second", send(f"{MACHINES}export/").text) == ["first", "second"]
+    assert re.findall(",(first|second),", send(f"{MACHINES}export/").text) == ["first", "second"]
 
 
 def test_a_larger_file_gets_a_sentence_under_a_memory_cap(send, console):

@@ -39,7 +39,7 @@ MAX_WAIT = timedelta(minutes=15)
 log = logging.getLogger(__name__)
 
 
-class SettingsReader:
+class ReadingWorker:
     def __init__(self) -> None:
         self._tasks: dict[int, asyncio.Task[None]] = {}
 

@@ -8,6 +8,7 @@ from django.contrib.auth.models import User
 from django.urls import reverse
 
 from clustermgr.bulk.forms.settings_sheet import SettingsSheet
+from clustermgr.bulk.forms.sheet_lines import Destination
 from clustermgr.connections.services import registration
 from clustermgr.connections.services.registration import Registration
 from clustermgr.rehearsals.services import copies
@@ -159,7 +160,7 @@ def test_files_of_settings_have_a_copy_only_on_request(copy, browser):
     assert "Trial" not in browser.get(f"{MACHINES}export/").text
     assert "hv-ams" not in browser.get(f"{MACHINES}export/?cluster__id__exact={copy.pk}").text
     clusters = list(Cluster.objects.all())
-    read = SettingsSheet("Name,Cluster,Startup priority\nDC-02,,Low\nDC-02,Trial,Low", clusters)
+    read = SettingsSheet("Name,Cluster,Startup priority\nDC-02,,Low\nDC-02,Trial,Low", Destination(clusters))
     assert [one.slug for one in read.selection] == ["ams", "trial"]
 
 
