@@ -14,12 +14,16 @@ REFUSALS = {
     "bulk-no-room": lazy(
         "%(node)s has too little free memory for all these changes. Move virtual machines to other nodes first."
     ),
-    "bulk-conflict": lazy("Somebody else has also changed an edited setting since the export."),
+    "bulk-conflict": lazy("An edited setting has also changed in the cluster since the export."),
     "bulk-error-cell": lazy("“%(value)s” is an error of a formula or a script. Enter the value."),
     "bulk-lost-characters": lazy("“%(value)s” has lost characters. Save the file as UTF-8."),
     "bulk-changed-meanwhile": lazy("Left out, because somebody has changed this setting meanwhile: %(setting)s."),
 }
 NOTICES = {
+    "bulk-changed-since-export": lazy(
+        "Some settings have changed since the export, and their unedited cells do not revert that. To correct an "
+        "earlier import, undo it or export again."
+    ),
     "bulk-no-export-id": lazy("Lines without an export ID replace the present values, whoever has changed them."),
     "bulk-export-unknown": lazy(
         "The exported values of some lines are no longer known. These lines may revert what others have changed since."
@@ -28,6 +32,7 @@ NOTICES = {
     "bulk-read-skipped": lazy("The preview has not waited for the cluster."),
 }
 ENDINGS = {
+    "bulk-already-started": lazy("Another start was faster."),
     "bulk-requested-before": lazy("You have already requested approval for the same changes."),
     "bulk-not-reported": lazy("The operation has succeeded, but the cluster does not report the new value."),
     "bulk-stopped": lazy("Stopped by %(user)s."),

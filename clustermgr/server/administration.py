@@ -16,8 +16,8 @@ TITLES = {BULK: lazy("Edit in bulk"), ACCOUNTS: lazy("Local accounts"), ACCESS: 
 RECENT_EDITS = 5
 OFFERED = {
     BULK: ("vms.VirtualMachine", "clusters.Role"),
-    ACCOUNTS: ("auth.User", "auth.Group", "clusters.WrongTries", "clusters.RefusedSignIn"),
-    ACCESS: ("clusters.Cluster", "clusters.Grant", "clusters.GroupGrant", "clusters.LimitedPermission"),
+    ACCOUNTS: ("auth.User", "auth.Group"),
+    ACCESS: ("clusters.Cluster", "clusters.WrongTries", "clusters.RefusedSignIn"),
 }
 """All other tables keep their URLs."""
 

@@ -74,6 +74,10 @@ class Audience:
         """Return whether the users may do more in the cluster than read."""
         return self.rights(cluster_id) is not Tier.READER
 
+    def has_any_actions(self) -> bool:
+        """Return the same for at least one cluster."""
+        return self.operates is None or bool(self.operates or self.limits)
+
 
 EVERYTHING = Audience(None, None)
 NOBODY = Audience(frozenset(), frozenset())

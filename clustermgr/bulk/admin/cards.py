@@ -86,7 +86,7 @@ class BulkList(ByConsoleRights):
         lines = (
             (lazy("By cluster"), tuple((one.name, f"{href}?cluster__id__exact={one.pk}") for one in named)),
             *((heading, self._filtered_by(field, rows, href)) for heading, field in self.shortcuts),
-            (lazy("Spreadsheet"), files),
+            (lazy("Spreadsheet"), files if permissions.audience(request.user).has_any_actions() else files[:1]),
         )
         return BulkCard(
             title=capfirst(str(options.verbose_name_plural)),

@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.bulk.admin import filters, role_page, selecting, sheets
 from clustermgr.bulk.admin.cards import BulkList
 from clustermgr.bulk.presenters import texts
+from clusters.access import permissions
 from clusters.admin.observed import ObservedAdmin
 from clusters.admin.wording import column
 from clusters.ledger import snapshots
@@ -68,7 +69,9 @@ class EditedList(BulkList, ObservedAdmin):
         return found, False
 
     def get_actions(self, request: HttpRequest) -> dict[str, Any]:
-        """The names of released actions are accepted, but not offered."""
+        """The names of released actions are accepted, but not offered. A reader is offered none."""
+        if request.method != "POST" and not permissions.audience(request.user).has_any_actions():
+            return {}
         labels = selecting.action_labels(self.kind, with_released=request.method == "POST")
         return {name: (partial(selecting.begin, self.kind, name), name, label) for name, label in labels.items()}
 

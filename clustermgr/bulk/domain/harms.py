@@ -10,6 +10,7 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.domain.verdicts.margin import Margin
+from clusters.domain.versions.windows_versions import is_windows
 
 
 def harms(commands_by_role: Mapping[str, Sequence[Command]], state: State) -> dict[Message, list[str]]:
@@ -32,11 +33,13 @@ def loses_spare_node(before: Margin, after: Margin) -> bool:
     return bool((before.nodes and not after.nodes) or (before.certain and not after.certain))
 
 
-def too_large(lines: Iterable[Line], state: State) -> list[str]:
-    """Return the names of the machines that get more memory than any node is known to have for them."""
-    sizes = [node.memory_for_machines_mb for node in state.nodes() if node.memory_mb]
-    if not sizes:
-        return []
-    most = max(sizes)
-    changes = ((line.name, change) for line in lines if line.is_sent for change in line.changes)
-    return [name for name, change in changes if change.setting == "memory_mb" and int(change.after) > most]
+def too_large(lines: Iterable[Line], state: State, setting: str) -> list[str]:
+    """Return the names of the machines that get more memory, or more processors, than any node is known to have."""
+    if setting == "memory_mb":
+        most = max((node.memory_for_machines_mb for node in state.nodes() if node.memory_mb), default=0)
+    elif not is_windows(state.cluster):
+        return []  # libvirt starts a machine with more processors than its node has
+    else:
+        most = max((node.cpus or 0 for node in state.nodes()), default=0)
+    changes = ((line.name, change) for line in lines for change in line.changes)
+    return [name for name, change in changes if change.setting == setting and 0 < most < int(change.after)]

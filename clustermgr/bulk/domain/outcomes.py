@@ -88,7 +88,9 @@ def as_start(outcome: Outcome) -> Outcome:
     """A start that was refused because another one was faster has not failed."""
     why = outcome.why
     is_requested = why.code == "operation-in-progress" and ("action", StartRole.name) in why.params
-    return Outcome(Stage.UNCHANGED, why) if is_requested or why.code == "already-running" else outcome
+    if is_requested or why.code == "already-running":
+        return Outcome(Stage.UNCHANGED, say("bulk-already-started"))
+    return outcome
 
 
 def _waits(line: Line, values: PresentValues) -> bool:

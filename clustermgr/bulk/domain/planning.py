@@ -50,11 +50,8 @@ def line_of_settings(values: PresentValues, selected: Selected) -> Line:
     line = plain_line(values, selected)
     if line.refusal:
         return line
-    by_setting: dict[str, list[Wish]] = {}
-    for wish in selected.wishes:
-        by_setting.setdefault(wish.setting, []).append(wish)
     try:
-        changes = [change for wishes in by_setting.values() if (change := _change(values, selected.role, *wishes))]
+        changes = [change for wish in selected.wishes if (change := _change(values, selected.role, wish))]
         changes += _following(values, selected.role, changes)
     except WrongValue as wrong:
         return replace(line, refusal=wrong.refusal)
@@ -71,8 +68,8 @@ def _conflict(wishes: Sequence[Wish], changes: Sequence[Change]) -> Message:
     return say(CONFLICT, **changed_by_both) if changed_by_both else NOTHING
 
 
-def _change(values: PresentValues, role: str, wish: Wish, *further: Wish) -> Change | None:
-    """All wishes are for one setting. Raises WrongValue."""
+def _change(values: PresentValues, role: str, wish: Wish) -> Change | None:
+    """Raises WrongValue."""
     name, present = wish.setting, values.of(wish.setting, role)
     needs_present = wish.how not in ABSOLUTE or wish.expected is not None or wish.exported is not None
     if isinstance(present, Message) and (needs_present or present != NOT_READ):
@@ -81,8 +78,6 @@ def _change(values: PresentValues, role: str, wish: Wish, *further: Wish) -> Cha
     kind = SHARED[name].kind
     try:
         after = wanted(kind, wish, before or "")
-        for other in further:
-            after = wanted(kind, other, after)
     except WrongValue as wrong:
         raise WrongValue(wrong_setting(name, wrong.refusal)) from None
     if is_same(name, present, after):
@@ -140,6 +135,15 @@ def _more_memory(values: PresentValues, line: Line) -> int:
     if not (role and machine) or role.state in INACTIVE or waits_for_start(values.state, machine, "memory_mb", after):
         return 0
     return max(0, int(after) - role.known_memory_mb)
+
+
+def is_outdated(values: PresentValues, line: Line) -> bool:
+    """Return whether a setting has got a third value since the preview, so that the line will be left out."""
+    for name, before, after in line.changes:
+        present = values.of(name, line.role)
+        if before is not None and not (is_same(name, present, before) or is_same(name, present, after)):
+            return isinstance(present, str)
+    return False
 
 
 def against_line(values: PresentValues, line: Line) -> Message:

@@ -16,6 +16,7 @@ class How(StrEnum):
     DECREASE = "decrease"
     ADD = "add"
     REMOVE = "remove"
+    REPLACE = "replace"  # its text has two lines: the old names, and the new ones
     CLEAR = "clear"
 
 
@@ -55,7 +56,8 @@ def wanted(kind: ValueKind, wish: Wish, present: str) -> str:
             raise WrongValue(kind.against(kind.least - 1))
         return str(number)
     if isinstance(kind, Names):
-        return ",".join(_changed_names(kind, wish, split_names(present)))
+        change = _replaced_names if wish.how is How.REPLACE else _changed_names
+        return ",".join(change(kind, wish, split_names(present)))
     assert isinstance(kind, Text)
     has_line = f"\n{wish.text}\n" in f"\n{present}\n"
     return present if has_line else f"{present}\n{wish.text}".strip()
@@ -67,3 +69,14 @@ def _changed_names(kind: Names, wish: Wish, present: tuple[str, ...]) -> list[st
         return [name for name in present if kind.compared(name) not in named]
     known = set(map(kind.compared, present))
     return [*present, *(name for compared, name in named.items() if compared not in known)]
+
+
+def _replaced_names(kind: Names, wish: Wish, present: tuple[str, ...]) -> list[str]:
+    """A list without one of the old names stays as it is."""
+    old, new = map(split_names, wish.text.split("\n"))
+    replaced = set(map(kind.compared, old))
+    names: dict[str, str] = {}
+    for name in present:
+        for kept in new if kind.compared(name) in replaced else (name,):
+            names.setdefault(kind.compared(kept), kept)
+    return list(names.values())

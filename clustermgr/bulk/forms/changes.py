@@ -22,9 +22,7 @@ from vms.forms.new_machine import choices_of
 
 HOW = "how-"
 VALUE = "value-"
-ADDED = "added-"
-REMOVE_AND_ADD = "remove-and-add"
-"""This option has a second field."""
+REPLACEMENT = "replacement-"
 CHOSEN = "="
 """Begins an option that is a value itself."""
 HINTS = {
@@ -50,7 +48,7 @@ class SettingLine:
     options: Sequence[Option]
     how: str
     value: str
-    added: str | None
+    replacement: str | None
     error: str
     unit: str
     hint: str
@@ -71,7 +69,7 @@ class ChangesForm:
         self.wishes: list[Wish] = []
         for setting in (setting for setting in self._settings if sent.get(HOW + setting)):
             try:
-                self.wishes += self._wishes(setting)
+                self.wishes.append(self._wish(setting))
             except WrongValue as wrong:
                 self.errors[setting] = sentence(wrong.refusal)
             except ValueError as missing:
@@ -93,7 +91,7 @@ class ChangesForm:
             options=self._options(setting),
             how=self._sent.get(HOW + setting, ""),
             value=self._sent.get(VALUE + setting, ""),
-            added=self._sent.get(ADDED + setting, "") if _is_list(setting) else None,
+            replacement=self._sent.get(REPLACEMENT + setting, "") if _is_list(setting) else None,
             error=self.errors.get(setting, ""),
             unit="GB" if isinstance(kind, Megabytes) else "",
             hint=HINTS[setting]() if setting in HINTS else _("Separated by commas.") if _is_list(setting) else "",
@@ -108,21 +106,19 @@ class ChangesForm:
             return [Option(CHOSEN + value, capfirst(label)) for value, label in choices.items()]
         return [Option(how, label, how is not How.CLEAR) for how, label in _ways(setting, SHARED[setting].kind)]
 
-    def _wishes(self, setting: str) -> list[Wish]:
+    def _wish(self, setting: str) -> Wish:
         """Raises WrongValue, or ValueError with a text for the user."""
         how, text = self._sent[HOW + setting], self._sent.get(VALUE + setting, "").strip()
         if how not in {option.value for option in self._options(setting)}:
             raise ValueError(_("Select an option."))
-        if how == REMOVE_AND_ADD:
-            added = self._sent.get(ADDED + setting, "").strip()
-            return [self._wish(setting, How.REMOVE, text), self._wish(setting, How.ADD, added)]
-        return [self._wish(setting, how, text)]
-
-    def _wish(self, setting: str, how: str, text: str) -> Wish:
         if how.startswith(CHOSEN):
             return Wish(setting, How.SET, how.removeprefix(CHOSEN))
         if how == How.CLEAR:
             return Wish(setting, How.CLEAR)
+        typed = (text, self._sent.get(REPLACEMENT + setting, "").strip()) if how == How.REPLACE else (text,)
+        return Wish(setting, How(how), "\n".join(self._value(setting, how, one) for one in typed))
+
+    def _value(self, setting: str, how: str, text: str) -> str:
         kind = SHARED[setting].kind
         if isinstance(kind, Number) and how != How.SET:
             text = text and replace(kind, least=1).typed(text)
@@ -130,21 +126,19 @@ class ChangesForm:
             text = typed_value(setting, text, self._nodes)
         if not text:
             raise ValueError(_("Enter a value, or choose “Leave unchanged”."))
-        return Wish(setting, How(how), text)
+        return text
 
 
 def fields_of(wishes: Sequence[Wish], nodes: Mapping[str, str]) -> dict[str, str]:
     """Return the fields with which the form shows these wishes."""
     fields: dict[str, str] = {}
     for wish in wishes:
-        if HOW + wish.setting in fields:
-            fields[HOW + wish.setting] = REMOVE_AND_ADD
-            fields[ADDED + wish.setting] = texts.value_text(wish.setting, wish.text, nodes)
-            continue
         kind = SHARED[wish.setting].kind
         is_chosen = texts.choices(wish.setting) or (wish.setting in OF_ONE_CLUSTER and not isinstance(kind, Nodes))
         fields[HOW + wish.setting] = CHOSEN + wish.text if is_chosen else wish.how.value
-        if wish.text and isinstance(kind, Megabytes):
+        if wish.how is How.REPLACE:
+            fields[VALUE + wish.setting], fields[REPLACEMENT + wish.setting] = texts.old_and_new(wish, nodes)
+        elif wish.text and isinstance(kind, Megabytes):
             fields[VALUE + wish.setting] = values.gigabytes(int(wish.text))
         elif wish.text and not is_chosen:
             fields[VALUE + wish.setting] = texts.value_text(wish.setting, wish.text, nodes)
@@ -155,7 +149,7 @@ def _is_list(setting: str) -> bool:
     return isinstance(SHARED[setting].kind, Names) and not texts.choices(setting)
 
 
-def _ways(setting: str, kind: ValueKind) -> Iterator[tuple[str, str]]:
+def _ways(setting: str, kind: ValueKind) -> Iterator[tuple[How, str]]:
     if isinstance(kind, Number):
         yield from ((How.SET, _("Set to")), (How.INCREASE, _("Increase by")), (How.DECREASE, _("Decrease by")))
         if kind.may_be_empty or setting == "memory_max_mb":
@@ -163,7 +157,7 @@ def _ways(setting: str, kind: ValueKind) -> Iterator[tuple[str, str]]:
     elif isinstance(kind, Text):
         yield from ((How.ADD, _("Add a line")), (How.SET, _("Replace with")), (How.CLEAR, _("Remove the text")))
     else:
-        yield from ((How.ADD, _("Add")), (How.REMOVE, _("Remove")), (REMOVE_AND_ADD, _("Remove and add")))
+        yield from ((How.ADD, _("Add")), (How.REMOVE, _("Remove")), (How.REPLACE, _("Replace")))
         yield How.SET, _("Replace all with")
         if setting != POSSIBLE_OWNERS:
             yield How.CLEAR, _("Remove all")

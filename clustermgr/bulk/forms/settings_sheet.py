@@ -58,6 +58,8 @@ class SettingsSheet:
         self._finder = LineFinder(destination, self._kinds(), may_be_of_copy=may_be_of_copy)
         self._exported_texts = cache(_exported_texts)
         self._first_lines: dict[tuple[int, str], int] = {}
+        self._emptied: set[str] = set()
+        self._repeated: set[tuple[int, str]] = set()
         self.has_export_ids = EXPORT_ID in self._columns
         self._is_protected = self.has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
         self.selection = defaultdict[Cluster, list[Selected]](list)
@@ -70,6 +72,12 @@ class SettingsSheet:
                 name = short(dict(zip(self._columns, cells, strict=False)).get(NAME, ""))
                 remark = _("Line %(number)s (%(name)s) is refused. %(why)s")
                 self.remarks.append(remark % {"number": number, "name": name or texts.NONE, "why": wrong})
+        if self._emptied:
+            remark = _("Emptied cells are ignored for settings that need a value: %(names)s.")
+            self.remarks.append(remark % {"names": ", ".join(sorted(self._emptied))})
+        if self.has_export_ids:  # in other files the first line counts, as in the released versions
+            for cluster, roles in self.selection.items():
+                roles[:] = [one for one in roles if (cluster.pk, one.role) not in self._repeated]
 
     def _known_headings(self) -> Mapping[str, str]:
         return _headings()
@@ -86,6 +94,7 @@ class SettingsSheet:
         name, cluster_name, export_id = (unmarked(cells.pop(column, "")) for column in (NAME, CLUSTER, EXPORT_ID))
         found, exported = self._finder.find(name, cluster_name, export_id)
         if (first := self._first_lines.setdefault((found.cluster.pk, found.role), number)) != number:
+            self._repeated.add((found.cluster.pk, found.role))
             error = _("This virtual machine is already in line %(number)s. Keep one line for each virtual machine.")
             raise WrongLine(error % {"number": first})
         wishes = []
@@ -106,12 +115,16 @@ class SettingsSheet:
     def _edit(self, found: Found, exported: Found, setting: str, cell: str) -> Wish | None:
         """Return None unless the cell has another value than in the export. Raises WrongValue."""
         if self._is_unedited(exported, setting, cell):
+            if found.cells is not exported.cells and not self._is_unedited(found, setting, cell):
+                self.notices[found.cluster].add(notices.CHANGED_SINCE_EXPORT)
             return None
         text = edited_text(cell, exported.cells.editable_text(setting, exported.role), is_protected=True)
         before = exported.cells.values.of(setting, exported.role)
         if not isinstance(before, str):
             return _wish_of(found, setting, text) if text else None
         wish = _wish_of(found, setting, text, empty_removes=True)
+        if wish is None and not text:
+            self._emptied.add(texts.label(setting))
         if wish is None or is_same(setting, before, wanted(SHARED[setting].kind, wish, before)):
             return None
         return replace(wish, exported=before)

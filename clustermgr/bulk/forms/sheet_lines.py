@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
-from functools import cache
+from functools import cache, cached_property
 from typing import NamedTuple
 
 from django.utils.translation import gettext as _
@@ -74,6 +74,11 @@ class NamedRoles:
                 for name in _spellings(item.name):
                     by_name[name].append(found)
 
+    @cached_property
+    def names_by_digest(self) -> dict[str, str]:
+        names = {one.role: one.name for by_name in self._by_kind for same in by_name.values() for one in same}
+        return {digest_of(self.cells.values, role): name for role, name in names.items()}
+
     def named(self, name: str) -> list[Found]:
         return next((by_name[name] for by_name in self._by_kind if name in by_name), [])
 
@@ -131,7 +136,13 @@ class LineFinder:
         earlier = self._earlier[cluster.pk]
         if export.seq not in earlier and len(earlier) < MAX_EXPORTS:
             earlier[export.seq] = NamedRoles(cluster, state_after(cluster.pk, export.seq), self._kinds)
-        return earlier[export.seq].exported(name, export.digest) if export.seq in earlier else None
+        if (roles := earlier.get(export.seq)) is None:
+            return None
+        found = roles.exported(name, export.digest)
+        if found is None and (other := roles.names_by_digest.get(export.digest)):
+            error = _("It has the export ID of %(name)s. Restore the name, or empty the ID to copy all values.")
+            raise WrongLine(error % {"name": short(other)})
+        return found
 
     def _by_names(self, name: str, cluster_name: str) -> Found:
         chosen = self._destination.chosen

@@ -6,9 +6,11 @@ from hashlib import blake2s
 
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.bulk.domain import harms
 from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN
+from clustermgr.bulk.domain.planning import is_outdated
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import Part
 from clustermgr.bulk.presenters.routes import Route, expected_routes
@@ -18,12 +20,13 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import NAMES, Assessment
 from clusters.domain.commands import Command
 from clusters.domain.editing.weakening import changed_items
-from clusters.domain.items import GroupSet, key_of
+from clusters.domain.items import GroupSet, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.requests.confirmed import beyond
 from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.state import State
+from clusters.domain.states import RoleState
 from clusters.domain.values.impact import Impact
 from clusters.domain.verdicts.margin import Margin, margin
 from clusters.operations import approvals
@@ -34,6 +37,10 @@ from clusters.presenters.lists.margins import margin_now, margin_words
 from clusters.presenters.words.verdicts import MARKS
 
 MAX_EFFECTS = 8
+TOO_LARGE = {
+    "memory_mb": lazy("No node of %(cluster)s has enough memory to start %(names)s. Memory without a unit is in GB."),
+    "cpus": lazy("No node of %(cluster)s has enough processors to start %(names)s."),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +76,10 @@ class Consequences:
         self._assessed = assessed = Assessment(self._commands, part.state)
         self._meetings = assessed.meetings if row.action else ()
         self.impact = present_impact(assessed.harms, part.state)
-        self._effects = harms.harms(by_role, part.state) if assessed.side_effects else {}
+        self._effects = {}
+        if assessed.side_effects:
+            outdated = {line.role for line in part.lines if is_outdated(checks.values, line)}
+            self._effects = harms.harms({role: by_role[role] for role in by_role if role not in outdated}, part.state)
         before = margin_now(row.cluster_id, state)
         self.now = margin_text(before, state)
         self.afterwards, self.warning = self._of_action() if row.action else self._of_settings(before)
@@ -91,9 +101,14 @@ class Consequences:
     def warnings(self) -> list[str]:
         """What needs no acceptance."""
         found = [self.part.sentence(meeting) for meeting in self._meetings[:MAX_EFFECTS]]
-        if names := harms.too_large(self.part.lines, self.state):
-            text = _("No node of %(cluster)s has enough memory to start %(names)s. Memory without a unit is in GB.")
-            found.append(text % {"cluster": self.part.cluster_name, "names": texts.first_names(names)})
+        for setting, wording in TOO_LARGE.items():
+            if names := harms.too_large(self.part.lines, self.state, setting):
+                found.append(wording % {"cluster": self.part.cluster_name, "names": texts.first_names(names)})
+        dependents = PowerOrder(self.state.all(GroupSet)).dependents_left(self._commands)
+        roles = filter(None, (self.state.find(Role, role) for role in dependents))
+        if names := sorted(role.name for role in roles if role.state in (RoleState.ONLINE, RoleState.PENDING)):
+            text = _("These keep running, although the start order says that they need a role that stops: %(names)s.")
+            found.append(text % {"names": texts.first_names(names)})
         return found
 
     def routes(self) -> list[Route]:

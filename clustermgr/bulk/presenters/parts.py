@@ -21,6 +21,7 @@ from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
+from vms.domain.shared_settings import SHARED
 
 LISTS = {"vm": "admin:vms_virtualmachine_changelist", "role": "admin:clusters_role_changelist"}
 NAMES_SHOWN = 3
@@ -56,7 +57,7 @@ class Part:
 
     def sentence(self, message: Message) -> str:
         if message not in self._sentences:
-            self._sentences[message] = sentence(message, names_of(self.state))
+            self._sentences[message] = sentence(_with_label(message), names_of(self.state))
         return self._sentences[message]
 
     def value(self, setting: str, text: str | None) -> str:
@@ -117,3 +118,11 @@ def summary(part: Part) -> str:
 
 def short(text: str) -> str:
     return text if len(text) <= MAX_CHARACTERS else Truncator(text).chars(MAX_CHARACTERS)
+
+
+def _with_label(message: Message) -> Message:
+    """Name a setting as the form and the file do."""
+    params = dict(message.params)
+    if message.code in ("wrong-setting", "bulk-changed-meanwhile") and params.get("setting") in SHARED:
+        params["setting"] = texts.label(params["setting"])
+    return Message(message.code, tuple(params.items()))

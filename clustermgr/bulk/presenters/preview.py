@@ -8,7 +8,7 @@ from functools import cache
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.lines import CONFLICT, Change
-from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN, NO_EXPORT_ID
+from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN, NOTES
 from clustermgr.bulk.domain.outcomes import Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import MAX_EFFECTS, Consequences, Harm
@@ -16,11 +16,11 @@ from clustermgr.bulk.presenters.parts import Group, Part, address_in_list, group
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands.setting_values import Names
 from clusters.domain.text.name_lists import split_names
+from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
 from vms.domain.live_changes import waits_for_start
 from vms.domain.setting_rows import Applied, applied
 from vms.domain.shared_settings import SHARED
-from vms.words.settings import memory_text
 
 REASON_ABOVE = 5
 """An edit of more roles needs a reason."""
@@ -91,9 +91,9 @@ class Preview:
         self.routes = [route for one in consequences for route in one.routes()]
         self.has_best_node = not row.answers.get("target")
         self.conflicts = [conflict for part in parts for conflict in _conflicts(part)]
-        self.note = next((part.sentence(NO_EXPORT_ID) for part in parts if NO_EXPORT_ID in part.notices), "")
+        self.notes = [parts[0].sentence(note) for note in NOTES if any(note in part.notices for part in parts)]
         for part in parts:
-            unread = (notice for notice in part.notices if notice not in (NO_EXPORT_ID, EXPORT_UNKNOWN))
+            unread = (notice for notice in part.notices if notice not in (*NOTES, EXPORT_UNKNOWN))
             self.warnings += [f"{part.cluster_name}: {part.sentence(notice)}" for notice in unread]
         self.needs_approval = any(one.needs_approval for one in consequences)
 
@@ -133,8 +133,8 @@ def _conflicts(part: Part) -> Iterator[Conflict]:
     for line in part.lines:
         exported = dict(line.refusal.params) if line.refusal.code == CONFLICT else {}
         for setting, present, wanted in (change for change in line.changes if change.setting in exported):
-            values = (part.value(setting, value) for value in (exported[setting], present, wanted))
-            yield Conflict(line.name, part.cluster_name, texts.label(setting), *values)
+            shown = (part.value(setting, value) for value in (exported[setting], present, wanted))
+            yield Conflict(line.name, part.cluster_name, texts.label(setting), *shown)
 
 
 def change_texts(part: Part, change: Change) -> tuple[str, str]:
@@ -187,4 +187,4 @@ def _more_memory(part: Part) -> str:
     if any(change.before is None for change in changes):
         return _("unknown")
     more = sum(int(change.after) - int(change.before or 0) for change in changes)
-    return f"{'+' if more > 0 else '−'}{memory_text(str(abs(more)))}" if more else texts.NONE
+    return f"{'+' if more > 0 else '−'}{values.memory(abs(more))}" if more else texts.NONE

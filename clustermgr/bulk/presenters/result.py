@@ -94,7 +94,8 @@ class Result:
         wording = (
             _("In progress: %(done)s of %(objects)s done") if self.is_running else _("Done: %(done)s of %(objects)s")
         )
-        self.title = wording % figures
+        is_needless = not counts.total and counts.by_stage[Stage.UNCHANGED] and not counts.by_stage[Stage.REFUSED]
+        self.title = _("No change needed") if is_needless else wording % figures
         if counts.problems:
             problems = ngettext("%(count)s has a problem.", "%(count)s have a problem.", counts.problems)
             self.title += f". {problems % {'count': counts.problems}}"

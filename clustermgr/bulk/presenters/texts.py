@@ -86,9 +86,16 @@ def choices(setting: str) -> dict[str, str]:
 
 def wish_text(wish: Wish, nodes: Mapping[str, str]) -> str:
     """Return a wish such as "Memory +4 GB"."""
+    if wish.how is How.REPLACE:
+        old, new = old_and_new(wish, nodes)
+        return _("%(setting)s: replace %(old)s with %(new)s") % {"setting": label(wish.setting), "old": old, "new": new}
     is_removal = wish.how is How.CLEAR and not isinstance(SHARED[wish.setting].kind, Names)
     value = NONE if wish.how is How.CLEAR else value_text(wish.setting, wish.text, nodes)
     return str(WISHES[How.SET if is_removal else wish.how]) % {"setting": label(wish.setting), "value": value}
+
+
+def old_and_new(wish: Wish, nodes: Mapping[str, str]) -> list[str]:
+    return [value_text(wish.setting, text, nodes) for text in wish.text.split("\n")]
 
 
 def counted(kind: str, count: int) -> str:

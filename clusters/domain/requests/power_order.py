@@ -38,6 +38,12 @@ class PowerOrder:
         sets = {group for role in roles for group in self._sets_of[role]}
         return any(sets & self._providers_of(role) for role in roles)
 
+    def dependents_left(self, commands: Iterable[Command]) -> list[str]:
+        """Return the roles that need one that is stopped, and are not stopped themselves."""
+        stopped = {command.subject.id for command in commands if command.name in STOPS}
+        sets = {group for role in stopped for group in self._sets_of[role]}
+        return [role for role in self._sets_of if role not in stopped and sets & self._providers_of(role)]
+
     def note_open(self, operation: Operation) -> None:
         """Let later operations of its request wait for this one."""
         if operation.batch and (code := _waiting_code(operation.command)):

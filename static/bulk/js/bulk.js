@@ -41,8 +41,9 @@
         const option = list.selectedOptions[0];
         const field = 'needsValue' in option.dataset && list.parentElement.querySelector('input, textarea');
         const unit = field && /^[\d.,\s]+$/.test(field.value) && list.parentElement.querySelector('.unit');
-        const added = list.value === 'remove-and-add' && `→ ${list.parentElement.querySelector('.added input').value}`;
-        const words = [option.text, field && field.value.slice(0, 40), unit && unit.textContent, added];
+        const replacement =
+          list.value === 'replace' && `→ ${list.parentElement.querySelector('.replacement input').value}`;
+        const words = [option.text, field && field.value.slice(0, 40), unit && unit.textContent, replacement];
         return `${list.labels[0].textContent}: ${words.filter(Boolean).join(' ')}`;
       })
       .join('; ');

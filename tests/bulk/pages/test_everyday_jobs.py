@@ -73,22 +73,23 @@ def test_one_edit_replaces_a_tag_and_keeps_the_filters(office):
     address = f"{MACHINES}?tag=TEST"
     ids = [row.pk for row in office.client.get(address).context["cl"].result_list]
     form = office.client.post(address, {"action": "change-settings", "_selected_action": ids, "index": "0"})
-    fields = {"preview": "1", "how-tags": "remove-and-add", "value-tags": "test", "added-tags": "prod"}
+    fields = {"preview": "1", "how-tags": "replace", "value-tags": "test", "replacement-tags": "prod"}
     preview = office.client.post(link(form, "Back to the list"), hidden_fields(form) | fields, follow=True)
-    assert planned(preview) == {"VM-0001": {"tags": "web,prod"}, "VM-0002": {"tags": "prod"}}
+    assert planned(preview) == {"VM-0001": {"tags": "prod,web"}, "VM-0002": {"tags": "prod"}}
     again = office.client.get(link(preview, "Back to the form"))
-    assert 'name="added-tags" value="prod"' in again.text
+    assert 'name="replacement-tags" value="prod"' in again.text
     result = office.apply(preview)
     assert link(again, "Back to the list") == link(result, "Virtual machines") == address
     assert listed(office.client.get(link(result, "Show in the list"))) == ["VM-0001", "VM-0002"]
 
 
 @pytest.mark.slow
-def test_memory_that_no_node_has_gives_a_warning(office):
+def test_a_size_that_no_node_has_gives_a_warning(office):
     office.apply(office.choose("shut-down", "VM-0001"))
     warning = "No node of A has enough memory to start VM-0001."
     assert warning in text_of(office.preview("VM-0001", memory_mb=("set", "4096")))
     assert warning not in text_of(office.preview("VM-0001", memory_mb=("set", "4096 MB")))
+    assert "enough processors to start VM-0001." in text_of(office.preview("VM-0001", cpus=("set", "2000")))
 
 
 @pytest.mark.slow
@@ -113,3 +114,24 @@ def test_a_second_request_for_the_same_approval_leads_to_the_first(office):
     office.worker.step()
     assert link(office.client.get(second), "Open the first edit with these changes") == first
     assert "Waiting for approval 4" in text_of(office.client.get(first))
+
+
+def test_only_machines_with_the_old_name_get_its_replacement(office):
+    office.change("VM-0001", preferred_owners=("A-HV01", "A-HV02"))
+    fields = {"how-preferred_owners": "replace", "value-preferred_owners": "a-hv01", "preview": "1"}
+    fields |= {"replacement-preferred_owners": "A-HV03", **hidden_fields(office.choose("change-settings"))}
+    preview = office.client.post(MACHINES, fields, follow=True)
+    assert planned(preview) == {"VM-0001": {"preferred_owners": "A-HV03,A-HV02"}}
+
+
+def test_a_machine_that_will_be_left_out_needs_no_acceptance(office):
+    preview = office.preview("VM-0001", "VM-0002", memory_mb=("increase", "1"))
+    office.change("VM-0001", memory_mb=20480)
+    assert "Left out 1" in text_of(office.apply(preview))
+    assert office.machine("VM-0001").memory_mb == 20480
+
+
+def test_a_reader_is_offered_only_the_export(office):
+    sign_in(office, A=Grant.Tier.READER)
+    page = office.client.get(MACHINES).text
+    assert ("export/" in page, "import/" in page, "change-settings" in page) == (True, False, False)

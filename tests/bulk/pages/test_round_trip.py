@@ -107,7 +107,19 @@ def test_an_emptied_cell_removes_the_exported_value(office):
     office.change("VM-0001", preferred_owners=("A-HV01",))
     file = edited(office.export(), "VM-0001", Preferred_owners="", Memory="")
     assert "–" not in file
-    assert planned(office.upload(file)) == {"VM-0001": {"preferred_owners": ""}}
+    preview = office.upload(file)
+    assert planned(preview) == {"VM-0001": {"preferred_owners": ""}}
+    assert "ignored for settings that need a value: Memory." in text_of(preview)
+
+
+def test_copied_lines_and_a_second_import_are_explained(office):
+    file = office.export()
+    assert "has the export ID of VM-0001" in text_of(office.upload(edited(file, "VM-0001", Name="VM-0002")))
+    twice = edited(file, "VM-0001", Notes="one") + file.splitlines()[1]
+    assert not [line for line in lines_of(office.upload(twice)) if line.changes]
+    assert "changed since the export" not in text_of(office.upload(file))
+    office.apply(office.upload(edited(file, "VM-0001", Notes="wrong")))
+    assert "To correct an earlier import, undo it" in text_of(office.upload(file))
 
 
 @pytest.mark.slow

@@ -85,3 +85,8 @@ def test_a_start_follows_one_that_is_in_progress(office):
 def test_a_cycle_and_a_missing_set_still_give_an_order():
     order = PowerOrder([group("a", "b"), group("b", "a", "gone")])
     assert [order.position(StartRole(role)) for role in "abc"] == [2, 2, 0]
+
+
+def test_the_preview_names_dependent_roles_that_keep_running(office):
+    assert f"need a role that stops: {WEB}." in text_of(office.choose("shut-down", DATABASE, APPLICATION))
+    assert "need a role that stops" not in text_of(office.choose("shut-down", WEB))
