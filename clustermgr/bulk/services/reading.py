@@ -117,6 +117,9 @@ async def _read(cluster: int, backend: Backend, roles: Sequence[Selected]) -> Me
         return error.message
     except TimeoutError:
         return say("no-answer-in-time", seconds=NODE_SECONDS)
+    except Exception:
+        log.exception("cluster %s: the settings could not be read", cluster)
+        return say("backend-failed")
 
 
 def _is_stored(cluster: int, state: State, roles: Sequence[Selected]) -> bool:
