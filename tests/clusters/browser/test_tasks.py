@@ -20,8 +20,8 @@ def see_health(admin):
     """See whether all clusters are well"""
     admin.begins_at("/")
     admin.sees("AMS-CLUSTER01")
-    admin.sees("Can lose 4 nodes, one after the other.")
-    admin.sees("Limit: memory.")
+    admin.sees("4 nodes", "#line-amsterdam")
+    admin.sees("Limit: memory", "#line-amsterdam")
 
 
 def patch_six_nodes(admin):
@@ -48,8 +48,9 @@ def end_a_drain_that_does_not_finish(admin):
     admin.has_requested("small", "set-clock", "cluster", "self", speed="100")
     admin.has_requested("small", "pause-drain", "node", "SMALL-HV01")
     admin.begins_at("/")
-    admin.sees("Drain stopped SMALL-HV01")
-    admin.presses("Drain stopped SMALL-HV01")
+    admin.clicks_on(
+        admin.page.locator("#line-small").get_by_role("link", name=re.compile("(?=.*drain).*SMALL-HV01", re.I))
+    )
     admin.sees("VM-0001 could not leave, so the drain stopped")
     admin.clicks_on("#drain .buttons button")
     expect(admin.page.locator(".page-header")).to_contain_text("Up")
@@ -90,6 +91,7 @@ def see_why_a_migration_waits(admin):
     for machine in ("SQL-PROD-02", "WEB-PROD-02"):
         admin.has_requested("amsterdam", "live-migrate", "role", machine, target="AMS-HV01")
     admin.begins_at("/")
+    admin.clicks_on("#line-amsterdam a[href$='/operations/']")
     admin.sees("allows 1 at a time")
 
 
@@ -179,7 +181,8 @@ def find_redirected_volumes(admin):
     """Find volumes with redirected access"""
     admin.has_requested("amsterdam", "redirect-on", "disk", "CSV-SQL-01")
     admin.begins_at("/")
-    admin.sees("Redirected access CSV-SQL-01")
+    admin.clicks_on("#line-amsterdam [role=rowheader] a")
+    admin.sees("CSV-SQL-01: Redirected access")
 
 
 def adopt_settings_changed_outside(admin):
@@ -255,7 +258,7 @@ def restart_what_a_failed_node_ran(admin):
     """See what a failed node has interrupted"""
     admin.has_requested("amsterdam", "break-power", "node", "AMS-HV05", seconds="0")
     admin.begins_at("/")
-    admin.clicks_on(admin.page.get_by_role("link", name=re.compile("^Down AMS-HV05")))
+    admin.clicks_on(admin.page.locator("#line-amsterdam").get_by_role("link", name="AMS-HV05 failed"))
     admin.sees("AMS-HV05")
 
 
