@@ -56,6 +56,7 @@ def test_a_refusal_names_its_cluster(office):
     assert "B: You have read-only access to this cluster." in text_of(office.preview(notes=("set", "x")))
 
 
+@pytest.mark.slow
 def test_the_page_of_a_machine_has_its_settings_and_history(office):
     office.apply(office.preview("VM-0001", notes=("set", "<ours>")))
     page = office.client.get(link(office.client.get(f"{MACHINES}?q=0001"), "VM-0001"))
@@ -67,6 +68,7 @@ def test_the_page_of_a_machine_has_its_settings_and_history(office):
     assert "Change settings of 1 virtual machine" in text_of(form)
 
 
+@pytest.mark.slow
 def test_one_edit_replaces_a_tag_and_keeps_the_filters(office):
     office.change("VM-0001", tags=("Test", "web"))
     office.change("VM-0002", tags=("test",))
@@ -124,6 +126,7 @@ def test_only_machines_with_the_old_name_get_its_replacement(office):
     assert planned(preview) == {"VM-0001": {"preferred_owners": "A-HV03,A-HV02"}}
 
 
+@pytest.mark.slow
 def test_a_machine_that_will_be_left_out_needs_no_acceptance(office):
     preview = office.preview("VM-0001", "VM-0002", memory_mb=("increase", "1"))
     office.change("VM-0001", memory_mb=20480)

@@ -69,6 +69,7 @@ def test_only_the_edited_cell_counts_whatever_others_have_changed(office, seed):
     assert planned(office.upload(edited(file, name, **{heading: cell}))) == {name: {setting: value}}
 
 
+@pytest.mark.slow
 def test_a_cell_that_both_have_changed_is_a_conflict_until_the_user_decides(office):
     office.change("VM-0001", notes="first")
     file = edited(edited(office.export(), "VM-0001", Notes="mine", Tags="x"), "VM-0002", Notes="same")
@@ -83,6 +84,7 @@ def test_a_cell_that_both_have_changed_is_a_conflict_until_the_user_decides(offi
     assert office.machine("VM-0001").notes == "mine"
 
 
+@pytest.mark.slow
 def test_without_the_history_a_changed_machine_needs_acceptance(office):
     file = edited(office.export(), "VM-0001", Notes="mine")
     for model in (Change, StoredState):
@@ -112,6 +114,7 @@ def test_an_emptied_cell_removes_the_exported_value(office):
     assert "ignored for settings that need a value: Memory." in text_of(preview)
 
 
+@pytest.mark.slow
 def test_copied_lines_and_a_second_import_are_explained(office):
     file = office.export()
     assert "has the export ID of VM-0001" in text_of(office.upload(edited(file, "VM-0001", Name="VM-0002")))
@@ -142,6 +145,7 @@ def test_the_released_export_survives_ascii(office):
     assert "not used" not in text_of(preview)
 
 
+@pytest.mark.slow
 def test_the_buttons_give_the_separator_of_the_reader(office):
     for page in (MACHINES, "/admin/", "/clusters/a/roles/"):
         address = unescape(re.search(r'href="([^"]+(export/|role.csv)[^"]*)"', office.client.get(page).text)[1])
