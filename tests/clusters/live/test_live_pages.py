@@ -100,6 +100,7 @@ def test_actions_are_disabled_on_a_disconnected_page(console: Console, cluster: 
     expect(page.locator("#announcements")).to_contain_text("Not connected since")
 
 
+@pytest.mark.thorough
 def test_an_action_that_is_not_sent_is_reported_immediately(console: Console, cluster: int, page: Page) -> None:
     page.locator("#rows .row").first.click()
     act = page.locator("#actions .action[hx-get]").first

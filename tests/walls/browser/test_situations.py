@@ -207,10 +207,18 @@ def test_a_long_headline_fits_and_a_long_title_cuts_no_other_line(screen, size):
     for headline in ("3 down, 55 unknown", "3 uitgevallen, 55 onbekend", "1.250 uitgevallen, 6.750 onbekend"):
         wall.page.locator("h1 span").evaluate(WRITE, headline)
         assert wall.page.locator("h1").evaluate("one => one.scrollWidth <= one.clientWidth"), headline
-    detail = wall.page.locator("#wall-lines .sign + b + span").first
-    width = detail.evaluate("one => one.clientWidth")
-    wall.page.locator("#wall-lines .sign + b").last.evaluate(WRITE, "A very long title " * 6)
-    assert detail.evaluate("one => one.clientWidth") == width
+    # In one call, because the ages beside the details change their width while time passes.
+    before, after = wall.page.evaluate("""() => {
+      const titles = [...document.querySelectorAll('#wall-lines .sign + b')];
+      const width = () => {
+        document.dispatchEvent(new CustomEvent('live:frame'));
+        return titles[0].nextElementSibling.clientWidth;
+      };
+      const before = width();
+      titles.at(-1).textContent = 'A very long title '.repeat(6);
+      return [before, width()];
+    }""")
+    assert after == before > 0
 
 
 @pytest.mark.thorough

@@ -63,6 +63,7 @@ def test_a_wall_shows_the_right_time_after_the_clock_of_its_computer_was_set(wal
     wall.wait_for_function("() => Math.abs(clusterConsole.lastMessage() - right()) < 15000")
 
 
+@pytest.mark.thorough
 def test_a_wall_loads_a_new_version_by_itself_but_no_error_page(wall: Page) -> None:
     connection, server = Connection(wall), {"is": "away"}
 
