@@ -57,6 +57,7 @@ def change_anything(office, random, spared=None):
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(1, 25))])
 def test_only_the_edited_cell_counts_whatever_others_have_changed(office, seed):
     random = Random(seed)
+    office.change("VM-0003", priority=2000)  # the sample has the value that an edit enters
     change_anything(office, random)
     addresses = (f"{MACHINES}export/?editable=1", f"{ROLES}export/?editable=1", PAGE_ROLES)
     files = [office.export(address, accept_language=random.choice(["en", "nl", "de"])) for address in addresses]
