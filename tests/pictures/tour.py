@@ -11,6 +11,8 @@ CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
 
 def follow_tour(page):
     page.goto("/")
+    page.get_by_role("heading", name="Recent activity").wait_for()
+    page.locator("[data-processors]", has_text="%").last.wait_for()
     photograph(page, "start")
     _wall(page)
     _first_step(page, "Drain a node")
