@@ -42,7 +42,7 @@ def taken_routes(part: Part) -> list[Route]:
     row = part.row
     moves = Operation.objects.filter(cluster=row.cluster_id, batch=row.batch, action__in=MOVES, status=Status.SUCCEEDED)
     grouped = defaultdict[tuple[str, str, bool], list[str]](list)
-    for name, source, target in with_moves(moves).values_list("subject_name", "moved_from", "moved_to"):  # type: ignore[misc]  # annotations
+    for name, source, target in with_moves(moves).values_list("subject_name", "moved_from", "moved_to"):  # type: ignore[misc]  # the stubs do not see these annotations
         if source and target:
             grouped[source, target, True].append(name)
     return _routes(part, grouped)
