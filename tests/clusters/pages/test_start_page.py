@@ -45,7 +45,8 @@ def test_a_row_counts_the_roles_that_are_down_and_links_to_their_cause(cluster, 
     incident = lose_node(cluster)
     page = bob.get("/").text
     assert f"{len(incident.roles)} roles down." in page
-    assert f'<a href="/clusters/ams/incidents/{incident.pk}/">AMS-HV05 failed</a>' in page
+    assert ">AMS-HV05 failed</a>" in page
+    assert f'<a href="/clusters/ams/incidents/{incident.pk}/">Open the incident</a>' in page
 
 
 def test_a_warning_that_no_state_shows_decides_the_order_and_the_badges(db):
