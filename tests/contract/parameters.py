@@ -44,8 +44,8 @@ def has_text(message: Message) -> bool:
 
 
 def keys(observation: Observation) -> set[Key]:
-    """Return the keys of all objects."""
-    return set(observation.state)
+    """Return the keys of all objects, without the offers of hosts, which arrive in the background."""
+    return {key for key in observation.state if key.kind != "host-offer"}
 
 
 async def reason_of_failure(cluster: ClusterUnderTest, key: str, command: Command) -> Message:

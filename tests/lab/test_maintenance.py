@@ -40,12 +40,13 @@ async def test_management_of_one_machine_can_be_disabled(
     lab.settle()
 
 
-async def test_failure_limits_are_settings_of_the_cluster(backend: Libvirt, restored_settings: None) -> None:
+async def test_failure_limits_are_settings_of_the_cluster(lab: Lab, backend: Libvirt, restored_settings: None) -> None:
     await backend.observe("")
     seen = await do(backend, "limits", SetRole("vm1", (("failover_period_h", "3"), ("failback", "off"))))
     role = seen.state.find(Role, "vm1")
     assert role
     assert role.failover_period_h == 3
+    await until(backend, lambda seen: not lab.temporary_settings())  # only a console that observes removes them
 
 
 async def test_a_manual_move_is_shown_as_made_outside_the_console(

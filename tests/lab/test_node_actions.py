@@ -110,7 +110,9 @@ def backend_failures(lab: Lab) -> bool:
     return "<failure " in lab.run("exec", "node1", "crm_mon", "-1", "--output-as=xml")
 
 
-async def test_priority_and_owners_are_settings_of_the_cluster(backend: Libvirt, restored_settings: None) -> None:
+async def test_priority_and_owners_are_settings_of_the_cluster(
+    lab: Lab, backend: Libvirt, restored_settings: None
+) -> None:
     ids = await names(backend)
     wanted = f"{ids['node3']},{ids['node1']}"
     values = (("priority", str(Priority.HIGH)), ("preferred_owners", wanted), ("failover_threshold", "3"))
@@ -124,6 +126,7 @@ async def test_priority_and_owners_are_settings_of_the_cluster(backend: Libvirt,
     assert set(resource.possible_owners or ()) == {ids["node1"], ids["node3"]}
     everybody = ",".join(ids.values())
     await do(backend, "unbar", SetResource("vm1", (("possible_owners", everybody),)))
+    await until(backend, lambda seen: not lab.temporary_settings())  # only a console that observes removes them
 
 
 async def test_the_cluster_service_of_a_node_is_stopped_and_started(
