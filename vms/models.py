@@ -68,6 +68,11 @@ class VirtualMachine(Observed):
     warnings = models.JSONField(default=list)
     ip_addresses = models.JSONField(default=list)
     host_parts = models.JSONField(default=list, null=True)
+    unmet_needs = models.JSONField(default=list)
+    are_nodes_asked = models.BooleanField(default=False)
+    parent_disks = models.JSONField(default=list)
+    other_folders = models.JSONField(default=list)
+    default_move = models.CharField(max_length=20, null=True)  # noqa: DJ001
 
 
 class GuestService(Observed):

@@ -60,6 +60,9 @@ $rules = @{
         @{Columns = @('resources.Type', 'types.Name', 'types.DisplayName'); Pattern = '\A(?:Cloud Witness|Cross Cluster Dependency Orchestrator|ClusterAwareUpdatingResource|DFS Replicated Folder|DHCP Service|Disjoint IPv[46] Address|Distributed (File System|Network Name|Transaction Coordinator)|File Server|File Share Witness|Generic (Application|Script|Service)|Health Service|IP Address|IPv6 (Tunnel )?Address|iSCSI Target Server|Microsoft iSNS|MSMQ(Triggers)?|Nat|Network File System|Network Name|Physical Disk|Provider Address|Scale Out File Server|SDDC Management|SQL Server( Agent| Availability Group)?|Storage (Pool|Policies|QoS Policy Manager|Replica)|Task Scheduler|Virtual Machine( Configuration| Cluster WMI| Replication (Broker|Coordinator))?|WINS Service)\z'}
         @{Columns = @('DllName'); Pattern = '\A(?:(?i)(clusres2?|vmclusres|mqclus|mqtgclus|nfsres|wtclusres|wvrres|healthres|sddcres)\.dll)\z'}
         @{Columns = @('parts.Kind'); Pattern = '\A(?:VM(DvdDrive|FloppyDiskDrive|Processor|AssignableDevice|GpuPartitionAdapter))\z'}
+        @{Columns = @('processors.Manufacturer'); Pattern = '\A(?:GenuineIntel|AuthenticAMD)\z'}
+        @{Columns = @('processors.Description'); Pattern = '\A(?:(Intel|AMD)64 Family [0-9]{1,3} Model [0-9]{1,3} Stepping [0-9]{1,3})\z'}
+        @{Columns = @('freememory.Name'); Pattern = '\A(?:System Balancer|_Total)\z'}
         @{Columns = @('boot.Device'); Pattern = '\A(?:Disk|Dvd|Network)\z'}
         @{Columns = @('SecureBootTemplate'); Pattern = '\A(?:MicrosoftWindows|MicrosoftUEFICertificateAuthority|OpenSourceShieldedVM)\z'}
         @{Columns = @('Provider'); Pattern = '\A(?:Microsoft-Windows-(FailoverClustering|Hyper-V-(High-Availability|VMMS)))\z'}
@@ -95,7 +98,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module CimCmdlets, FailoverClusters, Hyper-V -ErrorAction Ignore
 
-$script:Version = 2
+$script:Version = 3
 
 $script:GroupColumns = 'Id', 'Name', 'State', 'OwnerNode', 'GroupType', 'StatusInformation', 'Priority', 'PersistentState',
     'AutoFailbackType', 'FailbackWindowStart', 'FailbackWindowEnd', 'FailoverThreshold', 'FailoverPeriod', 'AntiAffinityClassNames'
@@ -105,7 +108,7 @@ $script:ResourceColumns = 'Id', 'Name', 'State', 'Type', 'OwnerGroup', 'OwnerNod
     'RestartPeriod', 'RestartDelay', 'RetryPeriodOnFailure', 'PendingTimeout', 'LooksAlivePollInterval', 'IsAlivePollInterval',
     'SeparateMonitor'
 
-$script:ParameterColumns = 'Id', 'VmID', 'OfflineAction', 'CheckHeartbeat', 'Setting'
+$script:ParameterColumns = 'Id', 'VmID', 'OfflineAction', 'CheckHeartbeat', 'Setting', 'DefaultMoveType'
 
 $script:MachineColumns = 'Name', 'ElementName', 'EnabledState', 'Heartbeat', 'HostComputerSystemName', 'NumberOfProcessors',
     'MemoryUsage', 'ProcessorLoad', 'UpTime', 'GuestOperatingSystem', 'CreationTime', 'Notes', 'OperationalStatus',
@@ -255,6 +258,7 @@ function Get-WsfcParameter {
                 VmID = $registry::GetValue("$key\Parameters", 'VmID', $null)
                 OfflineAction = $registry::GetValue("$key\Parameters", 'OfflineAction', $null)
                 CheckHeartbeat = $registry::GetValue("$key\Parameters", 'CheckHeartbeat', $null)
+                DefaultMoveType = $registry::GetValue("$key\Parameters", 'DefaultMoveType', $null)
             }
         } elseif ($script:Settings.ContainsKey($type)) {
             [pscustomobject]@{ Id = $id; Setting = $registry::GetValue("$key\Parameters", $script:Settings[$type], $null) }
@@ -541,6 +545,9 @@ function Get-WsfcSnapshot {
             Write-WsfcClass networkload Win32_PerfRawData_NvspNicStats_HyperVVirtualNetworkAdapter Name, BytesReceivedPersec,
                 BytesSentPersec, Timestamp_Sys100NS @source
         }
+        $blocks.freememory = {
+            Write-WsfcClass freememory Win32_PerfRawData_BalancerStats_HyperVDynamicMemoryBalancer Name, AvailableMemory @source
+        }
     }
     Write-WsfcAnswer $blocks
 }
@@ -603,6 +610,16 @@ function Get-WsfcChain {
         $disk = Get-VHD -Path $Path.Replace('[', '[[]').Replace('`', '[``]') -ErrorAction Continue
         $Path = if ($disk) { $disk.ParentPath }
         $disk
+    }
+}
+
+function Get-WsfcParent {
+    # Each disk of this node's machines, and each of its parents. A file on a share would need a second hop, and one that
+    # guests share cannot be a differencing disk.
+    Set-StrictMode -Off
+    Get-VM -ErrorAction Continue | Get-VMHardDiskDrive -ErrorAction Continue | ForEach-Object {
+        if ($_.SupportPersistentReservations) { [pscustomobject]@{ Path = $_.Path; ParentPath = '' } }
+        elseif ($_.Path -match '^.:.*\.a?vhdx?\z') { Get-WsfcChain $_.Path }
     }
 }
 
@@ -695,8 +712,9 @@ function Get-WsfcHostPart {
 function Get-WsfcMachine {
     # The machines of this node, clustered or not, and what it offers to new ones. With -Id: one machine, with details
     # that take long to read. With -Id and -Files: only the files of its disks, because a dead disk can hold that up.
+    # -Files alone: the parents of all disks. -Id and -Monitored: the services that the cluster monitors; only the guest knows them.
     [CmdletBinding()]
-    param([string]$Id, [switch]$Files)
+    param([string]$Id, [switch]$Files, [switch]$Monitored)
     $ErrorActionPreference = 'Stop'
     $server = Get-VMHost -ErrorAction Stop  # fails without rights. Get-VM only finds nothing then
     Write-WsfcBegin
@@ -705,6 +723,19 @@ function Get-WsfcMachine {
     if ($Id) {
         $machines.Add((Get-WsfcObject -Kind Machine -Id $Id))
         $where = "WHERE Name='$($machines[0].Id)'"
+    }
+    if ($Monitored) {
+        Write-WsfcAnswer @{
+            monitored = {
+                FailoverClusters\Get-ClusterVMMonitoredItem -VMId $machines[0].Id -ErrorAction Stop |
+                    Write-WsfcTable -Table monitored -Columns Name
+            }
+        }
+        return
+    }
+    if ($Files -and -not $Id) {
+        Write-WsfcAnswer @{ parents = { Get-WsfcParent | Write-WsfcTable -Table parents -Columns Path, ParentPath } }
+        return
     }
     if ($Files) {
         Write-WsfcAnswer @{
@@ -723,7 +754,7 @@ function Get-WsfcMachine {
             if (-not $Id) { Get-VM -ErrorAction Continue | ForEach-Object { $machines.Add($_) } }
             $machines | Write-WsfcTable -Table hardware -Columns Id, Name, IsClustered, Generation, Path, DynamicMemoryEnabled,
                 MemoryStartup, MemoryMinimum, MemoryMaximum, ParentSnapshotId, AutomaticStartAction, AutomaticStartDelay,
-                AutomaticStopAction, IntegrationServicesVersion
+                AutomaticStopAction, IntegrationServicesVersion, SnapshotFileLocation
         }
         drives = {
             $machines | Get-VMHardDiskDrive -ErrorAction Continue |
@@ -806,6 +837,7 @@ function Get-WsfcMachine {
             Get-CimInstance -ClassName Win32_ComputerSystem -ErrorAction Stop |
                 Write-WsfcTable -Table computer -Columns Manufacturer, Model, PartOfDomain
         }
+        $blocks.processors = { Write-WsfcClass processors Win32_Processor Manufacturer, Name, Description -Namespace root/cimv2 }
         $blocks.system = {
             Get-CimInstance -ClassName Win32_OperatingSystem -ErrorAction Stop |
                 Write-WsfcTable -Table system -Columns Caption, OperatingSystemSKU, OSLanguage

@@ -7,6 +7,7 @@ from pydantic import Field
 
 from clusters.api.schemas import MessageOut, Output, message_json
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, VerdictAnswer
+from clusters.presenters.words.sentences import with_remedy
 
 MAX_ROLES = 100
 
@@ -34,6 +35,6 @@ def verdict_json(verdict: Verdict, names: Mapping[str, str]) -> VerdictValue:
     return {
         "answer": verdict.answer,
         "reasons": [described(reason) for reason in verdict.reasons],
-        "missing": [described(reason) for reason in verdict.missing],
+        "missing": [{**described(reason), "detail": with_remedy(reason.message, names)} for reason in verdict.missing],
         "remarks": [message_json(remark, names) for remark in verdict.remarks],
     }

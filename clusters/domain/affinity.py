@@ -71,6 +71,22 @@ class Affinity:
     def rules_of(self, role: str) -> Iterable[AffinityRule]:
         return self._rules.get(role, ())
 
+    def on_same_node(self, role: str) -> set[str]:
+        """Return the roles that enforced rules keep on the node of this one, also by way of others."""
+        found = {role}
+        due = [role]
+        while due:
+            for rule in self.rules_of(due.pop()):
+                if rule.rule_type is RuleType.SAME_NODE and rule.strength is Strength.ENFORCED:
+                    due += set(rule.members) - found
+                    found.update(rule.members)
+        return found - {role}
+
+    def followers(self, role: Role) -> list[str]:
+        """Return those of them that run beside the role, and have not begun to leave."""
+        beside = (other for other in self.on_same_node(role.id) if other in self._nodes)
+        return [other for other in beside if set(+self._nodes[other]) == {role.owner}]
+
     def __contains__(self, role: str) -> bool:
         """Return whether there is a rule for the role."""
         return role in self._rules

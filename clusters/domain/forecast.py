@@ -169,6 +169,9 @@ def compare(
         if role.owner in gone or role.owner in leaving or not _was_moving_already(role, after, methods)
         if (outcome := _outcome(role, after, methods.get(role.id, Method.UNKNOWN), leaving, capacity)) is not None
     ]
+    # Another primary of a mirror interrupts only the roles on it, which have their own outcomes.
+    storage = {role.id for role in before.all(Role) if role.is_storage}
+    outcomes = [one for one in outcomes if one.role not in storage or one.effect is not RoleEffect.RESTARTS]
     outcomes = [replace(outcome, seconds=(seconds or {}).get(outcome.role)) for outcome in outcomes]
     outcomes.sort(key=lambda outcome: (_RANK[outcome.effect], -outcome.priority, outcome.name))
     counts = Counter(outcome.effect for outcome in outcomes)

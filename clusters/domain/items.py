@@ -12,6 +12,7 @@ from typing import ClassVar, Protocol
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.states import (
+    UNCOUNTED_ROLES,
     AccessState,
     DiskState,
     DiskUse,
@@ -112,6 +113,7 @@ class Node(Named):
     information: Message = NOTHING
     remarks: tuple[Message, ...] = ()  # other information from the cluster: type of node, health, attributes
     host_memory_mb: int = 0  # what machines certainly cannot have; `placement.host_memory` adds what is in doubt
+    processor: str | None = ""  # vendor and model, perhaps with ", " and its generation. "": not reported
 
     @property
     def memory(self) -> Utilization | None:
@@ -255,6 +257,13 @@ class Role(Named):
     ip_addresses: tuple[str, ...] = ()  # of its virtual machine
     backup: Backup = Backup.NONE  # of its virtual machine
     replication: Replication | None = None  # of a primary or a replica; None: it is neither, or this is not read
+    machines: tuple[str, ...] = ()  # names of the virtual machines in a group of Pacemaker
+    is_storage: bool = False  # its resources only provide storage for other roles
+
+    @property
+    def is_workload(self) -> bool:
+        """Whether it serves clients. Storage can be started and stopped like a role, but is not counted as one."""
+        return not self.is_storage and self.type not in UNCOUNTED_ROLES
 
     @property
     def known_memory_mb(self) -> int:

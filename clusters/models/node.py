@@ -22,6 +22,7 @@ class Node(Observed):
     information = models.JSONField(default=dict)
     remarks = models.JSONField(default=list)
     host_memory_mb = models.IntegerField(default=0)
+    processor = models.CharField(max_length=255, blank=True, default="", null=True)  # noqa: DJ001 (null: unknown)
 
 
 class Network(Observed):

@@ -38,6 +38,8 @@ class Role(Observed):
     replication_health = models.CharField(max_length=20, blank=True, default="")
     replication = models.JSONField(null=True)
     ip_addresses = models.JSONField(default=list)
+    machines = models.JSONField(default=list)
+    is_storage = models.BooleanField(default=False)
     backup = models.CharField(max_length=20, blank=True, default="")
 
 

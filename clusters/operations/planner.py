@@ -28,6 +28,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Inquiry
 from clusters.operations import inquiries
+from clusters.operations.verdicts import expected_commands
 
 MAX_CONCURRENT = 2  # a forecast of a large cluster takes processor time
 MAX_CALCULATIONS = 5  # of the loss of one more node, with those that wait: each keeps a copy of the cluster in memory
@@ -132,6 +133,7 @@ class Planner:
         judge says about the loss of one more node."""
         # Read before the forecast, so that a change during the calculation is not taken for a part of it.
         snapshot = await in_database_thread(snapshots.current, self.cluster_id)
+        expected = await in_database_thread(expected_commands, self.cluster_id, commands)
         answer = await self._backend.ask(Question("forecast", commands[0], also=commands[1:]))
         if answer.state is None:
             raise NoForecast(answer.messages[0] if answer.messages else say("request-not-supported", kind="forecast"))
@@ -143,7 +145,8 @@ class Planner:
         next_loss = await asyncio.to_thread(next_loss_after, *states, commands)
         findings = tuple(filter(None, (PENDING if answer.next_loss else next_loss, *answer.messages)))
         forecast = await asyncio.to_thread(compare, *states, methods, away, findings, seconds, answer.baseline)
-        return snapshot, answer, await asyncio.to_thread(judged, forecast, snapshot.state, commands), next_loss
+        forecast = await asyncio.to_thread(judged, forecast, snapshot.state, commands, expected)
+        return snapshot, answer, forecast, next_loss
 
     def _reason(self, error: Exception) -> Message:
         match error:

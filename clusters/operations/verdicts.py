@@ -9,11 +9,10 @@ from django.db.models import QuerySet
 from clusters.domain import codec
 from clusters.domain.commands import Command, ShutDownNode
 from clusters.domain.operations import OPEN
-from clusters.domain.requests.open_commands import verdict_beside
+from clusters.domain.requests.judged_forecasts import planned_verdict
 from clusters.domain.state import State
 from clusters.domain.values.tables import Rows
 from clusters.domain.verdicts.age import OLD_DATA
-from clusters.domain.verdicts.forecasts import with_plan
 from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Operation, Source
@@ -34,13 +33,12 @@ def verdict_after(
 ) -> Verdict:
     """Return the verdict on a current state, after the commands in `done`."""
     done = [*done, *expected_restarts(cluster_id, requested)]
-    verdict = verdict_beside(state, requested, done)
-    forecast = inquiries.valid_forecast(cluster_id, requested, now)
-    if forecast is None:
-        return verdict
-    planned = with_plan(verdict, forecast, state, requested)
-    # The planner knows nothing of queued operations, so it removes no doubt while there are any.
-    return join((verdict, planned)) if done else planned
+    return planned_verdict(state, requested, done, inquiries.valid_forecast(cluster_id, requested, now))
+
+
+def expected_commands(cluster_id: int, requested: Sequence[Command]) -> list[Command]:
+    """Return what happens beside a request: the open operations, and the restarts of patching runs."""
+    return [*commands_of(open_operations(cluster_id)), *expected_restarts(cluster_id, requested)]
 
 
 def expected_restarts(cluster_id: int, requested: Sequence[Command]) -> list[Command]:

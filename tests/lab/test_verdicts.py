@@ -19,7 +19,7 @@ RECOVERY_SECONDS = 60
 
 @pytest.fixture(scope="module")
 def on_volume(lab):
-    """Two machines on a volume of the cluster. Of a plain folder, the console cannot know that all nodes have it."""
+    """Two machines on a volume of the cluster."""
     present = [name for name in MACHINES if f'<primitive id="{name}"' in lab.cib()]
     for name in present:
         lab.run("rm-vm", name)

@@ -30,6 +30,7 @@ from clusters.presenters.words.verdict import forecast_subject, verdict
 from tests.fixtures.api import reader  # noqa: F401
 from tests.fixtures.pages import alice, cluster, pretend  # noqa: F401
 from tests.rehearsals.pages.test_rehearsals import observe
+from tests.simulation.test_any_order import during_drain
 from tests.simulation.test_promises_in_incidents import suffer_in_incident
 from tests.simulation.weak_clusters import (
     COMMANDS,
@@ -209,3 +210,9 @@ def test_no_promise_is_false_during_an_incident(seed, cluster, alice, reader, ta
     answers = [*read.headline(), *read.capacity(), *read.checks(), *read.patching(), *read.dialogs()]
     tally.update(("incident", {True: "yes", False: "no", None: "unknown"}[answer]) for _name, answer, _truth in answers)
     assert [(name, answer) for name, answer, truth in answers if answer not in (truth, None)] == []
+
+
+def test_a_node_to_which_a_machine_is_migrating_is_not_ready(cluster, reader):  # noqa: F811
+    observe(cluster, during_drain().state())
+    check = reader.get("clusters/ams/patching-check/N1").json()
+    assert (check["is_ready"], check["verdict"]["answer"]) == (False, "no")

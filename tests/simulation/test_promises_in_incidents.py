@@ -8,10 +8,9 @@ from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.forecast import forecast
 from clusters.domain.commands import PauseNode, StartRole, StopNode
 from clusters.domain.forecast import compare
-from clusters.domain.items import Role, key_of
+from clusters.domain.items import Role
 from clusters.domain.observing.move_methods import methods_of
-from clusters.domain.pools.items import PhysicalDisk, StoragePool
-from clusters.domain.pools.states import DriveUsage
+from clusters.domain.pools.items import StoragePool
 from clusters.domain.requests.judged_forecasts import judged
 from clusters.domain.states import Priority, RoleState
 from clusters.domain.verdicts.loses import loses
@@ -53,19 +52,9 @@ def test_machines_cannot_have_the_memory_of_the_host(host_memory, nodes):
     assert (engine.facts.role("a").status == "running") is bool(nodes)
 
 
-@pytest.mark.parametrize(
-    ("memory_mb", "cache_tb", "answer"),
-    [
-        (32 * GB - 256, 0, "no"),  # RootMemoryReserved is 512 MB
-        (31 * GB, 0, "unknown"),
-        (26 * GB, 0, "yes"),
-        (26 * GB, 1, "unknown"),  # Storage Spaces Direct needs 4 GB for each TB of cache
-    ],
-)
-def test_a_real_host_needs_an_amount_that_is_only_roughly_known(memory_mb, cache_tb, answer):
+@pytest.mark.parametrize(("memory_mb", "answer"), [(32 * GB - 256, "no"), (23 * GB, "unknown"), (22 * GB, "yes")])
+def test_a_host_without_a_reading_may_need_15_percent(memory_mb, answer):
     state = as_windows(cluster_after("nodes=2", f"vm a on=N1 memory={memory_mb}\nvm b on=N2 memory=32g").state())
-    cache = PhysicalDisk("c", "c", node="N2", usage=DriveUsage.CACHE, size_mb=cache_tb * GB * GB)
-    state = state.with_changes([(key_of(cache), cache)] * cache_tb)
     found = loses(state, failure("N1"))
     of_memory = [one for one in found.missing if one.limit == "memory"]
     assert ("no" if found.reasons else "unknown" if of_memory else "yes") == answer

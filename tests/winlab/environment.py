@@ -14,11 +14,16 @@ if TYPE_CHECKING:
     from tests.winlab.lab import Lab
     from tests.winlab.node import LabNode
 
+USUAL_PROCESSOR = "Intel(R) Xeon(R) Gold 6338 CPU @ 2.00GHz, Intel64 Family 6 Model 106 Stepping 6"
+
 
 def system_tables(node: "LabNode") -> dict[str, Rows]:
     edition = ("Microsoft Azure Stack HCI", 406) if node.is_azure_local else ("Microsoft Windows Server Datacenter", 8)
+    name, _, generation = (node.item.processor or USUAL_PROCESSOR).partition(", ")
+    vendor = "AuthenticAMD" if name.startswith("AMD") else "GenuineIntel"
     return {
         "computer": [ROW["computer"]("", node.item.hardware, not node.is_in_workgroup)],
+        "processors": [ROW["processors"](vendor, name, generation)],
         "system": [ROW["system"](*edition, 1031 if node.lab.is_german else 1033)],
     }
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from tests.winlab.environment import system_tables
 from tests.winlab.tables import hardware, machines, roles, storage
-from tests.winlab.tables.columns import Rows
+from tests.winlab.tables.columns import ROW, Rows
 from tests.winlab.tables.database import group_tables
 from tests.winlab.tables.host import host_tables
 from tests.winlab.versions import W2016
@@ -30,7 +30,7 @@ PARTS = {
     "LocalMachines": ("machines",),
     "Moves": ("moves",),
     "Jobs": ("jobs",),
-    "Load": ("diskload", "networkload"),
+    "Load": ("diskload", "networkload", "freememory"),
 }  # fmt: skip
 """In the order in which the module writes them."""
 
@@ -76,6 +76,16 @@ def tables_of_host(node: "LabNode") -> Tables:
     for name in OF_EACH_MACHINE:
         tables[name] = [row for machine in found for row in getattr(hardware, name)(view, machine)]
     return tables | host_tables(view, node.id, item.cpus, item.memory_mb, system_tables(node))
+
+
+def parent_tables(node: "LabNode") -> Tables:
+    view = node.lab.view
+    files = (row for machine in machines.machines_on(view, node.id) for row in hardware.files(view, machine))
+    return {"parents": [ROW["parents"](row.Path, row.ParentPath) for row in files]}
+
+
+def monitored_tables(machine: VirtualMachine) -> Tables:
+    return {"monitored": [ROW["monitored"](name) for name in machine.monitored_services]}
 
 
 def tables_of_machine(node: "LabNode", machine: VirtualMachine, only_files: bool) -> Tables:

@@ -54,10 +54,12 @@ def machine(node: "LabNode", parameters: Mapping[str, Any]) -> Iterator[Any]:
     with node.lab.present():
         begin = _begin(node)
         if not identity:
-            results = parts.tables_of_host(node)
+            results = parts.parent_tables(node) if parameters.get("Files") else parts.tables_of_host(node)
         for vm in machines_on(node.lab.view, node.id) if identity else ():
             if ids.machine_id(vm) == ids.plain(identity):
                 results = parts.tables_of_machine(node, vm, bool(parameters.get("Files")))
+                if parameters.get("Monitored"):
+                    results = parts.monitored_tables(vm)
     yield from begin
     if results is None:
         raise errors.of_module("WsfcNotOnThisNode", f"This node has no Machine with the id '{identity}'.", identity)

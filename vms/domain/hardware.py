@@ -62,10 +62,56 @@ class HostTie(StrEnum):
     """How a part of a machine depends on its node."""
 
     NOT_LIVE = "not-live"  # no live migration; whether another node can start the machine is unknown
+    ONLY_STARTS = "only-starts"  # no live migration, but every node can start the machine
     DOUBTFUL = "doubtful"  # whether another node has what it needs is unknown
     PROCESSOR = "processor"  # a live migration needs the same processor
     LAYOUT = "layout"  # it names processors of the node, which an equal node has too
     TPM = "tpm"  # emulated by libvirt; its keys must be on shared storage
+
+
+class NeedKind(StrEnum):
+    """The things that a machine needs to start."""
+
+    DEFINITION = "definition"  # of libvirt. Each node may have an equal copy
+    CONFIGURATION = "configuration"  # a folder of Hyper-V, to which it writes
+    DISK = "disk"  # a file, folder or device to which the guest writes
+    FILE = "file"  # only read, so that an equal copy will do: a medium, a base image, a kernel
+    HOST_FILE = "host-file"  # each node has its own: the emulator, firmware, a script, a socket
+    FIRMWARE_SETTINGS = "firmware-settings"  # a live migration takes them along
+    PARENTS = "parents"  # the parent disks of a disk
+    NETWORK = "network"  # of libvirt
+    LINK = "link"  # a bridge or an adapter of the node
+    FILTER = "filter"
+    SECRET = "secret"  # noqa: S105 (no password)
+    POOL = "pool"
+    MACHINE_TYPE = "machine-type"
+    PROCESSOR_MODEL = "processor-model"
+    CONNECTION = "connection"  # between the nodes
+
+
+class Shortfall(StrEnum):
+    """Why a node does not meet a need."""
+
+    MISSING = "missing"
+    LOCAL = "local"  # it is on the own storage of another node
+    UNTIED = "untied"  # a resource provides it, which does not move with the machine
+    DIFFERENT = "different"  # the node has something of that name, which may be another thing
+    UNREAD = "unread"
+
+
+@dataclass(frozen=True, slots=True)
+class UnmetNeed:
+    """Something that these nodes lack or may lack. `detail` names the resource that provides it, or an error."""
+
+    name: str
+    type: NeedKind = NeedKind.FILE
+    shortfall: Shortfall = Shortfall.MISSING
+    nodes: tuple[str, ...] = ()
+    detail: str = ""
+    is_live_only: bool = False  # a start does not need it
+
+    def __str__(self) -> str:
+        return self.name
 
 
 class BootDevice(StrEnum):
@@ -86,6 +132,7 @@ class VirtualDisk:
     used_mb: int | None = None
     path: str = ""
     type: DiskType = DiskType.UNKNOWN
+    source: str = ""  # of a disk on a server, such as rbd:pool/image
 
     def __str__(self) -> str:
         return f"{self.name} ({self.size_mb // 1024} GB, {self.volume or '?'})"

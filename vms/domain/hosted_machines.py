@@ -3,16 +3,21 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from clusters.domain.commands import Command
+from clusters.domain.items import Role
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.placement.apart import ApartGroup
 from clusters.domain.placement.other_machines import OtherMachine
 from clusters.domain.requests.announced_stops import AnnouncedMachine
 from clusters.domain.state import State
+from clusters.domain.text.name_lists import listed
+from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.of_commands import MOVES
+from clusters.domain.verdicts.steering import emptied_nodes
 from clusters.domain.verdicts.verdict import YES, Verdict, join, remark
 from vms.domain.commands import AddMachine
 from vms.domain.conditions import OWNER_ONLY
 from vms.domain.items import GuestService, HostOffer, Power, UnclusteredMachine, VirtualMachine
-from vms.domain.needs import MachineNeeds, is_real
+from vms.domain.needs.machines import MachineNeeds, is_real
 from vms.domain.volumes import volumes_of
 
 
@@ -70,6 +75,16 @@ def verdict_on_additions(state: State, requested: Sequence[Command]) -> Verdict:
     added = (one.machine for one in state.all(UnclusteredMachine) if configs & {one.config, one.id, one.name})
     lacks = (lack for machine in added for lack in needs.of_machine(machine) if lack.nodes - {machine.owner})
     return join(remark(say("added-machine-may-not-fail-over", why=to_parameter([one.message]))) for one in lacks)
+
+
+def verdict_on_drift(state: State, requested: Sequence[Command]) -> Verdict:
+    """Return a remark about the machines of libvirt that move, and lose changes from outside at their next start."""
+    if Trait.MACHINE_FILES not in state.cluster.traits:
+        return YES
+    roles = [role for node in emptied_nodes(requested) for role in state.roles_on(node)]
+    roles += filter(None, (state.find(Role, command.subject.id) for command in requested if command.name in MOVES))
+    changed = [role for role in roles if role.drift]
+    return remark(say("changes-end-at-next-start", roles=listed(changed))) if changed else YES
 
 
 def guest_clusters(state: State) -> Iterator[ApartGroup]:

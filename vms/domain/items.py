@@ -11,6 +11,7 @@ from enum import IntEnum, StrEnum
 from typing import ClassVar
 
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.values.legible import Named
 from vms.domain.hardware import (
     BootDevice,
@@ -19,6 +20,7 @@ from vms.domain.hardware import (
     IntegrationService,
     NetworkAdapter,
     SecureBoot,
+    UnmetNeed,
     VirtualDisk,
 )
 
@@ -167,6 +169,11 @@ class VirtualMachine(Named):
     folder: str = ""  # with its configuration, as Hyper-V reports it
     condition: MachineCondition = MachineCondition.UNKNOWN
     host_parts: tuple[tuple[str, str], ...] | None = ()  # that depend on its node: name and `HostTie`
+    unmet_needs: tuple[UnmetNeed, ...] = ()  # by the reports of the nodes. Paths of Windows are judged without them
+    are_nodes_asked: bool = False  # `unmet_needs` covers its files, networks and connections
+    parent_disks: tuple[str, ...] = ()  # of its differencing disks on Hyper-V
+    other_folders: tuple[str, ...] = ()  # for its checkpoints on Hyper-V
+    default_move: MoveMethod | None = None  # DefaultMoveType. None: its priority decides
 
     @property
     def is_offline_action_known(self) -> bool:

@@ -12,6 +12,7 @@ PAUSED_BY_STORAGE = say("paused-by-storage-error")
 """The information of a role whose guest libvirt has paused. Unlike Hyper-V, it does not resume the guest itself."""
 READ_ONLY = "definition-read-only"
 """The code of the remark of a machine whose definition file the console may not replace."""
+MONITORING = ("monitor_heartbeat", "monitor_applications", "monitored_services", "protected_network")
 IN_CLUSTER = ("priority", "offline_action")
 """The settings that are not in that file."""
 
@@ -24,6 +25,16 @@ def against_changing_definition(machine: VirtualMachine | None) -> Message:
 def against_settings(machine: VirtualMachine, command: SetMachine) -> Message:
     in_cluster = tuple((name, text) for name, text in command.values if name in IN_CLUSTER)
     return NOTHING if command == SetMachine(command.role, in_cluster) else against_changing_definition(machine)
+
+
+def against_monitoring(state: State, command: SetMachine) -> Message:
+    """Pacemaker watches only the process of a machine."""
+    names = [name for name, _text in command.values if name in MONITORING and not has_monitoring(state)]
+    return say("setting-not-with-pacemaker", name=names[0]) if names else NOTHING
+
+
+def has_monitoring(state: State) -> bool:
+    return Trait.MACHINE_FILES not in state.cluster.traits
 
 
 def against_storage_move(*, is_on_host: bool, has_checkpoints: bool) -> Message:

@@ -8,16 +8,17 @@ from clusters.domain.placement import apart, other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import margin, of_commands, relevance, votes
 from clusters.domain.versions import features
-from vms.domain import hosted_machines, needs, versions
+from vms.domain import hosted_machines, versions
 from vms.domain.actions import changed_needs, machine_losses, writes
 from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
+from vms.domain.needs import live, machines
 from vms.domain.replicas import guards
 from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volume_of
 
 WITHOUT_EFFECT = (
     "heartbeat migration migration_progress migration_round migration_left_mb blackout_ms migration_failure started_at "
-    "dirty_mb_s checkpoints checkpoint integration_services remarks warnings ip_addresses folder condition"
+    "dirty_mb_s checkpoint integration_services remarks warnings ip_addresses condition"
 )
 """Fields of a machine that do not decide where it can start."""
 
@@ -28,17 +29,23 @@ RULES = (
     role_needs.NEEDED_VOLUMES.plus(needed_volumes),
     role_needs.UNREAD_VOLUMES.plus(unread_running_machines),
     role_needs.MOVES_LIVE.plus(machine_losses.moves_live),
-    role_needs.NEEDS.plus(needs.of_machines),
+    role_needs.START_NEEDS.plus(machines.of_starts),
     role_needs.LIVE_NEEDS.plus(
-        needs.refreshed_configuration, needs.tested_connections, needs.same_model, needs.parts_that_migrate
+        machines.of_migrations,
+        live.refreshed_configuration,
+        live.reported,
+        live.same_processor,
+        live.parts_that_migrate,
     ),
-    role_needs.STARTUP_MEMORY.plus(needs.startup_memory),
+    role_needs.STARTUP_MEMORY.plus(machines.startup_memory),
     other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
     margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"),
     relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
     relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
-    of_commands.FURTHER_VERDICTS.plus(writes.verdict_on_space, hosted_machines.verdict_on_additions),
+    of_commands.FURTHER_VERDICTS.plus(
+        writes.verdict_on_space, hosted_machines.verdict_on_additions, hosted_machines.verdict_on_drift
+    ),
     apart.GUEST_CLUSTERS.plus(hosted_machines.guest_clusters),
     votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
     weakening.CHANGED_ITEMS.plus_new({SetMachine: changed_needs.changed_items}),

@@ -61,6 +61,7 @@ def _refusals(
     fields = {name: value for name, value in wanted.items() if name != "priority"}
     if not Refusals(state).everything:  # of a read-only cluster, the console stores the tags itself
         yield libvirt_rules.against_settings(machine, command)
+    yield libvirt_rules.against_monitoring(state, command)
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():

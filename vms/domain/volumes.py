@@ -16,16 +16,19 @@ def volume_of(state: State, role: str) -> str:
 
 def volumes_of(machine: VirtualMachine) -> set[str]:
     """Return the ids of the volumes that contain a disk of the machine."""
-    return {volume for volume in (machine.disk, *(disk.volume for disk in machine.disks)) if volume}
+    volumes = {disk.volume for disk in machine.disks}
+    volumes.add(machine.disk)
+    volumes.discard("")
+    return volumes
 
 
 def needed_volumes(state: State, role: str) -> Collection[str]:
-    """Return the volumes without which the role's machine cannot run. libvirt leaves out a missing DVD."""
+    """Return the volumes without which the role's machine cannot run. On libvirt, `unmet_needs` covers the DVD."""
     machine = state.find(VirtualMachine, role)
     if machine is None:
         return ()
     paths = machine.files if Trait.MACHINE_FILES in state.cluster.traits else (*machine.files, machine.dvd)
-    return volumes_of(machine) | set(_places(state, paths))
+    return volumes_of(machine) | set(_places(state, (*paths, *machine.parent_disks)))
 
 
 def machines_on(state: State, volume: str) -> tuple[VirtualMachine, ...]:
@@ -54,7 +57,7 @@ def unread_running_machines(state: State) -> list[VirtualMachine]:
 
 def may_have_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:
     """Return whether the machine has a file on the volume, or its files are unknown. A DVD counts."""
-    return may_own_files_on(state, machine, volume) or volume in _places(state, (machine.dvd,))
+    return may_own_files_on(state, machine, volume) or volume in _places(state, (machine.dvd, *machine.parent_disks))
 
 
 def may_own_files_on(state: State, machine: VirtualMachine, volume: str) -> bool:

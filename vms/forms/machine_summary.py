@@ -19,7 +19,7 @@ from clusters.presenters.as_command.texts import Call
 from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import values
 from clusters.presenters.words.names import names_of
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.values import gigabytes
 from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
@@ -190,7 +190,7 @@ def _answer(fit: Fit, names: Mapping[str, str]) -> tuple[str, str]:
 def _after_failure(verdict: Verdict, names: Mapping[str, str]) -> str:
     if verdict.is_yes:
         return _("All roles can still restart after the loss of any one node.")
-    why = sentence((verdict.reasons or verdict.missing)[0].message, names)
+    why = with_remedy((verdict.reasons or verdict.missing)[0].message, names)
     if verdict.reasons:
         return _("The cluster does not survive the failure of each node. %(why)s") % {"why": why}
     return _("Not certain: %(why)s") % {"why": why}

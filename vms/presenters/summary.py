@@ -46,7 +46,15 @@ class MachineSummary:
                 text = values.memory_in_use(disk.used_mb, disk.size_mb)
                 used = Meter(disk.name, text, percent(disk.used_mb, disk.size_mb))
             href = selected("storage", self.subject.slug, disk.volume) if volume else ""
-            rows.append(DiskRow(disk.name, values.size(disk.size_mb), used, volume.name if volume else "–", href))
+            rows.append(
+                DiskRow(
+                    disk.name,
+                    values.size(disk.size_mb),
+                    used,
+                    volume.name if volume else disk.source or disk.path or "–",
+                    href,
+                )
+            )
         return tuple(rows)
 
     def adapters(self) -> FactTable:

@@ -3,7 +3,9 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.catalogue.refusals import memory
+from clusters.presenters.words.catalogue.remedies import CHECK_CONNECTION
 from clusters.presenters.words.sentences import Sentences
+from vms.domain.hardware import NeedKind
 
 TEXTS = {
     "switch-missing-there": lazy("The virtual switch %(switch)s is missing."),
@@ -11,7 +13,7 @@ TEXTS = {
     "switch-not-external-there": lazy("The virtual switch %(switch)s is not external. Clients may be cut off."),
     "too-few-processors-there": lazy("The machine needs a node with at least %(cpus)s logical processors."),
     "processors-unread": lazy("The number of processors has not been read."),
-    "processor-may-differ": lazy("The node is another model, so the machine may need processor compatibility."),
+    "processor-may-differ": lazy("The node may have another version of the processor."),
     "processor-of-other-vendor": lazy(
         "The machine uses the processor of its host, and the node has a processor of another vendor."
     ),
@@ -46,6 +48,24 @@ TEXTS = {
     "machine-hardware-unread": lazy("The disks and network adapters of the machine have not been read."),
     "disk-is-local": lazy("The disk %(path)s is on a local drive of the owner node."),
     "file-may-be-local": lazy("%(path)s is on no volume of the cluster, so other nodes may not have it."),
+    "folder-is-local": lazy("The folder %(path)s is on a local drive of the owner node. Use Move storage."),
+    "need-missing-there": lazy("The %(thing)s %(path)s is missing."),
+    "need-unread": lazy("A node has not reported whether it has the %(thing)s %(path)s."),
+    "need-not-tied": lazy(
+        "%(path)s is on %(provider)s, which does not move with the machine. Put both into one role, or on Pacemaker "
+        "add a mandatory colocation."
+    ),
+    "definition-differs": lazy("The nodes have different versions of the definition %(path)s."),
+    "firmware-settings-local": lazy("The UEFI settings %(path)s are on one node, so the guest may not boot elsewhere."),
+    "parent-disks-unread": lazy("The console could not read whether %(path)s has a parent disk."),
+    "processor-model-in-doubt": lazy("The node may be unable to provide the processor model %(model)s."),
+    "processor-type-unread": lazy("A node has not reported the type of its processors."),
+    "migration-over-tls": lazy("The live migration would connect over TLS, and no test of that has passed."),
+    "changes-end-at-next-start": lazy(
+        "The changes that were made to %(roles)s outside the cluster last until the next start. To keep them, "
+        "refresh the configuration."
+    ),
+    "found-unmet-needs": lazy("Not every node has what these machines need: %(roles)s. %(why)s"),
     "migration-test-failed": lazy("The last test of the connection to %(node)s failed: %(cause)s"),
 }
 AMOUNTS = (
@@ -53,4 +73,43 @@ AMOUNTS = (
     ("volume-may-fill", "needed_mb"),
     ("volume-may-fill-by-unknown-amount", "free_mb"),
 )
-SENTENCES = Sentences(TEXTS, dict.fromkeys(AMOUNTS, memory))
+THINGS = {
+    NeedKind.DEFINITION: lazy("definition"),
+    NeedKind.DISK: lazy("disk"),
+    NeedKind.NETWORK: lazy("network"),
+    NeedKind.LINK: lazy("virtual switch"),
+    NeedKind.FILTER: lazy("network filter"),
+    NeedKind.SECRET: lazy("libvirt secret"),
+    NeedKind.POOL: lazy("storage pool"),
+    NeedKind.MACHINE_TYPE: lazy("machine type"),
+    NeedKind.PROCESSOR_MODEL: lazy("processor model"),
+}
+REMEDIES = {
+    "switch-unknown": lazy("Create the switch, or connect the machine to another one."),
+    "switch-not-external-there": lazy("Make the switch external on all nodes."),
+    "processors-unread processor-type-unread host-unread machine-hardware-unread": CHECK_CONNECTION,
+    "tpm-certificates-unread volume-space-unknown": CHECK_CONNECTION,
+    "host-parts-unread tpm-unread": lazy("Download it on the page Connection."),
+    "processor-may-differ": lazy("Switch on processor compatibility in the settings of the machine."),
+    "host-processor-differs processor-model-in-doubt": lazy("Give the machine a processor model that all nodes have."),
+    "host-part-may-be-missing": lazy("Remove that part, or check the other node and move the machine yourself."),
+    "tpm-keys-not-shared": lazy("Mount /var/lib/libvirt/swtpm from shared storage on all nodes."),
+    "tpm-guardian-unknown": lazy("A live migration shows whether the node gets the key."),
+    "volume-may-fill volume-may-fill-by-unknown-amount": lazy("Free some space on the volume."),
+    "file-may-be-local": lazy("Move it to storage that all nodes share, or remove it from the machine."),
+    "need-unread parent-disks-unread": lazy(
+        "If this lasts, check that the storage responds, and that the console's account may read it."
+    ),
+    "definition-differs": lazy("Copy the right one to all nodes."),
+    "firmware-settings-local": lazy("Put the definition on a shared volume, and repair the machine."),
+    "migration-over-tls": lazy("Repair the machine, which sets the transport."),
+    "migration-test-failed": lazy("The console repeats the test every 10 minutes."),
+}
+
+
+def _thing(kind: str) -> str:
+    return str(next((word for known, word in THINGS.items() if known == kind), lazy("file")))
+
+
+OF_THINGS = dict.fromkeys((("need-missing-there", "thing"), ("need-unread", "thing")), _thing)
+SENTENCES = Sentences(TEXTS, {**dict.fromkeys(AMOUNTS, memory), **OF_THINGS}, REMEDIES)

@@ -14,6 +14,7 @@ CORRECTIONS: dict[str, Promise] = {
     "firmware": lazy("UEFI firmware"),
     "media": lazy("file in the DVD drive"),
     "migration-transport": lazy("connection for live migrations"),
+    "live-migration": lazy("permission for live migrations"),
     "migration-timeout": lazy("timeout of live migrations"),
     "permanent-block": lazy("reaction to a failed live migration"),
 }
@@ -38,6 +39,9 @@ BEFORE = {
     "repair-migration-transport": lazy(
         "Live migrations connect to the other node as set on the page Connection, or over SSH. At present, they use "
         "TLS and need certificates on every node."
+    ),
+    "repair-live-migration": lazy(
+        "Live migration is allowed (allow-migrate). At present, each move and drain stops the virtual machine."
     ),
     "repair-migration-timeout": lazy("Live migrations get a timeout that suits the present memory."),
     "repair-permanent-block": lazy(

@@ -3,11 +3,13 @@
 import asyncio
 from collections.abc import Callable, Iterable
 from contextlib import suppress
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from clustermgr.backends.pacemaker.acting.executor import Executor
 from clustermgr.backends.pacemaker.forecasting.forecasting import forecast
 from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
+from clustermgr.backends.pacemaker.forecasting.refusals import expected_refusals
 from clustermgr.backends.pacemaker.observing.notifications import (
     FOLLOW_LOG,
     Notifications,
@@ -124,7 +126,11 @@ class ObservedCluster:
             at = self._cluster_time(view)
             targets = self.harm_checks.hypervisor.drain_targets(commands)
             down = self.harm_checks.hypervisor.down_nodes()
-            return await forecast(commands, transport, self.chosen, self._answers, self._state, at, targets, down)
+            answer = await forecast(commands, transport, self.chosen, self._answers, self._state, at, targets, down)
+            if answer.state is None:
+                return answer
+            refusals = await expected_refusals(commands, self.harm_checks, view, at)
+            return replace(answer, messages=(*refusals, *answer.messages))
         if question.kind != "reach":
             return Answer((say("request-not-supported", kind=question.kind),))
         answers, errors = await self._observer.gather()

@@ -7,7 +7,7 @@ from pathlib import Path
 from clustermgr.backends.windows.tables import Tables, rows_of
 
 SCRIPTS = Path(__file__).parent / "powershell"
-CURRENT_VERSION = 2
+CURRENT_VERSION = 3
 """`$script:Version` in the module. Raise both in a release that changes the module: nodes with less are reported."""
 EXTRA_CODE: Mapping[str, str] = {
     "Get-WsfcClusterLog": "Reports.ps1",

@@ -27,6 +27,8 @@ class Part(StrEnum):
     HOST = "Host"  # the hardware of a node, and the settings of its machines
     MACHINE = "Machine"  # the details of one machine
     MACHINE_FILES = "MachineFiles"  # the sizes of the disks of one machine
+    PARENTS = "Parents"  # of the disks of all machines of a node
+    MONITORED = "Monitored"  # the services that the cluster monitors in one guest
     LOG = "Log"
     FILES = "Files"  # disks and installation media on the shared volumes. Only operators may read them
     POOLS = "Pools"  # with their virtual disks and repairs
@@ -37,10 +39,13 @@ class Part(StrEnum):
 
 MAX_SINGLE_READS = 5
 """For more machines of one node, a read of the whole node is faster."""
+MAY_HANG = (Part.MACHINE_FILES, Part.PARENTS, Part.MONITORED)
+"""These wait for a disk or a guest, so the other reads of their node must not wait for them."""
 OF_POOLS = (Part.POOLS, Part.POOL_DISKS)
 """Only clusters with a pool are asked for these."""
 FIXED_STEPS: Mapping[Part, Step] = {
     Part.HOST: ("Get-WsfcMachine", {}),
+    Part.PARENTS: ("Get-WsfcMachine", {"Files": True}),
     Part.POOLS: ("Get-WsfcPool", {}),
     Part.POOL_DISKS: ("Get-WsfcPool", {"Disks": True}),
     Part.SCALE_UNITS: ("Get-WsfcPool", {"Units": True}),
@@ -70,6 +75,8 @@ class Read:
                 return "Get-WsfcMachine", {"Id": self.machine}
             case Part.MACHINE_FILES:
                 return "Get-WsfcMachine", {"Id": self.machine, "Files": True}
+            case Part.MONITORED:
+                return "Get-WsfcMachine", {"Id": self.machine, "Monitored": True}
             case Part.FILES:
                 return "Get-WsfcFile", {"Folder": self.folders} if self.folders else {}
             case Part.REPLICATION:

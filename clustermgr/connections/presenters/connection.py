@@ -34,6 +34,7 @@ CHECKS = {
     "check-quorum": (lazy("Quorum"), lazy("The node belongs to the part of the cluster that has quorum.")),
     "check-libvirt": (lazy("Virtual machines"), ""),
     "check-migration": (lazy("Live migrations"), ""),
+    "check-service": (lazy("Starting and stopping the Cluster service"), ""),
     "check-disks": (lazy("Disks of new virtual machines"), ""),
 }
 MARKS = {

@@ -50,13 +50,13 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
     state = moment.snapshot.state
     checked = find(state, "node", node)
     names = names_of(state)
+    verdict = checks_for_programs.verdicts(found, state, [checked.id], timezone.now())[checked.id]
     if moment.stale:
         reasons = [say("patching-without-current-data")]
     else:
-        reasons = checks_for_programs.refusals(found, moment.snapshot, checked.id, timezone.now())
+        reasons = checks_for_programs.refusals(found, moment.snapshot, checked.id, verdict, timezone.now())
     refusals = [message_json(reason, names) for reason in reasons]
     ask_again = any(one in ASK_AGAIN for one in reasons)
-    verdict = checks_for_programs.verdicts(found, state, [checked.id], timezone.now())[checked.id]
     return json_response(
         PatchingCheck(
             id=checked.id,

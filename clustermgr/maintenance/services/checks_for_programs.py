@@ -12,24 +12,27 @@ from clusters.domain.messages import Message
 from clusters.domain.operations import OPEN
 from clusters.domain.requests.judged_forecasts import judge_after
 from clusters.domain.requests.open_commands import beyond_the_judge, possible_states
-from clusters.domain.requests.out_of_service import patching_verdict, refusal
+from clusters.domain.requests.out_of_service import patching_verdict, reason_to_wait, refusal
 from clusters.domain.state import State
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.verdict import Verdict, join
 from clusters.ledger import clocks, notify
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Operation
-from clusters.operations.verdicts import age_verdict, commands_of, expected_restarts, open_operations
+from clusters.operations.verdicts import age_verdict, expected_commands
 
 STOPPING_ACTIONS = (PatchNode.name, ShutDownNode.name, StopNode.name)
 
 
-def refusals(cluster: Cluster, snapshot: Snapshot, node: str, now: datetime) -> list[Message]:
-    """Return why a run would not drain or restart the node now. The snapshot must be current. `now` is wall time."""
+def refusals(cluster: Cluster, snapshot: Snapshot, node: str, verdict: Verdict, now: datetime) -> list[Message]:
+    """Return why a run would not drain or restart the node now. `verdict` is the node's entry of `verdicts`.
+
+    The snapshot must be current. `now` is wall time.
+    """
     updating = against_node(snapshot.state, clocks.present_time(cluster.pk, snapshot, now))
     if updating in ASK_AGAIN:
         notify.patching_opened(cluster.pk)
-    of_node = refusal(snapshot.state, node, _leaving(cluster) - {node})
+    of_node = refusal(snapshot.state, node, _leaving(cluster) - {node}) or reason_to_wait(snapshot.state, node, verdict)
     return list(dict.fromkeys(filter(None, (of_node, updating, against_other_updates(cluster, snapshot.state)))))
 
 
@@ -37,7 +40,7 @@ def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime
     """Return for each node whether it is safe to drain and restart it now, beside the open operations of others.
     `now` is wall time."""
     age = age_verdict(cluster.pk, now)
-    expected = [*commands_of(open_operations(cluster.pk)), *expected_restarts(cluster.pk, ())]
+    expected = expected_commands(cluster.pk, ())
 
     @cache
     def judges_without(node: Key | None) -> list[Judge]:

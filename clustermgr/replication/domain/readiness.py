@@ -13,7 +13,7 @@ from clusters.domain.states import RoleState
 from clusters.domain.values.replication import ReplicationState
 from clusters.domain.verdicts.verdict import Limit, Verdict, no, remark, unknown
 from vms.domain.items import VirtualMachine
-from vms.domain.needs import MachineNeeds
+from vms.domain.needs.machines import MachineNeeds
 from vms.domain.replicas.rules import INCOMPLETE
 from vms.domain.volumes import volumes_of
 

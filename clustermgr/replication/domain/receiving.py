@@ -15,7 +15,7 @@ from clusters.domain.values.item_copies import updated
 from clusters.domain.verdicts.can_run import limit_of, on_chosen_node, starts_roles
 from clusters.domain.verdicts.recorded import completeness
 from clusters.domain.verdicts.verdict import Verdict, join, no, remark, unknown
-from vms.domain.needs import MachineNeeds
+from vms.domain.needs.machines import MachineNeeds
 
 
 class ReceivingCluster:

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.catalogue.refusals import memory
+from clusters.presenters.words.catalogue.remedies import ASK_LATER, CHECK_CONNECTION
 from clusters.presenters.words.sentences import Sentences
 
 TEXTS = {
@@ -36,4 +37,14 @@ TEXTS = {
     "further-replicas-unknown": lazy("These machines have not been read, and may be replicas too: %(roles)s."),
     "replicas-with-cause": lazy("%(roles)s: %(why)s"),
 }
-SENTENCES = Sentences(TEXTS, {("replica-has-other-memory", name): memory for name in ("memory_mb", "needed_mb")})
+REMEDIES = {
+    "replica-not-seen": lazy("Add its cluster to the console, or ask for the right to see it."),
+    "replica-cluster-outdated primary-disks-unread replication-not-read further-replicas-unknown": CHECK_CONNECTION,
+    "replica-disks-in-doubt replica-role-not-at-rest": ASK_LATER,
+    "replica-volume-full": lazy("Free some space on the volume."),
+    "replica-provider-in-doubt": lazy("Replicate those machines, too."),
+    "replica-role-in-doubt": lazy("Look for the cause in the events of that role."),
+}
+SENTENCES = Sentences(
+    TEXTS, {("replica-has-other-memory", name): memory for name in ("memory_mb", "needed_mb")}, REMEDIES
+)

@@ -17,6 +17,7 @@ from clustermgr.backends.pacemaker.libvirt.checks.disk_check import DISK_CHECK, 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MIGRATION_CHECK, migrations_reach
 from clustermgr.backends.pacemaker.node_logs import PacemakerLogs
 from clustermgr.backends.pacemaker.options import migration_transport, patch_command, transports
+from clustermgr.backends.pacemaker.service_check import SERVICE_CHECK, service_is_manageable
 from clustermgr.backends.simulator.copies.forecaster import Forecaster
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.backends.simulator.machines.copies import from_state as copies
@@ -129,6 +130,7 @@ class PacemakerAccess:
             (CHECK, libvirt_answers),
             (MIGRATION_CHECK, migrations),
             (DISK_CHECK, disks_are_usable),
+            (SERVICE_CHECK, service_is_manageable),
         ]
         return await check_nodes(options, secrets, further)
 

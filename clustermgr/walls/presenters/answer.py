@@ -13,6 +13,7 @@ from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import situation_of
 from clustermgr.walls.presenters.work import MOVING, moving_text
 from clusters.domain.incidents.harm import Harm
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
 from clusters.presenters.lists.down import headline
@@ -86,7 +87,7 @@ def _why(finding: Finding, cluster: str) -> str:
 
 def _totals(summaries: Sequence[ClusterSummary]) -> str:
     running, off = _count(summaries, RUNNING), _count(summaries, OFF)
-    nodes = count_text("nodes", sum(len(summary.nodes) for summary in summaries))
+    nodes = count_text("nodes", sum(len(hosts_among(summary.nodes)) for summary in summaries))
     text = ngettext("%(count)s role runs on %(nodes)s.", "%(count)s roles run on %(nodes)s.", running)
     others = ngettext("%(count)s is off.", "%(count)s are off.", off) % {"count": off} if off else ""
     return f"{text % {'count': running, 'nodes': nodes}} {others}".strip()

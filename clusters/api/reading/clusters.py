@@ -33,6 +33,7 @@ from clusters.domain.requests.scopes import Scope
 from clusters.domain.states import QuorumModel
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_state_once, load_states_once
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.words.names import names_of
@@ -156,7 +157,7 @@ def _describe(moment: LatestMoment, audience: Audience) -> ClusterData:
         "current_host": info.current_host or None,
         "current_host_name": names.get(info.current_host),
         "node_count": None if summary.never_responded else len(summary.nodes),
-        "role_count": None if summary.never_responded else summary.roles,
+        "role_count": None if summary.never_responded else role_counts(cluster).listed,
         "failing_since": source.failing_since if source else None,
         "failure": message_json(codec.decode_as(Message, source.error), names) if source and source.error else None,
         "empty_sites": list(info.empty_sites),

@@ -32,8 +32,10 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.questions import Unanswered
 from clusters.domain.commands import Command, PatchNode
 from clusters.domain.impacts import of_nodes
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
+from clusters.domain.placement.dependents import members_of
 from clusters.domain.state import State
 from clusters.domain.values.tables import Addition, Table
 from clusters.domain.versions.features import missing_feature
@@ -158,7 +160,10 @@ def break_panel(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Offe
 def consequences(action: Action, state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
     """Return the effects of an action on these objects, without duplicates. Effects of a failure come last."""
     done = _summed(message for key in keys for message in action.effects(state, key))
-    return tuple(dict.fromkeys((*action.joint_effects(state, keys), *done, *failure_effects(action, state, keys))))
+    members = filter(None, (members_of(state.find(Role, key.id)) for key in keys if key.kind == Role.kind))
+    return tuple(
+        dict.fromkeys((*action.joint_effects(state, keys), *done, *members, *failure_effects(action, state, keys)))
+    )
 
 
 def _summed(messages: Iterable[Message]) -> tuple[Message, ...]:

@@ -13,9 +13,15 @@ def hardware_hint(nodes: Iterable[Node]) -> Message:
     """Return that the nodes differ, or NOTHING. Nodes whose hardware is unknown do not count."""
     known = [node for node in nodes if node.memory_mb is not None and node.cpus is not None]
     memory = comparable_memory(known)
-    kinds = {(node.hardware, memory[node.id], node.cpus) for node in known}
+    processors = {node.processor for node in known if node.processor}
+    models_by_node = {node.id: _model(node) if len(processors) > 1 else node.hardware for node in known}
+    kinds = {(models_by_node[node.id], memory[node.id], node.cpus) for node in known}
     models = sorted({hardware for hardware, _, _ in kinds})
     return say("nodes-differ", kinds=len(kinds), hardware=", ".join(models)) if len(kinds) > 1 else NOTHING
+
+
+def _model(node: Node) -> str:
+    return f"{node.hardware} ({node.processor})" if node.processor not in (None, "", node.hardware) else node.hardware
 
 
 def comparable_memory(nodes: Sequence[Node]) -> dict[str, int]:

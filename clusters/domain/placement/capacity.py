@@ -13,7 +13,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import host_memory
 from clusters.domain.placement.needs import Lacks, Needs, Way
 from clusters.domain.placement.other_machines import other_machines
-from clusters.domain.placement.role_needs import LIVE_NEEDS, NEEDS
+from clusters.domain.placement.role_needs import LIVE_NEEDS, NEEDS, START_NEEDS
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState, RoleType
 from clusters.domain.values.node_states import IN_SERVICE
@@ -101,12 +101,16 @@ class Capacity:
 
     def needs(self, way: Way = Way.STARTS) -> Needs:
         if way not in self._needs:
-            self._needs[way] = Needs(self.state, (*NEEDS, *LIVE_NEEDS) if way is Way.LIVE else NEEDS)
+            self._needs[way] = Needs(self.state, (*NEEDS, *(LIVE_NEEDS if way is Way.LIVE else START_NEEDS)))
         return self._needs[way]
 
     def free_mb(self, node: Node) -> int:
         """Return the memory that nothing is known to use. It means nothing if that of the node is unknown."""
         return node.memory_for_machines_mb - self.bookings.memory_mb[node.id] - self.other_machines_mb.get(node.id, 0)
+
+    def certainly_free_mb(self, node: Node) -> int:
+        """Return the free memory without what is in doubt."""
+        return 0 if node.id in self.unknown_memory else self.free_mb(node) - self.doubtful_mb.get(node.id, 0)
 
     def free_for(self, role: Role, node: Node) -> int:
         """Return the memory that the role may use on the node, with what it uses there already."""

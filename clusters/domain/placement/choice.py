@@ -200,17 +200,26 @@ def _refusal(role: Role, node: Node, capacity: Capacity, way: Way) -> Message:
     if enforced and node.id not in nodes_in_use(role) and _has_conflict(role, node, capacity, enforced):
         return say("anti-affinity-conflict")
     rules = () if node.id in nodes_in_use(role) else _broken_rules(role, node, capacity)
-    if broken := next((rule for rule in rules if _forbids(rule, role)), None):
+    if broken := next((rule for rule in rules if _forbids(rule, role, capacity)), None):
         return say("affinity-rule-conflict", rule=broken.name)
     if _exceeds_node_limit(role, node, capacity):
         return say("node-full", most=capacity.max_vms_per_node)
     if _exceeds_cluster_limit(role, capacity):
         return say("cluster-full", most=capacity.max_vms)
     free = capacity.free_for(role, node)
+    needed_mb = role.known_memory_mb + _followers_mb(role, node, capacity)
     # Unknown memory refuses nothing. The candidate has a note instead.
-    if node.memory_mb is not None and role.known_memory_mb > free:
-        return say("not-enough-memory", needed_mb=role.known_memory_mb, free_mb=max(free, 0))
+    if node.memory_mb is not None and needed_mb > free:
+        return say("not-enough-memory", needed_mb=needed_mb, free_mb=max(free, 0))
     return NOTHING
+
+
+def _followers_mb(role: Role, node: Node, capacity: Capacity) -> int:
+    """Return the memory of the roles that would have to follow a running role to the node."""
+    if role.id not in capacity.affinity or node.id in nodes_in_use(role) or not nodes_in_use(role):
+        return 0
+    followers = (capacity.state.find(Role, other) for other in capacity.affinity.followers(role))
+    return sum(follower.known_memory_mb for follower in followers if follower)
 
 
 def _exceeds_node_limit(role: Role, node: Node, capacity: Capacity) -> bool:
@@ -232,10 +241,11 @@ def _broken_rules(role: Role, node: Node, capacity: Capacity) -> tuple[AffinityR
     return tuple(capacity.affinity.broken_rules(role.id, node.id)) if role.id in capacity.affinity else ()
 
 
-def _forbids(rule: AffinityRule, role: Role) -> bool:
+def _forbids(rule: AffinityRule, role: Role, capacity: Capacity) -> bool:
     """Return whether the broken rule keeps the role from the node. If roles must stay together, one of them may move,
-    and the others follow."""
-    return rule.strength is Strength.ENFORCED and not (rule.rule_type in TOGETHER and nodes_in_use(role))
+    and the others follow. On a node that is being emptied, the first one breaks no rule, and the others must follow."""
+    may_lead = bool(nodes_in_use(role)) and not capacity.node_refusals.get(role.owner)
+    return rule.strength is Strength.ENFORCED and not (rule.rule_type in TOGETHER and may_lead)
 
 
 def _sort_key(role: Role, node: Node, capacity: Capacity, way: Way) -> tuple[int | str, ...]:

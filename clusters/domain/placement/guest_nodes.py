@@ -1,5 +1,7 @@
 """A guest node of Pacemaker runs roles inside a virtual machine. It is a part of that machine, and no server."""
 
+from collections.abc import Iterable
+
 from clusters.domain.items import Node
 
 IS_GUEST = "node-is-guest"
@@ -12,3 +14,7 @@ def machine_of(node: Node) -> str:
 
 def is_guest_node(node: Node) -> bool:
     return bool(machine_of(node))
+
+
+def hosts_among(nodes: Iterable[Node]) -> list[Node]:
+    return [node for node in nodes if not is_guest_node(node)]

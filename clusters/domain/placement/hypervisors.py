@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from clusters.domain.items import Node, key_of
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.placement.needs import Lack
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
@@ -23,7 +24,9 @@ def is_down(node: Node) -> bool:
 
 def lacks(state: State) -> list[Lack]:
     """Return the nodes that cannot run any virtual machine, or may be unable to."""
-    return [Lack(frozenset({node.id}), remark_of(node), is_down(node)) for node in state.nodes() if remark_of(node)]
+    found = [Lack(frozenset({node.id}), remark_of(node), is_down(node)) for node in state.nodes() if remark_of(node)]
+    guests = frozenset(node.id for node in state.nodes() if is_guest_node(node))
+    return [Lack(guests, say("not-possible-owner")), *found] if guests else found
 
 
 def fencing_risks(state: State) -> dict[str, Message]:

@@ -131,6 +131,9 @@ class MoveMethod(StrEnum):
     LIVE = "live"
     QUICK = "quick"
     MOVE = "move"  # by the offline action
+    SHUT_DOWN = "shut-down"
+    SHUT_DOWN_FORCED = "shut-down-forced"
+    TURN_OFF = "turn-off"
 
 
 def drain_method(priority: int, threshold: int = Priority.MEDIUM, default: MoveMethod | None = None) -> MoveMethod:

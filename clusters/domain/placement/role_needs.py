@@ -181,3 +181,5 @@ def migration_network(state: State) -> LacksOf | None:
 NEEDS: Rows[Need] = Rows([constraints, read_owners, volumes, own_disks, networks])
 LIVE_NEEDS: Rows[Need] = Rows([migration_network])
 """What a live migration needs as well."""
+START_NEEDS: Rows[Need] = Rows()
+"""What a start needs as well."""

@@ -10,10 +10,12 @@ from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
+from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.state import State
 from clusters.domain.verdicts.forecasts import joined, with_margins, with_plan
 from clusters.domain.verdicts.loses import Judge
-from clusters.domain.verdicts.of_commands import together, verdict_on
+from clusters.domain.verdicts.of_commands import together
+from clusters.domain.verdicts.verdict import Limit, Verdict, join
 
 
 def judge_after(state: State, commands: Sequence[Command]) -> Judge:
@@ -33,9 +35,26 @@ def next_loss_after(state: State, predicted: State, commands: Sequence[Command])
     return judged_next_loss(judge, (*nodes, *not_emptied))
 
 
-def judged(forecast: Forecast, state: State, commands: Sequence[Command]) -> Forecast:
+def planned_verdict(
+    state: State, commands: Sequence[Command], open_commands: Sequence[Command], forecast: Forecast | None
+) -> Verdict:
+    """Return the verdict on a request beside the open ones, with the plan of the cluster if there is one."""
+    verdict = verdict_beside(state, commands, open_commands)
+    if forecast is None:
+        return verdict
+    planned = with_plan(verdict, forecast, state, commands)
+    # The planner knows nothing of queued operations, so it removes no doubt while there are any.
+    return join((verdict, planned)) if open_commands else planned
+
+
+def judged(
+    forecast: Forecast, state: State, commands: Sequence[Command], open_commands: Sequence[Command] = ()
+) -> Forecast:
     """Return the forecast with the verdict, and with what the cluster can still lose."""
-    forecast = joined(forecast, with_plan(verdict_on(state, commands), forecast, state, commands))
+    verdict = planned_verdict(state, commands, open_commands, forecast)
+    # The forecast itself shows what a simulated fault does.
+    missing = tuple(reason for reason in verdict.missing if reason.limit is not Limit.REQUEST)
+    forecast = joined(forecast, replace(verdict, missing=missing))
     moved = {outcome.role: outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
     slow = (
         say("access-redirected-there", node=node) for node in sorted(without_paths(state).intersection(moved.values()))

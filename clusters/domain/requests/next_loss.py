@@ -14,7 +14,6 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.state import State
-from clusters.domain.states import UNCOUNTED_ROLES
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
@@ -85,4 +84,4 @@ def with_next_loss(forecast: Forecast, finding: Message) -> Forecast:
 
 
 def _running_roles(state: State) -> set[str]:
-    return {role.id for role in state.all(Role) if role.type not in UNCOUNTED_ROLES and role.state not in INACTIVE}
+    return {role.id for role in state.all(Role) if role.is_workload and role.state not in INACTIVE}

@@ -33,7 +33,7 @@ def refusal(state: State, node: str, leaving: Collection[str] = (), judge: Judge
         member = state.find(Node, node)
         is_empty = reason.code == NO_DRAIN and member is not None and is_emptied(state, member)
         return against_restart(state, node, leaving) if is_empty or reason.code == "already-drained" else reason
-    return _first_reason(state, node, patching_verdict(state, node, leaving, judge))
+    return reason_to_wait(state, node, patching_verdict(state, node, leaving, judge))
 
 
 def patching_verdict(state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None) -> Verdict:
@@ -55,7 +55,7 @@ def _drain_and_restart(judge: Judge, node: str, leaving: Collection[str]) -> Ver
 
 def against_restart(state: State, node: str, leaving: Collection[str] = ()) -> Message:
     """Return what the cluster would lose without this node and the `leaving` ones, or NOTHING."""
-    return _first_reason(state, node, loses(state, restart(node), after=[restart(*leaving)]))
+    return reason_to_wait(state, node, loses(state, restart(node), after=[restart(*leaving)]))
 
 
 def _is_about_roles(reason: Reason) -> bool:
@@ -63,7 +63,7 @@ def _is_about_roles(reason: Reason) -> bool:
     return reason.message.code.startswith("verdict-roles-")
 
 
-def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
+def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     """Return the reason to wait. A drain shows whether its roles find a node. Before a restart, the gate asks the
     hypervisor. No later step finds out about votes, paths and copies."""
     if state.cluster.has_quorum is not True:
@@ -85,7 +85,7 @@ def _first_reason(state: State, node: str, verdict: Verdict) -> Message:
 
 def against_restart_now(state: State, node: Node, verdict: Verdict) -> Message:
     """Return why a person must not restart a drained node now, or NOTHING. `verdict` is that on its restart."""
-    return _first_reason(state, node.id, verdict) if node.paused else say("patching-resumed", node=node.id)
+    return reason_to_wait(state, node.id, verdict) if node.paused else say("patching-resumed", node=node.id)
 
 
 def against_start(state: State, nodes: Collection[str]) -> Message:

@@ -46,7 +46,11 @@ class Bounds:
 
 def bounds(judge: Judge, at_once: bool) -> Bounds:
     """Return the bounds of a cluster after the outages that it has suffered."""
-    roles = _RoleBounds(judge.failover)
+    failover = judge.failover
+    if failover.emptying:
+        failover = failover.copy()
+        failover.end_moves()
+    roles = _RoleBounds(failover)
     found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
     found += [_of_mirror(judge, mirror) for mirror in judge.mirrors]
     if judge.links.pairs:
@@ -147,7 +151,8 @@ class _RoleBounds:
         }
         loads = {node: sum(sizes) for node, sizes in self._needed_mb.items()}
         self._fullest = tuple(sorted(hosted, key=lambda node: (-loads[node], node)))
-        self._displaced_mb = list(accumulate(loads[node] for node in self._fullest))
+        providers_mb = sum(role.known_memory_mb for role in failover.providers.stopped.values())
+        self._displaced_mb = [providers_mb + load for load in accumulate(loads[node] for node in self._fullest)]
         self._displaced = list(accumulate(sorted(map(len, hosted.values()), reverse=True)))
         self._in_class = Counter[str]()
         for (_node, name), count in capacity.bookings.classes.items():

@@ -3,11 +3,12 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from copy import copy
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
+from itertools import chain
 
 from clusters.domain.bookings import INACTIVE
-from clusters.domain.items import Role
-from clusters.domain.messages import NOTHING, Message, say, to_parameter
+from clusters.domain.items import Node, Role
+from clusters.domain.messages import say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
@@ -20,31 +21,24 @@ from clusters.domain.placement.preemption import (
 from clusters.domain.placement.recovery import by_priority, starts_by_itself
 from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain
 from clusters.domain.state import State
-from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState
-from clusters.domain.text.name_lists import listed
+from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState, RoleState
 from clusters.domain.values.item_copies import updated
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts import recovery
+from clusters.domain.verdicts.any_order import ORDER_DECIDES, AnyOrder
 from clusters.domain.verdicts.can_run import limit_of, without_volumes
-from clusters.domain.verdicts.outage import Manner, Outage, failure
+from clusters.domain.verdicts.outage import Manner, Outage, drain, failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED, roles_that_may_overfill
-from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
+from clusters.domain.verdicts.providers import Providers
+from clusters.domain.verdicts.role_findings import RoleFindings, as_verdict
+from clusters.domain.verdicts.verdict import Limit, Verdict, join
 from clusters.domain.versions.profiles import number
 from clusters.domain.versions.windows_versions import windows_version
 
 GIVEN_UP_SOON = frozenset({NodeState.ISOLATED, NodeState.QUARANTINED})
 """The loss of such a node has begun: its roles will need room on the others."""
 MAY_NOT_START = say("failed-role-may-not-start")
-
-
-@dataclass(frozen=True, slots=True)
-class _Findings:
-    """The roles of one outage that need a word, by their cause."""
-
-    lost: defaultdict[tuple[Limit, Message], list[Role]] = field(default_factory=lambda: defaultdict(list))
-    doubted: defaultdict[tuple[Limit, Message], list[Role]] = field(default_factory=lambda: defaultdict(list))
-    preempted: list[Role] = field(default_factory=list)
-    not_started: list[Role] = field(default_factory=list)
-    staying: list[Role] = field(default_factory=list)  # offline
 
 
 class Failover:
@@ -72,14 +66,37 @@ class Failover:
             else:
                 self._offline[role.owner].append(role)
         self._sorted: dict[str, tuple[list[Role], list[Role]]] = {}
-        self._idle: dict[str, Role] = {}
+        self.providers = Providers(state)
+        self._idle = dict(self.providers.stopped)
+        self._started = frozenset(started)
+        self._order = AnyOrder()
+        self.emptying = frozenset(node.id for node in self.capacity.nodes if self._is_emptying(node))
         self.stuck = without_volumes(state, (role for roles in self.hosted.values() for role in roles))
         self._lowest_priority = min((role.priority for roles in self.hosted.values() for role in roles), default=0)
         self._begun: dict[str, Verdict] = {}
         for node in self.capacity.nodes:
             if node.state in GIVEN_UP_SOON and self.hosted[node.id]:
-                self._begun[node.id] = self.suffer(failure(node.id))
+                verdict = self.suffer(failure(node.id))
+                self._begun[node.id] = verdict
         self._book_wanted_roles({*started, *self.unmanaged})
+
+    def _is_emptying(self, node: Node) -> bool:
+        """Return whether roles are leaving a node to which they cannot return."""
+        if node.state not in IN_SERVICE or not self.capacity.node_refusals[node.id]:
+            return False
+        return node.drain is DrainState.DRAINING or any(role.target for role in self.hosted[node.id])
+
+    def end_moves(self, but: Collection[str] = ()) -> None:
+        """Count the roles that are on their way from such nodes as arrived, whoever has moved them."""
+        nodes = sorted(self.emptying.difference(but))
+        self.emptying = frozenset()
+        for node in nodes:
+            is_drained = self.capacity.by_id[node].drain is DrainState.DRAINING
+            staying = [] if is_drained else [role for role in self.hosted[node] if not role.target]
+            self.hosted[node] = [role for role in self.hosted[node] if is_drained or role.target]
+            doubts = self.suffer(drain(node)).missing
+            self._begun = self._begun | {node: Verdict(missing=doubts)}
+            self.hosted[node] += staying
 
     def _book_wanted_roles(self, left_out: Collection[str]) -> None:
         """Give room to the roles that the cluster wants online, although they have failed or are waiting.
@@ -88,49 +105,110 @@ class Failover:
         """
         offline = (role for roles in self._offline.values() for role in roles if role.persistent_online)
         for role in by_priority(role for role in offline if starts_by_itself(role) and role.id not in left_out):
-            fits_here = not choice.refusal(role, role.owner, self.capacity)
-            if node := role.owner if fits_here else choice.best(role, self.capacity):
-                self._idle[role.id] = role
-                self.capacity.add_role(role, node)
-                self.hosted[node].append(replace(role, state=RoleState.ONLINE, owner=node))
-                self._lowest_priority = min(self._lowest_priority, role.priority)
+            self._idle[role.id] = role
+            self._book(role)
+
+    def _book(self, role: Role) -> None:
+        fits_here = not choice.refusal(role, role.owner, self.capacity)
+        if node := role.owner if fits_here else choice.best(role, self.capacity):
+            self.capacity.add_role(role, node)
+            self.hosted[node].append(replace(role, state=RoleState.ONLINE, owner=node))
+            if role.id in self.providers.stopped:
+                self._started |= {role.id}
+            self._lowest_priority = min(self._lowest_priority, role.priority)
+
+    def book_providers(self, role: Role) -> None:
+        """Give room to the stopped roles that the cluster would start for this one."""
+        for provider in self.providers.in_start_order([role], self._started):
+            if provider.id != role.id:
+                self._book(provider)
 
     def copy(self) -> "Failover":
         other = copy(self)
         other.capacity = self.capacity.copy()
         other.moved = dict(self.moved)
+        other._order = self._order.copy()
         other.hosted = {node: list(roles) for node, roles in self.hosted.items()}
         return other
 
     def suffer(self, outage: Outage) -> Verdict:
         """Place the roles of the nodes. After a drain, those that could not leave are still there."""
         nodes = [node for node in dict.fromkeys(outage.nodes) if node in self.hosted]
-        findings = _Findings()
+        if nodes and self.emptying:
+            self.end_moves(but=nodes)
+        findings = RoleFindings()
+        former = set(self.moved)
+        takes_room = any(self.hosted[node] or not self.capacity.node_refusals[node] for node in nodes)
         for node in nodes:
             self.capacity.stop_accepting(node, say("node-paused" if outage.manner is Manner.DRAIN else "node-down"))
         leaving = {role.id: (role, node) for node in nodes for role in self._leaving(node, outage.manner, findings)}
         waiting: list[Role] = []
         unwanted = self.hosted.keys() - {outage.target} if outage.target else frozenset[str]()
-        for role in by_priority(role for role, _node in leaving.values()):
-            source = leaving[role.id][1]
-            if outage.manner is Manner.DRAIN:
-                self._drain(role, source, unwanted, findings)
+        for role in self._in_order([role for role, _node in leaving.values()], outage):
+            if role.id not in leaving:
+                self._book(role)
+            elif outage.manner is Manner.DRAIN:
+                self._drain(role, leaving[role.id][1], unwanted, findings)
             else:
-                waiting += self._restart(role, source, outage.manner, findings)
+                waiting += self._restart(*leaving[role.id], outage.manner, findings)
         while waiting:  # preempted roles try again last, and may preempt still less important ones
             role, *waiting = by_priority(waiting)
             waiting += self._start(role, findings)
         findings = self._without_idle(findings)
+        if takes_room and not self._is_steered(outage):
+            self._add_order(findings, former)
         if outage.manner is Manner.DRAIN and windows_version(self.state.cluster):
             self._drain_offline_roles(nodes, unwanted, findings)
         begun = (self._begun[node] for node in nodes if node in self._begun)
-        return join((*begun, _verdict(findings, outage.manner)))
+        return join((*begun, as_verdict(findings, outage.manner)))
 
-    def _without_idle(self, findings: _Findings) -> _Findings:
+    def _is_steered(self, outage: Outage) -> bool:
+        """Return whether the console chooses the nodes, so that the cluster's own order does not matter."""
+        is_told = (
+            outage.manner in (Manner.DRAIN, Manner.STOP) and Trait.PLACES_CONTINUOUSLY in self.state.cluster.traits
+        )
+        return is_told or bool(outage.target)
+
+    def _in_order(self, roles: list[Role], outage: Outage) -> Iterable[Role]:
+        """Return the roles to place, with the memory that they will need, and the providers that start for them."""
+        ordered = usual = list(by_priority(roles))
+        if self._is_steered(outage):
+            return ordered
+        if outage.manner is Manner.FAIL:
+            usual = list(map(self._booting, usual))
+            ordered = self.providers.in_start_order(usual, self._started)
+        if outage.manner is not Manner.DRAIN:
+            return self._order.follow(ordered, self.capacity, by_priority=ordered == usual)
+        without_target = [role for role in ordered if not self._is_booked(role)]
+        return chain(
+            filter(self._is_booked, ordered), self._order.follow(without_target, self.capacity, by_priority=True)
+        )
+
+    def _booting(self, role: Role) -> Role:
+        return updated(role, memory_mb=self.startup_mb[role.id]) if role.id in self.startup_mb else role
+
+    def _is_booked(self, role: Role) -> bool:
+        """Return whether the role is moving to a node that still accepts it."""
+        return not self.capacity.node_refusals.get(role.target, True)
+
+    def _add_order(self, findings: RoleFindings, former: Collection[str]) -> None:
+        """Add the roles for which only the order decides whether they get a node."""
+        if findings.lost:
+            lost = [role for roles in findings.lost.values() for role in roles]
+            lacks_only_memory = all(limit is Limit.MEMORY for limit, _why in findings.lost)
+            if lacks_only_memory and not former and self._order.fit_with_largest_first(self.capacity, lost):
+                findings.too_late.extend(lost)
+            return
+        named = {role.id for roles in findings.doubted.values() for role in roles}
+        for role in self._order.doubtful(self.capacity, self.moved, former):
+            if role.id not in named and role.id not in self._idle:
+                findings.doubted[Limit.MEMORY, ORDER_DECIDES].append(role)
+
+    def _without_idle(self, findings: RoleFindings) -> RoleFindings:
         """Leave out the roles that are down already. That a failed one can make a drain fail still counts."""
         if not self._idle:
             return findings
-        kept = _Findings(preempted=[role for role in findings.preempted if role.id not in self._idle])
+        kept = RoleFindings(preempted=[role for role in findings.preempted if role.id not in self._idle])
         kept.not_started.extend(findings.not_started)
         for found, left in ((findings.lost, kept.lost), (findings.doubted, kept.doubted)):
             for cause, roles in found.items():
@@ -138,14 +216,14 @@ class Failover:
                     left[cause] = counted
         return kept
 
-    def _drain_offline_roles(self, nodes: Iterable[str], unwanted: Collection[str], findings: _Findings) -> None:
+    def _drain_offline_roles(self, nodes: Iterable[str], unwanted: Collection[str], findings: RoleFindings) -> None:
         """On Windows, a role that is offline needs another owner, too. Otherwise it stays, which is no loss."""
         limits = self.capacity.without_needs()
         for role in (updated(role, memory_mb=0) for node in nodes for role in self._offline.get(node, ())):
             if not choice.fits(role, limits, unwanted):
                 findings.staying.append(role)
 
-    def _leaving(self, node: str, manner: Manner, findings: _Findings) -> list[Role]:
+    def _leaving(self, node: str, manner: Manner, findings: RoleFindings) -> list[Role]:
         """Take the roles from the node, and return those that the cluster tries to place."""
         roles, self.hosted[node] = self.hosted[node], []
         member = self.capacity.by_id[node]
@@ -186,7 +264,7 @@ class Failover:
             self.capacity.stop_role(role, node)
             self.moved[role.id] = ""
 
-    def _drain(self, role: Role, source: str, unwanted: Collection[str], findings: _Findings) -> None:
+    def _drain(self, role: Role, source: str, unwanted: Collection[str], findings: RoleFindings) -> None:
         role = role if role.owner == source else replace(role, owner=source, target="")
         if (
             role.id in self._idle
@@ -194,7 +272,7 @@ class Failover:
             and windows_version(self.state.cluster)
         ):
             findings.doubted[Limit.RECOVERY, MAY_NOT_START].append(role)
-        if role.target and role.target != source and not self.capacity.node_refusals.get(role.target, True):
+        if self._is_booked(role):
             self._record(role, role.target)  # its memory is booked there already
             return
         # Asking how it moves takes long, and matters only if a live migration needs more than a start.
@@ -208,15 +286,14 @@ class Failover:
             self._lose(role, findings, way, unwanted)
             self.hosted[source].append(role)
 
-    def _restart(self, role: Role, source: str, manner: Manner, findings: _Findings) -> Collection[Role]:
+    def _restart(self, role: Role, source: str, manner: Manner, findings: RoleFindings) -> Collection[Role]:
         if role.target or role.id in self.capacity.affinity:
             # Rules are stricter for a role that starts than for one that moves. Copying each role would take too long.
             self.capacity.bookings.add_starting(role := _stopped(role, source), source, -1)
-        if manner is Manner.FAIL and role.id in self.startup_mb:  # otherwise it keeps its memory, and does not boot
-            role = updated(role, memory_mb=self.startup_mb[role.id])
-        return self._start(role, findings)
+        # After a planned stop, it keeps its memory, and does not boot.
+        return self._start(self._booting(role) if manner is Manner.FAIL else role, findings)
 
-    def _start(self, role: Role, findings: _Findings) -> Collection[Role]:
+    def _start(self, role: Role, findings: RoleFindings) -> Collection[Role]:
         """Place the role, and return the roles that are taken offline for it."""
         if target := choice.best(role, self.capacity):
             self._place(role, target, findings)
@@ -254,7 +331,7 @@ class Failover:
         yield from (role for role in self._sorted[node][1] if not role.target or role.id in self.moved)
 
     def _place(
-        self, role: Role, target: str, findings: _Findings, way: Way = Way.STARTS, is_told: bool = False
+        self, role: Role, target: str, findings: RoleFindings, way: Way = Way.STARTS, is_told: bool = False
     ) -> None:
         doubts = choice.doubts(role, target, self.capacity, way)
         if doubts and not self._has_certain_node(role, way):
@@ -263,6 +340,7 @@ class Failover:
         if role.id in self.may_overfill and not is_told:
             findings.doubted[Limit.MEMORY, MEMORY_IGNORED].append(role)
         self.capacity.add_role(role, target)
+        self._order.note_way(role, way)
         self._record(replace(role, state=RoleState.ONLINE, owner=target) if role.state in INACTIVE else role, target)
 
     def _has_certain_node(self, role: Role, way: Way) -> bool:
@@ -276,39 +354,10 @@ class Failover:
         self.hosted[target].append(replace(role, owner=target, target="") if role.target else role)
         self.moved[role.id] = target
 
-    def _lose(self, role: Role, findings: _Findings, way: Way = Way.STARTS, unwanted: Collection[str] = ()) -> None:
+    def _lose(self, role: Role, findings: RoleFindings, way: Way = Way.STARTS, unwanted: Collection[str] = ()) -> None:
         why = choice.why_nowhere(role, self.capacity, unwanted, way)
         findings.lost[limit_of(why), why].append(role)
 
 
 def _stopped(role: Role, node: str) -> Role:
     return replace(role, state=RoleState.OFFLINE, owner=node, target="")
-
-
-def _verdict(findings: _Findings, manner: Manner) -> Verdict:
-    reasons = []
-    for (limit, why), roles in findings.lost.items():
-        names, because = listed(roles), to_parameter([why])
-        message = (
-            say("verdict-roles-cannot-leave", roles=names, why=because)
-            if manner is Manner.DRAIN
-            else say("verdict-roles-stay-offline", roles=names, why=because)
-        )
-        reasons.append(Reason(limit, message, _ids(roles)))
-    missing = [
-        Reason(limit, say("verdict-roles-in-doubt", roles=listed(roles), why=to_parameter([why])), _ids(roles))
-        for (limit, why), roles in findings.doubted.items()
-    ]
-    lost = {role for reason in reasons for role in reason.roles}
-    return Verdict(tuple(reasons), tuple(missing), tuple(filter(None, _remarks(findings, lost))))
-
-
-def _remarks(findings: _Findings, lost: Collection[str]) -> Iterator[Message]:
-    returning = {role.id: role for role in findings.preempted if role.id not in lost}.values()
-    yield say("verdict-roles-preempted", roles=listed(returning)) if returning else NOTHING
-    yield say("verdict-roles-not-started", roles=listed(findings.not_started)) if findings.not_started else NOTHING
-    yield say("verdict-offline-roles-stay", roles=listed(findings.staying)) if findings.staying else NOTHING
-
-
-def _ids(roles: Iterable[Role]) -> tuple[str, ...]:
-    return tuple(role.id for role in by_priority(roles))

@@ -14,6 +14,7 @@ from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.failure_plans import without_planned_doubts
 from clusters.domain.verdicts.loses import Judge
@@ -26,6 +27,8 @@ from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join, no
 QUORUM_LOST = say("forecast-quorum-lost")
 NOT_SAFE = "forecast-not-safe"
 SAFETY_UNKNOWN = "forecast-safety-unknown"
+WOULD_BE_REFUSED = "would-be-refused"
+"""The code with which a planner says that the checks of the operation itself would end it."""
 LOSSES = frozenset({RoleEffect.STOPS, RoleEffect.UNWATCHED, RoleEffect.STAYS})
 MAX_REASONS = 4
 
@@ -37,7 +40,9 @@ def with_plan(verdict: Verdict, forecast: Forecast, state: State, commands: Sequ
     unseen = (outcome for outcome in forecast.outcomes if outcome.role not in known and outcome.effect in LOSSES)
     is_stopped = any(reason.limit is Limit.QUORUM for reason in verdict.reasons)
     planned = _planned_losses(forecast, unseen) if has_outage and not is_stopped else ()
-    return join((without_planned_doubts(verdict), *planned, *wrong_targets(forecast, state)))
+    verdict = without_planned_doubts(verdict, knows_order=Trait.PLACES_CONTINUOUSLY in state.cluster.traits)
+    refused = (no(Limit.REQUEST, finding) for finding in forecast.findings if finding.code == WOULD_BE_REFUSED)
+    return join((verdict, *planned, *wrong_targets(forecast, state), *refused))
 
 
 def _planned_losses(forecast: Forecast, outcomes: Iterable[ForecastOutcome]) -> Iterator[Verdict]:
@@ -81,6 +86,7 @@ def _findings(forecast: Forecast, verdict: Verdict) -> Iterator[Message]:
         return
     shown = {outcome.role for outcome in forecast.outcomes if outcome.effect in LOSSES}
     unseen = [reason for reason in verdict.reasons if not (reason.roles and shown.issuperset(reason.roles))]
+    unseen = [reason for reason in unseen if reason.message not in forecast.findings]
     yield say("forecast-not-safe", why=_as_parameter(unseen)) if unseen else NOTHING
     if verdict.missing and not verdict.reasons:
         yield say("forecast-safety-unknown", why=_as_parameter(verdict.missing))

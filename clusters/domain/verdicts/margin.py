@@ -9,6 +9,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.state import State
 from clusters.domain.values.tables import Members
 from clusters.domain.verdicts import votes
+from clusters.domain.verdicts.any_order import ORDER_DECIDES
 from clusters.domain.verdicts.bounds import Bounds, bounds
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
@@ -87,9 +88,9 @@ def margin_of(judge: Judge, at_once: bool = False) -> Margin:
     search = _Search(judge, known, at_once)
     found = search.margin()
     missing = tuple(search.missing) if search.is_complete(found.nodes) else known.missing
-    if found.nodes <= known.certain or not missing:
+    if found.nodes <= search.certain or not missing:
         return replace(found, certain=found.nodes)
-    return replace(found, missing=missing, certain=known.certain)
+    return replace(found, missing=missing, certain=search.certain)
 
 
 def single_failures(state: State) -> Iterator[NodeFailure]:
@@ -125,6 +126,7 @@ class _Search:
         self._nodes = _fullest_first(judge)
         roles = sum(map(len, judge.failover.hosted.values()))
         self._steps_left = max(MAX_STEPS - roles // ROLES_FOR_A_STEP, FEW_STEPS)
+        self.certain = known.certain
         self._tried_all: set[int] = set()
         self.missing: dict[Reason, None] = {}
         self._missing_of_trials: dict[Reason, None] = {}
@@ -133,11 +135,20 @@ class _Search:
         """Return whether every choice of so many nodes was tried, so that `missing` has all that matters."""
         return count in self._tried_all
 
+    @property
+    def _depends_on_order(self) -> bool:
+        """The last failure that a cluster survives often fills it. That is no reason to doubt the earlier ones."""
+        return any(reason.cause == ORDER_DECIDES for reason in self._missing_of_trials)
+
     def margin(self) -> Margin:
         for count in range(self._known.hoped + 1, len(self._nodes) + 1):
+            missing_before = self.missing
             try:
                 if found := self._suspected_loss(count) or self._any_loss(count):
                     return found
+                if count > 1 and self._depends_on_order:
+                    self.missing = missing_before
+                    return Margin(count - 1, is_exact=False)
             except _OutOfStepsError:
                 return Margin(count - 1, is_exact=False)
         return Margin(max(len(self._nodes) - 1, 0))
@@ -162,6 +173,8 @@ class _Search:
             found = self._loss_in_turn(self._judge, (), count)
         if found is None:
             self._tried_all.add(count)
+            if not self._missing_of_trials:
+                self.certain = count
             self.missing = dict.fromkeys(_one_for_each_limit(self._missing_of_trials))
         return found
 

@@ -12,14 +12,16 @@ from clusters.domain.messages import say
 from clusters.domain.placement import backups, choice
 from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.dependents import depending_on
+from clusters.domain.placement.dependents import carried_along, depending_on
 from clusters.domain.placement.needs import Way
+from clusters.domain.placement.role_needs import way_of_drain
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
+from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
@@ -75,8 +77,9 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         others,
         *map(judge.suffer, outages),
         *(booked_move(command, state, judge.failover.capacity)[1] for command in moves),
+        _moving_too(moves, state),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
-        *(_start(command, state, judge.failover.capacity) for command in starts),
+        *(_start(command, state, judge.failover) for command in starts),
         judge.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
         Verdict(remarks=meetings(state, judge.failover.moved | _targets(moves))),
     ))  # fmt: skip
@@ -99,11 +102,24 @@ def _stopping_too(requested: Iterable[Command], state: State) -> Verdict:
     return no(Limit.OWNERS, say("verdict-dependents-stop", roles=listed(others)), (role.id for role in others))
 
 
-def _start(command: Command, state: State, capacity: Capacity) -> Verdict:
+def _moving_too(moves: Iterable[Command], state: State) -> Verdict:
+    """Return the other machines that the moves interrupt, such as those on the same file system."""
+    roles = filter(None, (state.find(Role, command.subject.id) for command in moves))
+    moved = {role.id for role in roles if role.state not in INACTIVE}
+    machines = (role for role in carried_along(state, moved) if role.type is RoleType.VIRTUAL_MACHINE)
+    others = [role for role in machines if way_of_drain(state, role) is not Way.LIVE]
+    if not others:
+        return YES
+    return no(Limit.OWNERS, say("verdict-others-move-too", roles=listed(others)), (role.id for role in others))
+
+
+def _start(command: Command, state: State, failover: Failover) -> Verdict:
     """Return whether the role can run on its owner node or on another one, and book it there."""
     role = state.find(Role, command.subject.id)
     if role is None or role.state not in INACTIVE:
         return YES
+    failover.book_providers(role)
+    capacity = failover.capacity
     target = choice.best(role, capacity) if choice.refusal(role, role.owner, capacity) else role.owner
     if not target:
         why = choice.why_nowhere(role, capacity)

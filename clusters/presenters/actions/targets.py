@@ -29,7 +29,7 @@ from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.words import states, values
 from clusters.presenters.words.names import names_of
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 
 MAX_MEETINGS = 3
 
@@ -176,7 +176,7 @@ def _best(ranking: placement.Ranking) -> str:
 def _hint(verdict: str, candidate: placement.NodeCandidate, taken: Message, names: dict[str, str]) -> str:
     """Return whether the role fits on the node, whether it has to wait, and further notes."""
     fit = _("%(fits)s, but must wait: %(why)s") % {"fits": verdict, "why": sentence(taken, names)} if taken else verdict
-    return " · ".join([fit, *(sentence(note, names) for note in candidate.notes)])
+    return " · ".join([fit, *(with_remedy(note, names) for note in candidate.notes)])
 
 
 def _with_memory(option: TargetOption, node: Node, free_after_mb: int | None, needed: int) -> TargetOption:

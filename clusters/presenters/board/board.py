@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.observing.move_methods import MOVE_STATUSES
 from clusters.domain.placement.failover_load import failover_loads
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.state import State
 from clusters.models import Cluster
@@ -89,7 +90,7 @@ def _labels(names: Sequence[str], look: Look) -> Sequence[str]:
 def count_text(cluster: Cluster) -> str:
     """Return the number of nodes, which follows the title "Nodes", and that of roles."""
     state = state_of(cluster)
-    return f"{len(state.all(Node))} · {counts.count_text('roles', role_counts(cluster).total)}"
+    return f"{len(hosts_among(state.all(Node)))} · {counts.count_text('roles', role_counts(cluster).total)}"
 
 
 def nodes_with(cluster: Cluster, text: str) -> list[str]:

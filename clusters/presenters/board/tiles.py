@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from clusters.domain.items import Item, Role
 from clusters.domain.state import State
-from clusters.domain.states import UNCOUNTED_ROLES
 from clusters.presenters.lists.moves import NEVER, changes_since
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_severity
 from clusters.presenters.words import states
@@ -85,7 +84,7 @@ def _updated(before: TilesByNode, removed: Iterable[Item | None], added: Iterabl
         if isinstance(role, Role):
             of_node(role.owner).pop(role.id, None)
     for role in added:
-        if isinstance(role, Role) and role.type not in UNCOUNTED_ROLES:
+        if isinstance(role, Role) and role.is_workload:
             of_node(role.owner)[role.id] = role
     tiles = {**before.tiles, **{node: _tiles(found.values()) for node, found in touched.items()}}
     roles |= touched

@@ -20,7 +20,7 @@ from clusters.presenters.details.details import TabSubject
 from clusters.presenters.forecasts.present_verdicts import verdict_on_restart
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.past_records import happened
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.states import StateMark
 
 LABELS = {
@@ -136,7 +136,7 @@ def _has_lost_quorum(verdict: Verdict) -> bool:
 
 
 def _texts(reasons: Iterable[Reason], limit: Limit, subject: TabSubject) -> str:
-    return " ".join(sentence(reason.message, subject.names) for reason in reasons if reason.limit is limit)
+    return " ".join(with_remedy(reason.message, subject.names) for reason in reasons if reason.limit is limit)
 
 
 def _spare_votes(subject: TabSubject, node: Node) -> tuple[str, str]:

@@ -84,7 +84,7 @@ KINDS: dict[str, ListKind] = {
         page="roles",
         columns=column_rows.ROLE_COLUMNS,
         sort="status",
-        search=("name", "owner", "tags"),
+        search=("name", "owner", "tags", "machines"),
         searched=lazy("The filter searches names, states, tags, IP addresses and owner nodes."),
         empty=(
             lazy("No roles on this cluster"),

@@ -139,7 +139,7 @@ def total(cluster: Cluster, kind: str) -> int:
     if kind in STORED:
         return _table(cluster, kind).count()
     state = state_of(cluster)
-    return role_counts(cluster).total if kind == "role" else len(state.kinds.get(kind, {}))
+    return role_counts(cluster).listed if kind == "role" else len(state.kinds.get(kind, {}))
 
 
 def _sorted(cluster: Cluster, spec: ListSpec) -> SortedObjects:

@@ -11,7 +11,7 @@ from clusters.domain.verdicts.relevance import may_change_margin
 from clusters.domain.verdicts.verdict import Limit
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.names import names_of
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.verdicts import LIMITS
 
 _known: dict[int, tuple[State, Margin]] = {}
@@ -59,7 +59,7 @@ def margin_words(found: Margin, state: State) -> MarginWords:
     return MarginWords(
         short=short,
         sentence=f"{count}. {limit}" if limit else count,
-        detail=sentence(found.missing[0].message, names_of(state)) if found.missing else _first_loss(found, state),
+        detail=with_remedy(found.missing[0].message, names_of(state)) if found.missing else _first_loss(found, state),
         severity=found.severity,
         amount=_amount(found),
         limit=limit,

@@ -40,9 +40,14 @@ class RoleCounts:
     chips: Counter[str]
     with_issues: dict[str, Role]
     core: frozenset[str]
+    storage: int = 0  # roles that the list has, although they are no workloads
 
     @property
     def total(self) -> int:
+        return self.listed - self.storage
+
+    @property
+    def listed(self) -> int:
         return self.severity.total()
 
     @property
@@ -84,14 +89,16 @@ def count(state: State) -> RoleCounts:
     """Count all roles."""
     roles = [role for role in state.all(Role) if role.type not in INTERNAL_ROLES]
     core = RoleType.CORE
+    workloads = [role for role in roles if role.is_workload]
     severities = list(map(role_severity, roles))
     return RoleCounts(
-        Counter(map(attrgetter("status"), roles)),
-        Counter(map(attrgetter("owner"), roles)),
+        Counter(map(attrgetter("status"), workloads)),
+        Counter(map(attrgetter("owner"), workloads)),
         Counter(severities),
         +Counter({chip.name: chip.count(roles) for chip in KINDS["role"].chips}),
         {role.id: role for role, severity in zip(roles, severities, strict=True) if severity >= NEEDS_ATTENTION},
         frozenset(role.id for role in state.all(Role) if role.type == core),
+        len(roles) - len(workloads),
     )
 
 
@@ -115,12 +122,13 @@ def _updated(counts: RoleCounts, removed: Iterable[Any], added: Iterable[Any]) -
                 if role.type == RoleType.CORE:
                     core = core | {role.id} if sign > 0 else core - {role.id}
                 continue
-            statuses[role.status] += sign
-            owners[role.owner] += sign
+            if role.is_workload:
+                statuses[role.status] += sign
+                owners[role.owner] += sign
             severity[role_severity(role)] += sign
             for chip in KINDS["role"].chips:
                 chips[chip.name] += sign * chip.shows(role)
             with_issues.pop(role.id, None)
             if sign > 0 and role_severity(role) >= NEEDS_ATTENTION:
                 with_issues[role.id] = role
-    return RoleCounts(+statuses, +owners, +severity, +chips, with_issues, core)
+    return RoleCounts(+statuses, +owners, +severity, +chips, with_issues, core, severity.total() - statuses.total())

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.harm import Rank
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change
@@ -52,7 +53,7 @@ def present_start(clusters: list[Cluster]) -> Start:
     contacts = [summary.contact for summary in summaries]
     totals = (
         ngettext("%(count)s cluster", "%(count)s clusters", len(clusters)) % {"count": len(clusters)},
-        counts.count_text("nodes", sum(len(summary.nodes) for summary in summaries)),
+        counts.count_text("nodes", sum(len(hosts_among(summary.nodes)) for summary in summaries)),
         counts.count_text("roles", sum(summary.roles for summary in summaries)),
     )
     worst = min(clusters, key=_rank, default=None)

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.placement.guest_nodes import is_guest_node
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.role_statuses import RoleStatus
@@ -16,7 +16,7 @@ MAX_STATUSES = 4  # on the line of a cluster
 
 def nodes_up(summary: ClusterSummary) -> str:
     """Return how many nodes are up. Paused ones are counted apart, because they take no roles."""
-    servers = [node for node in summary.nodes if not is_guest_node(node)]
+    servers = hosts_among(summary.nodes)
     running = [node for node in servers if node.state in IN_SERVICE]
     paused = sum(node.paused or node.state is NodeState.PAUSED for node in running)
     up = _("%(up)s of %(all)s up") % {"up": len(running) - paused, "all": len(servers)}

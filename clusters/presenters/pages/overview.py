@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import ClusterInfo
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.tables import Rows
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
@@ -84,7 +85,7 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
         storage=storage_fullness(cluster),
         load_href="" if moment_of(cluster) else load_href,
         nodes=ranked_nodes(cluster, measured),
-        node_count=len(state.nodes()),
+        node_count=len(hosts_among(state.nodes())),
         volumes=ranked_volumes(cluster),
         panels=tuple(f"{address(cluster.slug)}?brief=1" for address in PANELS),
         facts=summary_facts(subject),

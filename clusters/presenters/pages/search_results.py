@@ -120,7 +120,7 @@ def best_matches(clusters: Sequence[Cluster], text: str, kinds: Container[str], 
     ]
     best = [SearchCandidate(*matching) for matching in nlargest(limit, found, key=itemgetter(0))]
     if Role.kind in kinds:
-        for find in (_with_address, _with_tag):
+        for find in (_with_address, _with_tag_or_member):
             best += islice((candidate for cluster in clusters for candidate in find(cluster, wanted)), limit)
     return nlargest(limit, best, key=attrgetter("match"))
 
@@ -161,7 +161,7 @@ def _objects(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[Iterator[Hit
     for present, named in zip(PRESENTERS.values(), _names(cluster), strict=True):
         yield map(partial(present, cluster), _matching(named, wanted))
     yield map(candidate_hit, _with_address(cluster, wanted))
-    yield map(candidate_hit, _with_tag(cluster, wanted))
+    yield map(candidate_hit, _with_tag_or_member(cluster, wanted))
 
 
 def _with_address(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[SearchCandidate]:
@@ -173,11 +173,20 @@ def _with_address(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[SearchC
             yield SearchCandidate(Match.EXACT if address == word else Match.BEGINNING, cluster, role, address)
 
 
-def _with_tag(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[SearchCandidate]:
-    """Yield the machines with exactly this tag, unless their names match too. Any match of a name is better."""
+def _with_tag_or_member(cluster: Cluster, wanted: tuple[str, ...]) -> Iterator[SearchCandidate]:
+    """Yield the machines with exactly this tag, and the groups with such a machine, unless their names match too."""
     for tag, role in _tagged(cluster).get(" ".join(wanted), ()):
         if not all(word in role.name.casefold() for word in wanted):
             yield SearchCandidate(Match.PARTS, cluster, role, _("Tag %(name)s") % {"name": tag})
+    for name, role in _named(_in_groups(cluster), wanted):
+        if not all(word in role.name.casefold() for word in wanted):
+            match = Match.EXACT if wanted == (name,) else Match.PARTS
+            yield SearchCandidate(match, cluster, role, ", ".join(role.machines))
+
+
+@cached_until_change
+def _in_groups(cluster: Cluster) -> Sequence[tuple[str, Role]]:
+    return [(name.casefold(), role) for role in shown_roles(state_of(cluster)) for name in role.machines]
 
 
 @cached_until_change

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key, dom_id
 from clusters.domain.operations import OPEN
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.pools.items import StoragePool
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
@@ -146,7 +147,9 @@ def cluster_item(cluster: Cluster) -> TreeItem:
     lines = {entry.name: _line(slug, entry) for entry in CLUSTER_ENTRIES}
     lines |= {
         "roles": _counted(lines["roles"], "roles", summary.roles, bad["role"] if bad["role"] > 1 else 0),
-        "nodes": replace(_counted(lines["nodes"], "nodes", len(summary.nodes), bad["node"]), children=_nodes(summary)),
+        "nodes": replace(
+            _counted(lines["nodes"], "nodes", len(hosts_among(summary.nodes)), bad["node"]), children=_nodes(summary)
+        ),
         "storage": _storage(lines["storage"], cluster, summary),
         "networks": _counted(lines["networks"], "networks", summary.networks, bad["network"]),
         # The numbers above count all objects of a page. Recent errors and open operations are a badge instead.

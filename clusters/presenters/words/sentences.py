@@ -24,16 +24,21 @@ CATALOGUE: Table[str, Promise] = Table()
 PARAMETER_TEXTS: Table[tuple[str, str], Callable[[str], str]] = Table()
 """By code and parameter: the function that returns the text of a value, for example of a state."""
 
+REMEDIES: Table[str, Promise] = Table()
+"""By the code of a fact that a verdict lacks: what settles it."""
+WITH_DOUBTS = frozenset({"forecast-safety-unknown", "safety-unknown", "verdict-roles-in-doubt", "replicas-with-cause"})
+"""The codes of the messages that contain such facts."""
 REASONS = "why"
 """The parameter that contains other messages (`to_parameter`)."""
 
 
 @dataclass(frozen=True, slots=True)
 class Sentences:
-    """The sentences of one file: its entries for `CATALOGUE` and for `PARAMETER_TEXTS`."""
+    """The sentences of one file: its entries for `CATALOGUE`, `PARAMETER_TEXTS` and `REMEDIES`."""
 
     by_code: Mapping[str, Promise]
     parameter_texts: Mapping[tuple[str, str], Callable[[str], str]] = field(default_factory=dict)
+    remedies: Mapping[str, Promise] = field(default_factory=dict)  # by codes, with spaces between them
 
 
 def catalogue_plus(*files: Sentences) -> tuple[Addition, ...]:
@@ -41,6 +46,9 @@ def catalogue_plus(*files: Sentences) -> tuple[Addition, ...]:
     return (
         *(CATALOGUE.plus(file.by_code) for file in files),
         *(PARAMETER_TEXTS.plus(file.parameter_texts) for file in files),
+        REMEDIES.plus(
+            {code: text for file in files for codes, text in file.remedies.items() for code in codes.split()}
+        ),
     )
 
 
@@ -69,6 +77,12 @@ def sentence(message: Message | Mapping[str, Any] | None, names: Mapping[str, st
     return cast(str, CATALOGUE[code]) % shown
 
 
+def with_remedy(message: Message, names: Mapping[str, str] | None = None) -> str:
+    """Return a part of a verdict. A missing fact is followed by what would settle it."""
+    text = sentence(message, names)
+    return f"{text} {REMEDIES[message.code]}" if message.code in REMEDIES else text
+
+
 def changes_text(role: Role, names: Mapping[str, str]) -> str:
     """Return the settings that were changed outside the cluster, with their old and new values."""
     return ", ".join(sentence(message, names) for message in role.drift)
@@ -90,10 +104,11 @@ def _parts(message: Message | Mapping[str, Any] | None) -> tuple[str, dict[str, 
     }
 
 
-def reasons(value: str, names: Mapping[str, str] | None = None) -> str:
+def reasons(value: str, names: Mapping[str, str] | None = None, *, are_doubts: bool = False) -> str:
     """Return the messages in a parameter as sentences. What cannot be read is shown as it is stored."""
     try:
-        return " ".join(sentence(message, names) for message in from_parameter(value))
+        show = with_remedy if are_doubts else sentence
+        return " ".join(show(message, names) for message in from_parameter(value))
     except (ValueError, TypeError):
         return legible(value)
 
@@ -101,7 +116,7 @@ def reasons(value: str, names: Mapping[str, str] | None = None) -> str:
 def _parameter_text(code: str, name: str, value: str, names: Mapping[str, str]) -> str | int:
     """Return a parameter as the sentence shows it. A count stays a number, to select singular or plural."""
     if name == REASONS:
-        return reasons(value, names)
+        return reasons(value, names, are_doubts=code in WITH_DOUBTS)
     if name == ORIGINAL:  # no sentence contains it
         return ""
     if (code, name) in PARAMETER_TEXTS:

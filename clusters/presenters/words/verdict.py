@@ -13,7 +13,7 @@ from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, RoleEffect
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.requests.claims import drained_node, switched_off_node
-from clusters.domain.verdicts.forecasts import NOT_SAFE, QUORUM_LOST, SAFETY_UNKNOWN
+from clusters.domain.verdicts.forecasts import NOT_SAFE, QUORUM_LOST, SAFETY_UNKNOWN, WOULD_BE_REFUSED
 from clusters.presenters.words.durations import duration
 
 METHODS: dict[str, tuple[str, Promise]] = {
@@ -69,7 +69,7 @@ def _drain_answer(forecast: Forecast) -> str:
     if stopped:
         return _("No: this would stop %(roles)s.") % {"roles": ", ".join(stopped)}
     stuck = forecast.count(RoleEffect.STAYS)
-    if not stuck and NOT_SAFE in codes:
+    if not stuck and codes & {NOT_SAFE, WOULD_BE_REFUSED}:
         return _("No: this is not safe.")
     if not stuck and _depends_on_unknown_memory(forecast):
         return _("Unknown whether all roles fit on the other nodes.")

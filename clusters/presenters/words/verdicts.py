@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
 from clusters.domain.verdicts.verdict import Limit, Verdict, VerdictAnswer
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.states import StateMark
 
 MARKS = {
@@ -40,6 +40,6 @@ def verdict_text(verdict: Verdict, names: Mapping[str, str]) -> VerdictText:
     return VerdictText(
         StateMark(shape, tone, str(word)),
         tuple(sentence(reason.message, names) for reason in verdict.reasons),
-        tuple(sentence(reason.message, names) for reason in verdict.missing),
+        tuple(with_remedy(reason.message, names) for reason in verdict.missing),
         tuple(sentence(remark, names) for remark in verdict.remarks),
     )

@@ -27,7 +27,7 @@ GB = 1024
 INFO = ClusterInfo("self", "C", "2025", votes=3, votes_needed=2, votes_present=3, survives=1, traits=(Trait.WINDOWS,))
 FULL = Node("1", "N1", cpus=8, memory_mb=64 * GB, memory_used_mb=60 * GB)
 UNREAD = Node("2", "N2", cpus=None, memory_mb=None, memory_used_mb=None)
-FREE = Node("3", "N3", cpus=8, memory_mb=64 * GB)
+FREE = Node("3", "N3", cpus=8, memory_mb=65 * GB, host_memory_mb=GB)
 ROLE = Role("r", "VM", RoleType.VIRTUAL_MACHINE, RoleState.ONLINE, "running", owner="1", memory_mb=60 * GB)
 MACHINE = VirtualMachine(
     "r", "VM", "r", power=Power.RUNNING, memory_mb=None, cpus=None, offline_action=OfflineAction.SHUT_DOWN,

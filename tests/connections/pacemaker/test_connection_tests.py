@@ -27,8 +27,9 @@ from tests.connections.ssh_hosts import host
 NODES = ("node1", "node2", "node3")
 HEALTHY = {
     **dict.fromkeys(CHECKS, AccessVerdict.WELL),
-    "check-disks": AccessVerdict.SKIPPED,
-}  # the cluster has no shared volume
+    "check-disks": AccessVerdict.SKIPPED,  # the cluster has no shared volume
+    "check-service": AccessVerdict.SKIPPED,  # nor polkit
+}
 REST = tuple(name for name in CHECKS if name not in ("check-reach", "check-host-key", "check-login"))
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.libvirt.checks.migration_check import errors_of
+from clustermgr.backends.pacemaker.libvirt.checks.migration_check import errors_of, uri_with
 from clustermgr.backends.pacemaker.options import transports
 from clusters.domain.commands import StartRole
 from clusters.domain.values.migration_transport import MigrationTransport
@@ -83,7 +83,7 @@ async def test_each_transport_is_tested_from_node_to_node(lab: Lab, closing: Clo
     backend = Pacemaker(transports(lab.options()))
     closing(backend)
     host = backend.transports["node1"]
-    found = {transport: await errors_of(host, NODES, transport) for transport in MigrationTransport}
+    found = {transport: await errors_of(host, NODES, uri_with(transport)) for transport in MigrationTransport}
     assert found == {
         MigrationTransport.SSH: {"node2": "", "node3": ""},
         MigrationTransport.TCP: {"node2": "", "node3": ""},

@@ -110,6 +110,7 @@ FOUND = [
     ("machine-processors", NOT_RUN, "found-value-not-reported", (replace(N3, cpus=None),)),
     ("machine-witness", WARNING, "found-witness-inside", (SHARE, replace(WEB_VM, computer_name="Files.contoso.com"))),
     ("machine-files", WARNING, "found-local-disks", (disk_at("D:\\web.vhdx"),)),
+    ("machine-files", WARNING, "found-unmet-needs", (replace(WEB_VM, folder="C:\\ProgramData"),)),
     ("machine-files", WARNING, "found-local-media", (replace(WEB_VM, dvd="C:\\tools.iso"),)),
     ("machine-files", NOT_RUN, "found-files-elsewhere", (disk_at("\\\\sofs\\machines\\web.vhdx"),)),
     ("machine-files", NOT_RUN, "found-files-elsewhere", (disk_at("Disk 2 100.00 GB Bus 0 Lun 1 Target 0"),)),

@@ -67,7 +67,8 @@
     Test 'a member lacks something' '1 [] 0 left' { Install-Members @{ Unfit = 'N3' } }
     Test 'a member does not answer' '1 [N3 endpoint, N1 endpoint] 0 left' { Install-Members @{ Silent = 'N2' } }
     Test 'its command' "2 of 3 nodes have the new endpoint.|Copy this folder to N2, and $again" { $Members.Lines[-2, -1] -join '|' }
-    Test 'an installation does not end' "Copy this folder to N3, and $again" { [void](Install-Members @{ Hanging = 'N3' } @{ Seconds = 1 }); $Members.Lines[-1] }
+    Test 'an installation does not end' '1 [N2 endpoint, N3 endpoint] 0 left' { Install-Members @{ Hanging = 'N3' } @{ Seconds = 1 } }
+    Test 'the command for that node' "Copy this folder to N3, and $again" { $Members.Lines[-2] }
     $PSSenderInfo = 'a remote session'
     Test 'the second hop is refused' 'True 2' {
         [void](Install-Members @{ Silent = 'N2', 'N3' })

@@ -244,6 +244,8 @@ Test 'media and devices of the node are named by their cmdlets' "VMDvdDrive D:\a
 }
 Test-Rows 'machine' { Get-WsfcMachine -Id $Machines[0].Id }
 Test-Rows 'machine-files' { Get-WsfcMachine -Id $Machines[0].Id -Files }
+Test-Rows 'parents' { Get-WsfcMachine -Files }
+Test-Rows 'monitored' { Get-WsfcMachine -Id $Machines[0].Id -Monitored }
 Test 'the parents of a disk' 'a.avhdx a.vhdx' { (& (Get-Module WsfcConsole) { Get-WsfcChain 'a.avhdx' }).Path -join ' ' }
 foreach ($diskFile in 'SQL [1].vhdx', 'a`b [x-z].vhdx', 'a`b.vhdx', 'a].vhdx', 'a[.vhdx') {
     Test "the disk $diskFile is no pattern" $diskFile {

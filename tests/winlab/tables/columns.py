@@ -36,7 +36,7 @@ COLUMNS = {
     "resources": "Id Name State Type OwnerGroup OwnerNode StatusInformation IsClusterSharedVolume ResourceSpecificData1"
     " LastOperationStatusCode EmbeddedFailureAction RestartAction RestartThreshold RestartPeriod RestartDelay"
     " RetryPeriodOnFailure PendingTimeout LooksAlivePollInterval IsAlivePollInterval SeparateMonitor",
-    "parameters": "Id VmID OfflineAction CheckHeartbeat Setting",
+    "parameters": "Id VmID OfflineAction CheckHeartbeat Setting DefaultMoveType",
     "quorum": "Type ResourceId",
     "migration": "Order Excluded MoveTypeThreshold",
     "sites": "Id Name Type Description Location",
@@ -72,8 +72,13 @@ COLUMNS = {
     "jobs": "Id VMId JobType JobState PercentComplete Cancellable ErrorCode ErrorDescription",
     "diskload": "Name ReadBytesPersec WriteBytesPersec Timestamp_Sys100NS",
     "networkload": "Name BytesReceivedPersec BytesSentPersec Timestamp_Sys100NS",
+    "freememory": "Name AvailableMemory",
+    "processors": "Manufacturer Name Description",
+    "parents": "Path ParentPath",
+    "monitored": "Name",
     "hardware": "Id Name IsClustered Generation Path DynamicMemoryEnabled MemoryStartup MemoryMinimum MemoryMaximum"
-    " ParentSnapshotId AutomaticStartAction AutomaticStartDelay AutomaticStopAction IntegrationServicesVersion",
+    " ParentSnapshotId AutomaticStartAction AutomaticStartDelay AutomaticStopAction IntegrationServicesVersion"
+    " SnapshotFileLocation",
     "drives": "VMId Id Path ControllerType ControllerNumber ControllerLocation",
     "adapters": "VMId Id Name SwitchName MacAddress ClusterMonitored DynamicMacAddressEnabled IPAddresses VlanMode"
     " VlanId",

@@ -70,7 +70,7 @@ class Database:
         own_name = self.state.cluster.name
         if name == "cluster":
             changed = (row.Name for row in rows if row not in (before or ()))
-            return [events.notification(events.CLUSTER, own_name, EventProperty=setting) for setting in changed]
+            return [events.notification(events.CLUSTER, own_name) for _setting in changed]
         return [events.notification(events.QUORUM if name == "quorum" else events.REGISTRY, own_name)]
 
 

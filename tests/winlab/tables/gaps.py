@@ -9,7 +9,7 @@ TABLES = {
         "disks", "available", "moves",
     ),
     VIRTUALIZATION: ("guests", "jobs", "replication"),
-    "root/cimv2": ("computer", "diskload", "networkload"),
+    "root/cimv2": ("computer", "diskload", "networkload", "freememory", "processors"),
     "root/Microsoft/Windows/Storage": ("pools", "repairs", "physical"),
     "root/Microsoft/Windows/SMB": ("shares",),
 }  # fmt: skip

@@ -32,6 +32,7 @@ GROUP_FLAGS = {
     "Locked": 1, "Preempted": 2, "Queued": 4, "PhysicalResourcesLacking": 8, "WaitingToStart": 16,
     "EmbeddedFailure": 32, "OfflineAntiAffinityConflict": 64, "Unmonitored": 256, "WaitingForDependencies": 4096,
 }  # fmt: skip
+MOVE_TYPES = ("turn-off", "quick", "shut-down", "shut-down-forced", "live")
 RESOURCE_FLAGS = {"Locked": 1, "EmbeddedFailure": 2, "Unmonitored": 64}
 ACTIVITIES = {"Ok": 2, "WaitingToStart": 32771, "MigratingVirtualMachine": 32774, "StorageMigrationPhaseOne": 32778}
 """What Hyper-V does with a machine: the upper half of ResourceSpecificData1."""
@@ -110,6 +111,7 @@ def _parameters(row: Row, resource: Resource, machine: VirtualMachine | None) ->
             row.Id, VmID=identity if identity[0] < "8" else f"{{{identity}}}",
             OfflineAction=None if machine.offline_action == 1 else int(machine.offline_action),
             CheckHeartbeat=None if machine.monitor_heartbeat else 0,
+            DefaultMoveType=MOVE_TYPES.index(machine.default_move) if machine.default_move else -1,
         )  # fmt: skip
     if row.Type not in WITH_SETTING:
         return None
@@ -144,7 +146,7 @@ def _resource_flags(resource: Resource, role: Role | None, machine: VirtualMachi
 def activity_of(view: View, machine: VirtualMachine) -> str:
     """Return a key of ACTIVITIES."""
     if transfer := view.engine.transfers.get(machine.role):
-        return "MigratingVirtualMachine" if transfer.running else "WaitingToStart"
+        return "MigratingVirtualMachine" if transfer.running else "Ok"
     job = view.engine.jobs.get(f"role/{machine.role}")
     return "StorageMigrationPhaseOne" if job and job.work == storage_migration.WORK else "Ok"
 

@@ -36,9 +36,11 @@ CONFIGURATION_BYTES = 65_536
 
 
 def hardware(view: View, vm: VirtualMachine) -> list[Row]:
+    folder = vm.folder or f"{ids.folder_of(view.state, vm.disk)}\\{vm.id}"
     row = ROW["hardware"](
         Id=ids.machine_id(vm), Name=vm.name, IsClustered=view.state.find(VirtualMachine, vm.id) is vm,
-        Generation=2 if vm.firmware is Firmware.UEFI else 1, Path=f"{ids.folder_of(view.state, vm.disk)}\\{vm.id}",
+        Generation=2 if vm.firmware is Firmware.UEFI else 1, Path=folder,
+        SnapshotFileLocation=next(iter(vm.other_folders), folder),
         DynamicMemoryEnabled=bool(vm.memory_max_mb), MemoryStartup=vm.memory_mb * MB,
         MemoryMinimum=(vm.memory_min_mb or MIN_MEMORY_MB) * MB, MemoryMaximum=(vm.memory_max_mb or MAX_MEMORY_MB) * MB,
         ParentSnapshotId=_checkpoint_id(vm, vm.checkpoint), AutomaticStartAction=START_ACTIONS[vm.start_action],

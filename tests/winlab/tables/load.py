@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
+from clusters.domain.items import Node
 from tests.winlab import ids
 from tests.winlab.tables.columns import MB, ROW, Rows
 from tests.winlab.tables.machines import machines_on, readings_of
@@ -34,7 +35,11 @@ class Counters:
                 name = f"{vm.name}_{view.translated('Network Adapter')}_{parts}"
                 adapters.append(ROW["networkload"](name, *_shares(after[2:], len(vm.adapters)), stamp))
         self._sums, self._read_at = sums, view.engine.now
-        return {"diskload": disks, "networkload": adapters}
+        used_mb = sum(vm.memory_mb for vm in machines if vm.power not in ("off", "saved"))
+        free = ROW["freememory"](
+            "System Balancer", max(view.state.find(Node, node).memory_for_machines_mb - used_mb, 0)
+        )
+        return {"diskload": disks, "networkload": adapters, "freememory": [free]}
 
 
 def _shares(sums: list[int], devices: int) -> list[str]:

@@ -32,7 +32,7 @@ def of_row(kind: int, before: Row | None, after: Row | None) -> Iterator[Row]:
         node, group = getattr(after, "OwnerNode", None), getattr(after, "OwnerGroup", None)
         yield notification(kind, after.Name, EventNewState=after.State, EventNode=node, EventGroup=group)
     # Only a change of its state says which group a resource is in.
-    yield from (notification(kind, after.Name, PROPERTY, EventProperty=n) for n in changed if n not in OF_THE_STATE)
+    yield from (notification(kind, after.Name, PROPERTY) for n in changed if n not in OF_THE_STATE)
 
 
 def of_group(before: Group | None, after: Group | None) -> Iterator[Row]:

@@ -11,6 +11,7 @@ from clusters.domain.impacts.of_roles import dependents_of
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals
 from clusters.domain.placement.dependents import moving_with
+from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.state import State
 from clusters.domain.values.impact import Down, RoleInterruption, role_key
 from clusters.domain.values.traits import Trait
@@ -24,6 +25,11 @@ BY_OFFLINE_ACTION = {
     OfflineAction.SHUT_DOWN: Down.SHUT_DOWN,
     OfflineAction.SHUT_DOWN_FORCED: Down.FORCED,
     OfflineAction.TURN_OFF: Down.POWER_CUT,
+}
+STOPPING_MOVES = {
+    MoveMethod.SHUT_DOWN: OfflineAction.SHUT_DOWN,
+    MoveMethod.SHUT_DOWN_FORCED: OfflineAction.SHUT_DOWN_FORCED,
+    MoveMethod.TURN_OFF: OfflineAction.TURN_OFF,
 }
 RUNS_SOON = (Power.RUNNING, Power.STARTING, Power.RESTORING)
 FROZEN = (Power.PAUSED, Power.PAUSED_CRITICAL)
@@ -54,7 +60,9 @@ def _by_drain(state: State, role: Role, machine: VirtualMachine) -> Down | None:
     if Trait.MACHINE_FILES in state.cluster.traits:  # Pacemaker has no quick migration, and also migrates paused guests
         is_live = is_drained_live(state, role) or _migrates_when_settled(state, role)
         return None if is_live else _by_offline_action(machine)
-    if machine.power in FROZEN:
+    if machine.default_move in STOPPING_MOVES:
+        return _by_action(machine, STOPPING_MOVES[machine.default_move])
+    if machine.power in FROZEN or machine.default_move is MoveMethod.MOVE:
         return _by_offline_action(machine)
     return None if is_drained_live(state, role) else Down.PAUSED
 
@@ -65,13 +73,15 @@ def _migrates_when_settled(state: State, role: Role) -> bool:
 
 
 def _by_offline_action(machine: VirtualMachine) -> Down:
+    return _by_action(machine, machine.offline_action) if machine.is_offline_action_known else Down.UNKNOWN
+
+
+def _by_action(machine: VirtualMachine, action: OfflineAction) -> Down:
     """A guest that cannot be asked to shut down is turned off."""
-    if not machine.is_offline_action_known:
-        return Down.UNKNOWN
     cannot_be_asked = machine.guest_shutdown is False or machine.power in FROZEN
-    if cannot_be_asked and machine.offline_action is not OfflineAction.SAVE:
+    if cannot_be_asked and action is not OfflineAction.SAVE:
         return Down.POWER_CUT
-    return BY_OFFLINE_ACTION[machine.offline_action]
+    return BY_OFFLINE_ACTION[action]
 
 
 def with_offline_actions(requested: Sequence[Command], state: State) -> Iterator[VirtualMachine]:

@@ -31,11 +31,17 @@ def moves_live(state: State, role: Role) -> bool:
 
 def is_drained_live(state: State, role: Role) -> bool:
     """Return the same for the time when the machine of the role runs."""
+    return not Refusals(state).reason(LiveMigrate, key_of(role)) and method_of_drain(state, role) is MoveMethod.LIVE
+
+
+def method_of_drain(state: State, role: Role) -> MoveMethod:
+    """Return how the cluster wants to move the running machine."""
     default = DEFAULT_THRESHOLD if Trait.WINDOWS in state.cluster.traits else ""
     threshold = dict(state.cluster.properties).get("MoveTypeThreshold", default)
-    if Refusals(state).reason(LiveMigrate, key_of(role)):
-        return False
-    return not threshold.isdecimal() or drain_method(role.priority, int(threshold)) is MoveMethod.LIVE
+    machine = state.find(VirtualMachine, role.id)
+    return drain_method(
+        role.priority, int(threshold) if threshold.isdecimal() else 0, machine.default_move if machine else None
+    )
 
 
 def turned_off(state: State, role: str) -> Iterator[CommandEffect]:

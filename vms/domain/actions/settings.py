@@ -28,7 +28,7 @@ from vms.domain import conditions as vm
 from vms.domain.actions import cloning, goals, machine_losses
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.items import OfflineAction, VirtualMachine
-from vms.domain.libvirt_rules import against_changing_definition
+from vms.domain.libvirt_rules import against_changing_definition, has_monitoring
 from vms.domain.replicas import guards
 from vms.domain.setting_rows import MACHINE_SETTINGS, OFFLINE_ACTION
 
@@ -190,7 +190,7 @@ ACTIONS = (
             Question("monitor_applications", AnswerKind.FLAG, optional=True),
             Question("protected_network", AnswerKind.TEXT, optional=True, clears=True),
         ),
-        applies=is_machine,
+        applies=lambda state, key: is_machine(state, key) and has_monitoring(state),
         submenu=PROPERTIES,
     ),
     Action(

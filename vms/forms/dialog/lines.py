@@ -88,7 +88,7 @@ def _fixed(form: MachineSettingsForm) -> Iterator[tuple[str, str, str]]:
     if why := form.why_no_secure_boot:
         yield "secure_boot", str(SECURE_BOOT[vm.secure_boot]) if vm.secure_boot else "–", why
     if form.has_unread_services:
-        yield "services", str(values.NOT_READ), ""
+        yield "services", ", ".join(vm.monitored_services) or str(values.NOT_READ), ""
     if form.has_definition_file:
         yield "name", vm.name, _("Pacemaker cannot rename a resource.")
         why = _("The bridge or network decides about the VLAN. Adapters of Open vSwitch can have one of their own.")

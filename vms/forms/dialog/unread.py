@@ -54,7 +54,7 @@ class UnreadFields:
 
     def sections(self) -> Sequence[Section]:
         missing = dict.fromkeys(unknown_settings(self._vm), _("unknown"))
-        if has_unread_services(self._state):
+        if has_unread_services(self._state) and not self._vm.monitored_services:
             missing["monitored_services"] = str(values.NOT_READ)
         omitted = {*ASKED, "memory", "offline_action"}
         texts = {

@@ -105,7 +105,7 @@ def _finished_drain_task(node: ReportedNode, view: View) -> Task:
 
 def _has_missed_its_migration(unit: Unit, view: View) -> bool:
     """Return whether a role that may live migrate came to its node by a start. The console may not have seen that."""
-    if _against_kind(unit, view.cib, live=True):
+    if _against_kind(unit, view, live=True):
         return False
     for member in unit.members:
         owners = {view.cib.node_names.get(node, node) for node in member.nodes}
@@ -264,7 +264,7 @@ def against_moving(role: str, view: View, live: bool) -> Message:
     if unit is None:
         return say("role-unknown", role=role)
     return (
-        _against_kind(unit, view.cib, live)
+        _against_kind(unit, view, live)
         or _against_state(unit)
         or _against_owner(unit, view)
         or without_quorum(view)  # a move would only stop the role
@@ -281,12 +281,14 @@ def against_moving_disk(disk: str, view: View) -> Message:
     return against_moving(unit.id, view, live=False)
 
 
-def _against_kind(unit: Unit, cib: Cib, live: bool) -> Message:
+def _against_kind(unit: Unit, view: View, live: bool) -> Message:
     if unit.kind in ("clone", "bundle"):
         return say("runs-on-many-nodes", role=unit.id)
     if any(member.agent.startswith("stonith:") for member in unit.members):
         return say("fencing-device-stays", role=unit.id)
-    migratable = [member for member in unit.members if parse_bool(cib.meta(member.id, "allow-migrate"))]
+    if live and (storage := view.providers.on_one_node_with(unit.id)):
+        return say("storage-on-one-node", role=unit.id, provider=storage)
+    migratable = [member for member in unit.members if parse_bool(view.cib.meta(member.id, "allow-migrate"))]
     return say("migration-not-allowed", role=unit.id) if live and len(migratable) < len(unit.members) else NOTHING
 
 

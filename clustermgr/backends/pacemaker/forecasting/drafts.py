@@ -95,6 +95,7 @@ class Draft:
     at: datetime
     lost_nodes: list[str] = field(default_factory=list)
     messages: list[Message] = field(default_factory=list)
+    only_bans: bool = False  # drains are at their first step, in which the storage of their nodes still runs
 
     @property
     def text(self) -> str:
@@ -105,9 +106,9 @@ class Draft:
         return tostring(self.top, encoding="unicode")
 
 
-def draft_commands(cib: str, commands: Iterable[Command], view: View, at: datetime) -> Draft:
+def draft_commands(cib: str, commands: Iterable[Command], view: View, at: datetime, only_bans: bool = False) -> Draft:
     """Return the configuration after these commands. Raises NotPredictable or UnreadableOutput."""
-    draft = Draft(parse_xml(cib, "cib"), view, at)
+    draft = Draft(parse_xml(cib, "cib"), view, at, only_bans=only_bans)
     for command in commands:
         change = CHANGES.get(type(command))
         if change is None and isinstance(command, OfRole):
@@ -203,8 +204,8 @@ def _pause(command: PauseNode, draft: Draft) -> None:
     Nor does it here while a role on another node is blocked: the scheduler has no plan for unmounting its volumes.
     """
     is_any_blocked = any(member.blocked for unit in draft.view.monitor.units for member in unit.members)
-    if is_any_blocked or held_roles(command.node, draft.view):
-        ban = emptying.plan_ban(ID_PREFIX, command.node, Purpose.PAUSE, draft.view)
+    if draft.only_bans or is_any_blocked or held_roles(command.node, draft.view):
+        ban = emptying.plan_ban(f"{ID_PREFIX}-{command.node}", command.node, Purpose.PAUSE, draft.view)
         _constraints(draft).append(emptying.constraint(ban))
     else:
         _set_node_attribute(draft, command.node, "standby", "on")

@@ -2,18 +2,20 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from types import MappingProxyType
 
 from clustermgr.backends.pacemaker.forecasting import down_hypervisors, drafts, scheduler
+from clustermgr.backends.pacemaker.forecasting.side_effects import DRAINS
 from clustermgr.backends.pacemaker.observing.queries import CIB, DEADLINE_SECONDS, OK, program_error
-from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_bool
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clusters.contract.backend import Answer, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
-from clusters.domain.commands import Command, InjectFault
+from clusters.domain.commands import Command, InjectFault, PauseNode
 from clusters.domain.faults import Fault, FaultType
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.requests.next_loss import remaining_nodes, worst_next_loss
@@ -67,7 +69,21 @@ async def plan_commands(
 ) -> tuple[drafts.Draft, scheduler.Plan]:
     """Return the changed configuration and the scheduler's plan."""
     draft = await asyncio.to_thread(drafts.draft_commands, cib, commands, view, at)
-    return draft, await run_scheduler(draft, transport, view, scheduler.DEADLINE_SECONDS)
+    plan = await run_scheduler(draft, transport, view, scheduler.DEADLINE_SECONDS)
+    restarted = {resource for resource, task in plan.operations if task == "start"}
+    migratable = {resource for resource in restarted if parse_bool(view.cib.meta(resource, "allow-migrate"))}
+    if not migratable or not any(isinstance(command, DRAINS) for command in commands):
+        return draft, plan
+    # A drain stops the storage of its node only after the roles have left, so they may migrate after all.
+    pauses = [PauseNode(command.node) if isinstance(command, DRAINS) else command for command in commands]
+    first_step = await asyncio.to_thread(drafts.draft_commands, cib, pauses, view, at, only_bans=True)
+    first = await run_scheduler(first_step, transport, view, scheduler.DEADLINE_SECONDS)
+    migrations = [
+        (resource, task) for resource, task in first.operations if resource in migratable and "migrate" in task
+    ]
+    migrating = {resource for resource, _task in migrations}
+    others = [(resource, task) for resource, task in plan.operations if resource not in migrating or task != "start"]
+    return draft, replace(plan, operations=(*migrations, *others))
 
 
 async def run_scheduler(draft: drafts.Draft, transport: Transport, view: View, within_s: float) -> scheduler.Plan:

@@ -13,7 +13,7 @@ from functools import partial
 
 from clustermgr.backends.answer_file import no_password
 from clustermgr.backends.pacemaker.acting.background import SingleTask
-from clustermgr.backends.pacemaker.libvirt import migration_addresses, offered_items, screens
+from clustermgr.backends.pacemaker.libvirt import offered_items, screens
 from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, job_table, membership, power
 from clustermgr.backends.pacemaker.libvirt.acting.actions import as_cluster_command
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
@@ -24,9 +24,9 @@ from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMO
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import GuestShutdowns
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import Shutdowns, destroy, is_going_off, turn_off
 from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
+from clustermgr.backends.pacemaker.libvirt.checks import migration_addresses
 from clustermgr.backends.pacemaker.libvirt.checks.plans import Plans
 from clustermgr.backends.pacemaker.libvirt.checks.responses import against_stop
-from clustermgr.backends.pacemaker.libvirt.definitions import used_transport
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.host_queries import EVENTS, HostQueries, is_relevant, with_present_machines
 from clustermgr.backends.pacemaker.libvirt.machines import (
@@ -38,31 +38,31 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     forecast_machines,
     machine,
     memory_file,
+    memory_of_others,
     migrating_away,
     origins,
     source_name,
-    start_time,
     with_blackouts,
     with_machines,
     with_progress,
 )
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine, events, find_misplaced
+from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNeeds
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
-from clustermgr.backends.pacemaker.libvirt.offline import against_saving, definition_of
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
+from clustermgr.backends.pacemaker.libvirt.readings.host_shares import HostShares
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, Storage
+from clustermgr.backends.pacemaker.libvirt.subjects import read_subjects, with_others
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties
 from clustermgr.backends.pacemaker.observing.fan_out import FanOut
 from clustermgr.backends.pacemaker.observing.notifications import Notifications
 from clustermgr.backends.pacemaker.observing.queries import query_monitor
-from clustermgr.backends.pacemaker.parsing.cib import Definition
-from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Answer, Observation, Question, Refused, Source, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
@@ -74,7 +74,6 @@ from clusters.domain.limits import limits_of, with_limits
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Task
 from clusters.domain.state import State
-from clusters.domain.states import RoleType
 from clusters.domain.values.impact import Impact
 from clusters.domain.values.role_statuses import CRITICAL
 from clusters.domain.values.unused_files import UNUSED_FILES
@@ -105,6 +104,10 @@ class Libvirt:
         self._notifications = Notifications(cluster.transports.values(), EVENTS, self._read_event)
         self._storage = Storage(cluster.transports, now)
         self._offers = Offers(cluster.transports, now)
+        self._needs = ClusterNeeds(self._offers)
+        self._host_shares = HostShares()
+        self._others_mb: dict[str, int] = {}
+        self._roles: dict[str, str] = {}  # by the name of each machine
         self._aborts = SingleTask()
         self._files = offered_items.StoredFiles()
         self._jobs = Jobs()
@@ -123,7 +126,7 @@ class Libvirt:
         self._machine_names: dict[str, str] = {}  # by role
         self._cannot_save: dict[str, Message] = {}  # by role: why a machine is shut down instead of saved
         self._misplaced: dict[str, MisplacedMachine] = {}
-        cluster.harm_checks.hypervisor = RunningMachines(lambda: self._machine_names, lambda: self._state)
+        cluster.harm_checks.hypervisor = RunningMachines(lambda: self._roles, lambda: self._state)
         self._plans = Plans(self.ask)
 
     async def observe(self, cursor: str) -> Observation:
@@ -131,7 +134,10 @@ class Libvirt:
         self._own_changes.begin_observation()
         observation = await self._cluster.observe(cursor)
         unreachable = {source.name for source in observation.sources if source.error}
-        subjects = await self._subjects(observation.state, unreachable)
+        readers = self._readers(unreachable)
+        subjects = await read_subjects(
+            self._needs.with_volumes(observation.state), self._cluster.view, self._storage, readers
+        )
         self._host_queries.migrating = migrating_away(subjects, observation.state)
         self._cannot_save = {subject.role.id: subject.against_saving for subject in subjects if subject.against_saving}
         ids = {node.name: node.id for node in observation.state.all(Node)}
@@ -143,27 +149,26 @@ class Libvirt:
         log = (*observation.log, *new_events)
         self._misplaced = misplaced
         self._answered_at |= {node: host.at for node, host in hosts.items()}
-        volumes = offered_items.shared_volumes(observation.state)
-        domains = [subject.domain for subject in subjects]
-        formats = configured_formats(domains) if all(domains) else None
-        self._offers.begin(volumes, self._readers(unreachable), definition_files(subjects), formats)
-        if subjects and (view := self._cluster.view):
-            transport = used_transport(view, self._cluster.migration_transport)
-            self._offers.migrations.begin(self._readers(unreachable), transport)
+        members = [member for subject in subjects for member in subject.members]
+        state = await self._ask_in_background(subjects, members, by_id, state, readers)
+        volumes = offered_items.shared_volumes(state)
+        self._host_shares.take(hosts, self._offers.survey.reports)
+        self._others_mb = memory_of_others(subjects, by_id)
         ties = Ties(self._cluster.view.cib) if self._cluster.view else None
         self._machines = {subject.role.id: self._machine(subject, by_id, volumes, ties) for subject in subjects}
         await self._aborts.begin(partial(self._interrupt, subjects, hosts, observation.tasks))
         sizes = {ids[name]: size for name, size in self._host_queries.sizes.items() if name in ids}
         roles = {subject.domain_name: subject.role.id for subject in subjects}
+        self._roles = {member.domain_name: member.role.id for member in members}
         self._machine_names = {role: name for name, role in roles.items()}
         tasks = self._with_memory_results(observation.tasks, subjects, hosts)
         tasks = self._shutdowns.with_messages(tasks, roles, self._cluster.view)
         tasks = with_progress(tasks, self._cluster.moves_in_progress(), self._machines)
         state = self._shutdowns.with_move_steps(self._shutdowns.with_deadlines(state, self._cluster.view))
         correct = partial(self._corrected, contradictions(subjects, by_id, self._machines))
-        state = with_machines(state, self._machines, sizes, correct)
+        state = with_machines(state, self._machines, sizes, self._others_mb, self._host_shares.mb, correct)
         resources = self._cluster.view.cib.definitions.values() if self._cluster.view else ()
-        state = offered_items.with_offers(state, self._offers, self._files, subjects, by_id, resources)
+        state = offered_items.with_offers(state, self._offers, self._files, members, by_id, resources)
         cluster_errors = {source.name: source.error for source in observation.sources if source.error}
         state = self._host_queries.responses.with_errors(state, cluster_errors, errors)
         self._state = state
@@ -182,6 +187,25 @@ class Libvirt:
             readings=self._traffic.complete(readings, subjects, by_id, self._now()),
         )
 
+    async def _ask_in_background(
+        self,
+        subjects: list[Subject],
+        members: list[Subject],
+        hosts: Mapping[str, Host],
+        state: State,
+        readers: list[str],
+    ) -> State:
+        """Ask what nodes and volumes have, and return the state with the volumes that Pacemaker does not mount."""
+        if view := self._cluster.view:
+            await self._needs.update(subjects, hosts, state, view, readers)
+            self._offers.migrations.begin(readers, self._needs.remote_uris)
+        state = self._needs.with_volumes(state)
+        domains = [member.domain for member in members]
+        formats = configured_formats(domains) if all(domains) else None
+        self._offers.notice_hosts(readers)
+        self._offers.begin(offered_items.shared_volumes(state), readers, definition_files(members), formats)
+        return state
+
     async def _hosts(
         self, subjects: list[Subject], unreachable: set[str], ids: Mapping[str, str]
     ) -> tuple[dict[str, Host], dict[str, TransportError], dict[str, MisplacedMachine]]:
@@ -192,7 +216,7 @@ class Libvirt:
         """
         view = self._cluster.view
         started_at = self._now()
-        self._host_queries.owners = {subject.domain_name: subject.role.owner for subject in subjects}
+        self._host_queries.owners = {one.domain_name: one.role.owner for subject in subjects for one in subject.members}
         self._host_queries.node_ids = ids
         hosts, errors = await self._hosts_at_once.gather(unreachable)
         for node, host in hosts.items():
@@ -219,8 +243,10 @@ class Libvirt:
         vm = self._own_changes.with_former_drift(vm, before)
         parameters = subject.definition.params if subject.definition else {}
         vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
-        vm = replace(vm, remarks=(*vm.remarks, *self._storage.remarks(parameters.get("config", ""))))
-        return with_repairs(vm, subject, running, ties, self._offers)
+        remarks = *vm.remarks, *self._storage.remarks(parameters.get("config", ""))
+        vm = replace(vm, remarks=remarks, unmet_needs=self._needs.unmet.get(vm.id, ()), are_nodes_asked=True)
+        vm = with_others(vm, subject, self._offers, volumes)
+        return with_repairs(vm, subject, running, ties, self._offers, self._cluster.view)
 
     def _readers(self, unreachable: Container[str]) -> list[str]:
         """Return the nodes that can read shared volumes. The one from which the cluster was observed comes first."""
@@ -265,33 +291,6 @@ class Libvirt:
             Source(source_name(node), self._answered_at.get(node), reasons.get(node, NOTHING), pushed=pushed(node))
             for node in self._cluster.transports
         )
-
-    async def _subjects(self, state: State, unreachable: Container[str]) -> list[Subject]:
-        """Return the roles of virtual machines, with their configuration and whether their memory is saved."""
-        view = self._cluster.view
-        roles = [role for role in state.all(Role) if role.type is RoleType.VIRTUAL_MACHINE]
-        if view is None:
-            return [Subject(role, None, None) for role in roles]
-        definitions = {role.id: definition_of(role.id, view) for role in roles}
-        files_of_roles = (definition.params.get("config") for definition in definitions.values() if definition)
-        paths = [path for path in files_of_roles if path]
-        other_nodes = (node for node in self._cluster.transports if node != view.node and node not in unreachable)
-
-        def subjects() -> list[Subject]:
-            return [self._subject(role, definitions[role.id], view) for role in roles]
-
-        def files() -> list[str]:
-            return [file for subject in subjects() if (file := memory_file(subject))]
-
-        await self._storage.read(paths, files, (view.node, *other_nodes), offered_items.mounts_of(state))
-        return subjects()
-
-    def _subject(self, role: Role, definition: Definition | None, view: View) -> Subject:
-        domain = self._storage.configuration(definition.params.get("config", "")) if definition else None
-        reason = against_saving(definition, self._storage.is_local)
-        subject = Subject(role, definition, domain, False, start_time(definition, role.owner, view), reason)
-        file = memory_file(subject)
-        return replace(subject, saved=self._storage.is_saved(file)) if file else subject
 
     def _read_event(self, line: str) -> bool:
         """Return whether an event needs a new observation. New devices need a new definition, too."""
@@ -378,7 +377,9 @@ class Libvirt:
         by_name = self._host_queries.sizes
         sizes = {node.id: by_name[node.name] for node in answer.state.all(Node) if node.name in by_name}
         machines = forecast_machines(answer.state, self._machines)
-        return replace(answer, state=with_machines(answer.state, machines, sizes))
+        return replace(
+            answer, state=with_machines(answer.state, machines, sizes, self._others_mb, self._host_shares.mb)
+        )
 
     async def open_screen(self, role: str, state: State) -> Stream:
         return await screens.open_screen(role, state, self._cluster.transports)

@@ -27,6 +27,7 @@ from vms.domain.items import MigrationState, OfflineAction, Power, VirtualMachin
 
 HYPERVISOR_STATES = frozenset({Power.PAUSED, Power.PAUSED_CRITICAL, Power.SAVED})
 """States that only the hypervisor knows: the cluster reports a paused guest as running and a saved one as stopped."""
+GENTLE_FIRST = (OfflineAction.SAVE, OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED, OfflineAction.TURN_OFF)
 UP = frozenset({Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL})
 
 DEFAULT_POWER: dict[str, Power] = {
@@ -70,6 +71,11 @@ class Subject:
     saved: bool | None = False  # its memory is saved on shared storage; None if that is unknown
     started: datetime | None = None  # when the cluster started it on its present owner
     against_saving: Message = NOTHING  # why its agent shuts it down instead of saving it
+    others: tuple["Subject", ...] = ()  # the further machines of a group
+
+    @property
+    def members(self) -> tuple["Subject", ...]:
+        return self, *self.others
 
     @property
     def domain_name(self) -> str:
@@ -123,8 +129,16 @@ def machine(subject: Subject, hosts: Mapping[str, Host], before: VirtualMachine 
     return _with_migration(vm, job, before) if role.status == RoleStatus.LIVE_MIGRATING else vm
 
 
+def memory_of_others(subjects: Iterable[Subject], hosts: Mapping[str, Host]) -> dict[str, int]:
+    """Return the memory of the further machines of each group."""
+    groups = (subject for subject in subjects if subject.others)
+    return {one.role.id: sum(machine(other, hosts, None).known_memory_mb for other in one.others) for one in groups}
+
+
 def _offline_action(subject: Subject) -> OfflineAction:
-    """Return what the agent will really do: it may be unable to save the machine."""
+    """Return what the agent will really do: it may be unable to save the machine. In a group, the harshest counts."""
+    if subject.others:
+        return max((_offline_action(replace(one, others=())) for one in subject.members), key=GENTLE_FIRST.index)
     action = offline_action(subject.definition)
     return OfflineAction.SHUT_DOWN if action is OfflineAction.SAVE and subject.against_saving else action
 
@@ -229,22 +243,25 @@ def with_machines(
     state: State,
     machines: Mapping[str, VirtualMachine],
     sizes: Mapping[str, tuple[int, int]],
+    others_mb: Mapping[str, int],
+    host_mb: Mapping[str, int],
     correct: Callable[[Role], Role] = lambda role: role,
 ) -> State:
     """Return the state with the machines, and with their memory in roles and nodes. `correct` changes a role if the
-    hypervisors contradict the cluster."""
+    hypervisors contradict the cluster. `others_mb` is by role, and the hosts' own memory by name."""
     items = dict(state)
     used: dict[str, int] = {}
     for role in state.all(Role):
         if vm := machines.get(role.id):
             progress = vm.migration_progress if role.status == RoleStatus.LIVE_MIGRATING else None
+            total_mb = None if vm.memory_mb is None else vm.memory_mb + others_mb.get(role.id, 0)
             items[Key("role", role.id)] = replace(
-                correct(role), memory_mb=vm.memory_mb, progress=progress, drift=changes(vm), tags=vm.tags,
+                correct(role), memory_mb=total_mb, progress=progress, drift=changes(vm), tags=vm.tags,
                 ip_addresses=vm.ip_addresses,
             )  # fmt: skip
             items[Key("vm", role.id)] = vm
             if vm.power not in (Power.OFF, Power.SAVED):
-                used[role.owner] = used.get(role.owner, 0) + vm.known_memory_mb
+                used[role.owner] = used.get(role.owner, 0) + (total_mb or 0)
     for node in state.all(Node):
         cpus, memory_mb = sizes.get(node.id, (0, 0))
         items[Key("node", node.id)] = replace(
@@ -252,7 +269,7 @@ def with_machines(
             cpus=cpus,
             memory_mb=memory_mb,
             memory_used_mb=used.get(node.id, 0),
-            host_memory_mb=LEAST_MB if memory_mb else 0,
+            host_memory_mb=host_mb.get(node.name, LEAST_MB) if memory_mb else 0,
         )
     return State(items)
 

@@ -96,7 +96,9 @@ class ManagedCluster:
         nodes = [node for node in self.transports if needed <= mounted[node]]
         if not nodes:
             raise Unreachable(say("volume-not-mounted", disk=", ".join(sorted(needed))))
-        return self.transports[min(nodes, key=lambda node: (-len(mounted[node]), node != first))]
+        # A definition outside the shared volumes may be only where its machine runs.
+        owners = {self.storage.owners.get(path) for path in paths if not volume_of(path, self.volumes)}
+        return self.transports[min(nodes, key=lambda node: (node not in owners, -len(mounted[node]), node != first))]
 
     @property
     def unmounted_volumes(self) -> set[str]:

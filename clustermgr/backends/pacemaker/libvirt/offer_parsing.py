@@ -14,7 +14,6 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any
 
-from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import SEED_FILE
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, read_uefi_files
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
@@ -103,6 +102,8 @@ class Capabilities:
     video: tuple[str, ...] = ()
     has_tpm: bool = False
     processor: str = ""  # vendor and model
+    all_machine_types: frozenset[str] = frozenset()
+    processor_models: frozenset[str] = frozenset()  # that it can give to guests
 
 
 def levels_to_list(volume: str, disks: Iterable[str]) -> int:
@@ -152,6 +153,7 @@ def read_capabilities(host: str, domain: str, descriptions: str = "", shares_tpm
     wanted = top.findtext("host/cpu/arch")
     guests = (arch for arch in top.iterfind("guest/arch") if arch.get("name") == wanted)
     types = {name for guest in guests for name in _machine_types(guest)}
+    machines = top.iterfind("guest//machine")
     offers_uefi = any(value.text == "efi" for value in details.iterfind("os/enum[@name='firmware']/value"))
     firmware = (Firmware.BIOS, Firmware.UEFI) if offers_uefi else (Firmware.BIOS,)
     tpm_backends = details.iterfind("devices/tpm/enum[@name='backendModel']/*")
@@ -164,6 +166,10 @@ def read_capabilities(host: str, domain: str, descriptions: str = "", shares_tpm
         video=tuple(value.text or "" for value in details.iterfind("devices/video/enum[@name='modelType']/value")),
         has_tpm=emulates_tpm and shares_tpm,
         processor=_processor(top),
+        all_machine_types=frozenset(
+            name.strip() for one in machines for name in (one.text, one.get("canonical")) if name
+        ),
+        processor_models=frozenset(model.text or "" for model in details.iterfind("cpu/mode/model[@usable='yes']")),
     )
 
 
@@ -190,14 +196,6 @@ def read_space(text: str) -> tuple[int, int]:
     """Return size and used space in MiB from the output of `df --block-size=1M --output=size,used`, or 0."""
     words = text.split()[-2:]
     return (int(words[0]), int(words[1])) if len(words) == 2 and all(map(NUMBER.fullmatch, words)) else (0, 0)
-
-
-def read_shared_folders(text: str) -> tuple[str, ...]:
-    """Return where a host can write to file systems that several nodes can use, from the content of /proc/mounts."""
-    rows = (words for words in map(str.split, text.splitlines()) if len(words) > 3)
-    # Of several mounts in one folder, the last counts.
-    is_shared = {row[1]: row[2] in SHARED_FILE_SYSTEMS and "rw" in row[3].split(",") for row in rows}
-    return tuple(sorted(folder.replace("\\040", " ") for folder, shared in is_shared.items() if shared))
 
 
 def read_bridges(text: str) -> tuple[str, ...]:

@@ -6,6 +6,7 @@ from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_services
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
+from clustermgr.backends.pacemaker.libvirt.needs.report import Report
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import CLOUD_IMAGE, FoundFile, Image
 from clustermgr.backends.pacemaker.libvirt.offers import Offers, VolumeContent
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
@@ -59,7 +60,9 @@ def with_offers(
     disks = (replace(disk, capacity_mb=volume.size_mb, used_mb=_rounded(volume)) for disk, volume in volumes)
     nodes = {node.name: node.id for node in state.all(Node)}
     running = [domain for host in hosts.values() for domain in host.running.values()]
-    items: list[Item] = [_host_offer(offers, name, nodes) for name in offers.nodes if name in nodes]
+    items: list[Item] = [
+        _host_offer(offers, name, nodes, offers.survey.reports.get(name)) for name in offers.nodes if name in nodes
+    ]
     items += files.find(offers, [subject.domain for subject in subjects], running, resources)
     items += _unclustered(offers, subjects, hosts, nodes)
     state = state.with_changes([(Key(disk.kind, disk.id), disk) for disk in (*disks, *items)])
@@ -85,6 +88,7 @@ def with_hardware(
             size_mb=offers.images[disk.path].size_mb if disk.path in offers.images else 0,
             used_mb=offers.used_mb.get(disk.path),
             path=disk.path,
+            source=disk.source,
         )
         for disk in hardware.disks
     )
@@ -121,7 +125,9 @@ def _plugged_in(vm: VirtualMachine, running: Domain | None) -> list[tuple[str, s
 def _with_processors(state: State, offers: Offers) -> State:
     """Return the nodes with their processors, and the cluster with a hint if they differ and it has no other."""
     read = ((node, offers.nodes[node.name].capabilities) for node in state.nodes() if node.name in offers.nodes)
-    nodes = [replace(node, hardware=capabilities.processor) for node, capabilities in read]
+    nodes = [
+        replace(node, hardware=capabilities.processor, processor=capabilities.processor) for node, capabilities in read
+    ]
     items: list[Node | ClusterInfo] = [*nodes]
     if (hint := hardware_hint(node for node in nodes if not is_guest_node(node))) and not state.cluster.hint:
         items.append(replace(state.cluster, hint=hint))
@@ -162,9 +168,9 @@ def _rounded(volume: VolumeContent) -> int:
     return volume.used_mb // step * step
 
 
-def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str]) -> HostOffer:
+def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str], report: Report | None) -> HostOffer:
     offer = offers.nodes[name]
-    errors = offers.migrations.errors.get(name, {})
+    errors = offers.migrations.errors_from(name)
     switches = tuple(dict.fromkeys((*offer.networks, *offer.bridges)))
     connections = tuple((nodes[other], cause) for other, cause in sorted(errors.items()) if other in nodes)
     supported = offer.capabilities
@@ -176,7 +182,7 @@ def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str]) -> HostOffe
         supported.machine_types,
         connections,
         supported.has_tpm,
-        shared_folders=offer.shared_folders,
+        shared_folders=tuple(sorted(one.folder for one in report.mounts.values() if one.is_shared)) if report else (),
     )
 
 

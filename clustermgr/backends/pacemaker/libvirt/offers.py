@@ -13,6 +13,7 @@ from pathlib import PurePosixPath
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MigrationChecks
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats, info_command
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.needs.survey import Survey
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     FILES,
@@ -25,7 +26,6 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     read_capabilities,
     read_files,
     read_image,
-    read_shared_folders,
     read_space,
 )
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, read_pools
@@ -57,7 +57,6 @@ class NodeOffer:
     bridges: tuple[str, ...] = ()
     machines: Mapping[str, Domain] = field(default_factory=dict)
     pools: Pools = field(default_factory=dict)
-    shared_folders: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,11 +80,13 @@ class Offers:
         self.images: dict[str, Image] = {}
         self.used_mb: dict[str, int] = {}  # by path
         self.migrations = MigrationChecks(transports, now)
+        self.survey = Survey(transports, now)
         self.version = 0  # changes when the files may have changed
         self._formats: Formats = None
         self._changed: dict[str, str] = {}  # the last change of each definition file that was read
         self._known = frozenset[str]()  # the definition files of roles at the last reading
         self._outside: dict[str, set[str]] = {}  # by node: the names of its machines that are no roles
+        self._responding: frozenset[str] | None = None
         self._transports = transports
         self._now = now
         self._read_at = LONG_AGO
@@ -101,6 +102,12 @@ class Offers:
         self._read_at = LONG_AGO
         for path in images:
             self.images.pop(path, None)
+
+    def notice_hosts(self, responding: Collection[str]) -> None:
+        """Read everything again if a host responds again. An upgrade may have changed its machine types."""
+        if self._responding is not None and not self._responding.issuperset(responding):
+            self.expire()
+        self._responding = frozenset(responding)
 
     def notice_machines(self, node: str, outside: set[str]) -> None:
         """Read everything again if the node reports other machines outside the cluster than before."""
@@ -134,6 +141,7 @@ class Offers:
 
     async def close(self) -> None:
         await self.migrations.close()
+        await self.survey.close()
         if self._task:
             self._task.cancel()
             await asyncio.gather(self._task, return_exceptions=True)
@@ -166,7 +174,6 @@ class Offers:
                 read_bridges(bridges),
                 machines,
                 await self._read_pools(host),
-                read_shared_folders(await _output(host, ("cat", "--", "/proc/mounts"))),
             )
 
     async def _read_pools(self, host: Transport) -> Pools:

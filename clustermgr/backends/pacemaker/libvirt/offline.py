@@ -31,10 +31,15 @@ WORDS = {action: word for word, action in ACTIONS.items()}
 
 
 def definition_of(role: str, view: View) -> Definition | None:
-    """Return the resource of the machine: the role itself, or a member of the group."""
+    """Return the resource of the machine: the role itself, or the first machine of the group."""
+    return next(iter(definitions_of(role, view)), None)
+
+
+def definitions_of(role: str, view: View) -> list[Definition]:
+    """Return the resources of all machines of the role."""
     unit = find_unit(view, role)
     members = [member.id for member in unit.members if is_virtual_machine(member.agent)] if unit else []
-    return view.cib.definitions.get(members[0]) if members else None
+    return [view.cib.definitions[member] for member in members if member in view.cib.definitions]
 
 
 def has_choice(definition: Definition | None) -> bool:

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection
 
+from clustermgr.backends.pacemaker.libvirt.acting.processors import common_processor
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
 from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
-from clustermgr.backends.pacemaker.libvirt.processors import common_processor
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import common_files
 from clusters.contract.backend import Refused

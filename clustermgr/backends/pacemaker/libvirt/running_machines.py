@@ -18,10 +18,10 @@ EMULATORS = ("qemu-system", "qemu-kvm", "kvm")
 
 
 class RunningMachines:
-    """The `Hypervisor` of a Pacemaker cluster. `names` returns the name in libvirt of each role."""
+    """The `Hypervisor` of a Pacemaker cluster. `roles` returns the role of each name in libvirt."""
 
-    def __init__(self, names: Callable[[], Mapping[str, str]], state: Callable[[], State] = State) -> None:
-        self._names = names
+    def __init__(self, roles: Callable[[], Mapping[str, str]], state: Callable[[], State] = State) -> None:
+        self._roles = roles
         self._state = state
 
     def drain_targets(self, commands: Sequence[Command]) -> Mapping[str, str]:
@@ -33,22 +33,22 @@ class RunningMachines:
 
     async def running(self, node: Transport) -> frozenset[str] | None:
         machines = await self._machines(node)
-        return None if machines is None else frozenset(machines)
+        return None if machines is None else frozenset(machines.values())
 
     async def using(self, node: Transport, folders: Collection[str], ignored: Collection[str]) -> frozenset[str] | None:
         machines = await self._machines(node)
         if machines is None:
             return None
-        examined = {machine: name for machine, name in machines.items() if machine not in ignored}
-        return frozenset([machine for machine, name in examined.items() if await _may_use(node, name, folders)])
+        examined = {name: machine for name, machine in machines.items() if machine not in ignored}
+        return frozenset([machine for name, machine in examined.items() if await _may_use(node, name, folders)])
 
     async def _machines(self, node: Transport) -> dict[str, str] | None:
-        """Return the names in libvirt, by role or, outside the cluster, by name."""
+        """Return the role of each name in libvirt; outside the cluster, the name itself."""
         listed = await _output(node, RUNNING)
         if listed is None:
             return {} if await _has_no_emulator(node) else None
-        roles = {name: role for role, name in self._names().items()}
-        return {roles.get(name, name): name for name in listed.splitlines() if name}
+        roles = self._roles()
+        return {name: roles.get(name, name) for name in listed.splitlines() if name}
 
 
 async def _has_no_emulator(node: Transport) -> bool:

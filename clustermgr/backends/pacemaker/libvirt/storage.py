@@ -48,7 +48,9 @@ class Storage:
         self._transports = transports
         self._now = now
         self._domains: dict[str, tuple[datetime, Domain | None]] = {}  # by path: when it is due, and its value
+        self.owners: Mapping[str, str] = {}  # by the path of a configuration: the host that runs its machine
         self._mounts: Mounts = {}
+        self._without: dict[str, set[str]] = {}  # by path: the hosts that could not read it
         self._changed: dict[str, datetime] = {}  # earlier results are invalid
         self._saved: dict[str, bool] = {}
         self._missing: set[str] = set()  # files that do not exist in their folder, which was readable
@@ -147,7 +149,12 @@ class Storage:
         return all(host in nodes for folder, nodes in self._mounts.items() if path.startswith(f"{folder}/"))
 
     def _reader(self, path: str, hosts: Sequence[str]) -> str:
-        return next((host for host in hosts if self._has_volume(host, path)), hosts[0])
+        """A file that is on no shared volume may be on one node only, or differ between them."""
+        able = [host for host in hosts if self._has_volume(host, path) and host not in self._without.get(path, ())]
+        is_local = path in self._without or self.is_local(path.rpartition("/")[0])
+        if is_local and self.owners.get(path) in able:
+            return self.owners[path]
+        return next(iter(able), hosts[0])
 
     def _share(self, host: str, hosts: Sequence[str], paths: Files) -> list[str]:
         """Return the files that this one of the hosts reads."""
@@ -180,8 +187,11 @@ class Storage:
         if started_at >= self._changed.get(path, started_at):
             if finished.code == 0:
                 self._domains[path] = started_at + CONFIGURATION_AGE, domain_in(finished.out)
+                self._without.get(path, set()).discard(self.owners.get(path, ""))
             else:
                 self._domains[path] = started_at + UNREAD_AGE, self.configuration(path)
+                tried = self._without.get(path, set())
+                self._without[path] = set() if host.node in tried else tried | {host.node}
             self._changed[path] = started_at
         if finished.code == 0:
             await self._locate(host, str(PurePosixPath(path).parent))

@@ -14,6 +14,7 @@ from clustermgr.backends.pacemaker.parsing.locations import Location
 from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Monitor, ReportedNode, Unit
 from clustermgr.backends.pacemaker.parsing.node_attributes import Attributes, health_scores, read_attributes
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
+from clustermgr.backends.pacemaker.parsing.providers import StorageProviders
 from clustermgr.backends.pacemaker.parsing.quorum_policy import CONTINUING, QuorumPolicy, read_policy
 from clustermgr.backends.pacemaker.parsing.unreported_roles import add_unreported_roles
 from clustermgr.backends.pacemaker.parsing.votes import QuorumDevice, Votes
@@ -41,6 +42,7 @@ class View:
     attributes: Attributes = field(init=False, compare=False, repr=False)
     health: Mapping[str, int] = field(init=False, compare=False, repr=False)  # scores by node id
     mirrors: tuple[Mirror, ...] = field(init=False, compare=False, repr=False)
+    providers: StorageProviders = field(init=False, compare=False, repr=False)
     # Nodes that cannot run a role, by role. `state.exclusions` keeps its results here.
     excluded: dict[str, frozenset[str]] = field(init=False, compare=False, repr=False, default_factory=dict)
     # Names of the nodes that accept roles and have no instance, by clone. `state.doubts` keeps its results here.
@@ -55,6 +57,7 @@ class View:
         object.__setattr__(self, "attributes", read_attributes(self.monitor, self.cib))
         object.__setattr__(self, "health", health_scores(self.attributes, self.cib))
         object.__setattr__(self, "mirrors", read_mirrors(self.monitor, self.cib, self.attributes))
+        object.__setattr__(self, "providers", StorageProviders(self.cib))
 
     @property
     def quorate(self) -> bool | None:

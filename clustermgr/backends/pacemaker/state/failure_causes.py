@@ -19,7 +19,7 @@ CAUSES: tuple[tuple[str, str], ...] = (
     ("cause-disk-full", r"No space left on device|Disk quota exceeded|\bENOSPC\b"),
     ("cause-locked", r"Failed to get .{1,40}lock|Failed to lock|[Rr]esource busy|locked by another"),
     ("cause-cpu", r"CPU.{0,60}(?:incompatible|not compatible|not supported)|doesn't support requested feature"
-     r"|not provided by hypervisor|Unknown CPU model|host CPU"),
+     r"|not provided by hypervisor|Unknown CPU model|host CPU|guest CPU doesn't match"),
     ("cause-memory", r"Cannot allocate memory|cannot set up guest memory|[Oo]ut of memory"),
     ("cause-there-already", r"already exists|already defined|already active"),
     ("cause-storage-not-shared", r"Migration without shared storage is unsafe"),

@@ -4,12 +4,11 @@ from collections.abc import Iterable
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib
 from clustermgr.backends.pacemaker.parsing.monitor import Instance
+from clustermgr.backends.pacemaker.parsing.providers import BLOCK_STORAGE
 from clustermgr.backends.pacemaker.state.clones import configured_id
 
 DEVICES = "/dev"
 EVERYTHING = "/"
-BLOCK_STORAGE = frozenset({"drbd", "LVM", "LVM-activate", "lvmlockd", "iscsi", "Raid1", "mdraid", "rbd", "crypt"})
-"""Agents that provide block devices."""
 
 
 def folders_of(resources: Iterable[Instance], cib: Cib) -> frozenset[str]:

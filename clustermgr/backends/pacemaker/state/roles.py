@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.parsing.cib import Cib, Definition
 from clustermgr.backends.pacemaker.parsing.document import parse_number
 from clustermgr.backends.pacemaker.parsing.monitor import Instance, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
+from clustermgr.backends.pacemaker.parsing.providers import is_storage
 from clustermgr.backends.pacemaker.state import (
     allowed_nodes,
     anti_affinity,
@@ -145,6 +146,8 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
         placement_reasons=explain_placement(unit, chosen.view, wanted) if chosen.trusted else (),
         failing=failure_policy.of_role(unit, chosen.view),
         failed_nodes=failed_nodes,
+        machines=tuple(one.id for one in unit.members if is_virtual_machine(one.agent)) if unit.kind == "group" else (),
+        is_storage=spread and bool(unit.members) and all(is_storage(member.agent) for member in unit.members),
     )
 
 

@@ -181,7 +181,10 @@ REFUSALS = {
     "runs-on-many-nodes": lazy("%(role)s runs on several nodes at the same time and cannot be moved."),
     "fencing-device-stays": lazy("%(role)s is a fencing device, which the cluster manages itself."),
     "migration-not-allowed": lazy(
-        "%(role)s does not allow live migration. Set allow-migrate=true in its configuration."
+        "%(role)s does not allow live migration. Choose Repair if it is offered, or use Move."
+    ),
+    "storage-on-one-node": lazy(
+        "%(role)s cannot be live migrated, because its storage %(provider)s is on one node at a time. Use Move."
     ),
     "target-not-available": lazy("%(node)s cannot accept roles now. Choose another node."),
     "target-forbidden": lazy("A location constraint prevents this role from running on %(node)s."),

@@ -124,6 +124,13 @@ KEPT_FILES = {
     ),
     "path-unreadable": lazy("The console's account cannot read %(path)s."),
     "definition-damaged": lazy("The definition in %(file)s is damaged."),
+    "disks-taken-for-templates": lazy(
+        "Disks in folders named images count as templates and are not listed. No machine names %(count)s of them, "
+        "such as %(file)s."
+    ),
+    "check-service-needs-right": lazy(
+        "These actions fail unless a polkit rule lets the account start and stop corosync and pacemaker."
+    ),
     "image-unread": lazy("The console could not read which base the disk %(file)s has."),
     "volume-search-failed": lazy("The search of %(disk)s failed: %(reason)s."),
     "volume-search-unanswered": lazy("The search of %(disk)s did not finish. %(why)s"),

@@ -119,6 +119,12 @@ def _adapter_id(names: Replacements, adapter: Interface, identity: str) -> str:
     return link if names.memory.setdefault(link, identity) == identity else names.label("adapter", identity)
 
 
+def _processor(names: Replacements, node: Node, processor: str) -> str:
+    """Keep which nodes have the same vendor and generation."""
+    vendor = names.label("vendor", processor.partition(" ")[0])
+    return f"{vendor} {names.label('processor', processor.rpartition(', ')[2])}"
+
+
 def _failed_nodes(names: Replacements, role: Role, messages: tuple[Message, ...]) -> tuple[Message, ...]:
     return tuple(
         Message(
@@ -175,7 +181,7 @@ RULES: Rules = {
         "id": kept, "profile": kept, "current_host": NODE, "properties": _properties, "empty_sites": SITE,
         "remarks": lambda names, info, _: tuple(note for note in remarks_on_recording(info) if not note.params),
     },
-    Node: {**like_id(NODE), "hardware": labelled("hardware"), "site": SITE},
+    Node: {**like_id(NODE), "hardware": labelled("hardware"), "processor": _processor, "site": SITE},
     Network: {**like_id(NETWORK), "subnet": lambda names, item, _: f"{_network_address(names, item.id, 0)}/24"},
     Interface: {
         "id": _adapter_id, "name": lambda names, item, _: _link(names, item, " - "), "node": NODE, "network": NETWORK,

@@ -5,8 +5,9 @@ from clustermgr.backends.simulator.roles import role_commands
 from clustermgr.backends.simulator.storage.volumes import access, takeover_delay_ms, usable
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import Check
-from clusters.domain.items import Resource
+from clusters.domain.items import Disk, Resource
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.verdicts.can_run import UNUSABLE
 from vms.domain.items import Heartbeat, OfflineAction, VirtualMachine
 from vms.domain.volumes import needed_volumes
 
@@ -46,8 +47,13 @@ def unusable_volumes(engine: Engine, vm: VirtualMachine, node: str) -> list[str]
     return [
         disk
         for disk in sorted(needed_volumes(engine.facts, vm.role))
-        if not takeover_delay_ms(engine, disk) and not usable(access(engine, disk, node))
+        if not _is_changing_hands(engine, disk) and not usable(access(engine, disk, node))
     ]
+
+
+def _is_changing_hands(engine: Engine, volume: str) -> bool:
+    disk = engine.facts.find(Disk, volume)
+    return bool(takeover_delay_ms(engine, volume)) and disk is not None and disk.state not in UNUSABLE
 
 
 def healthy_heartbeat(engine: Engine, vm: VirtualMachine) -> Heartbeat:

@@ -15,7 +15,7 @@ from clusters.domain.states import DiskUse, RoleState
 from clusters.domain.values.role_statuses import RoleStatus
 from vms.domain import migration
 from vms.domain.items import Heartbeat, MigrationState, Power
-from vms.domain.needs import NEEDED_ON_TARGET
+from vms.domain.needs.machines import NEEDED_ON_TARGET
 from vms.domain.offline import move_step
 
 SETUP_MS = round(migration.SETUP_SECONDS * 1000)
@@ -45,9 +45,10 @@ class MachineMigration:
 
     def method(self, engine: Engine, role: Role) -> MoveMethod:
         """Return live migration for priorities from MoveTypeThreshold, otherwise quick migration (D05-D07)."""
-        if machine_of(engine, role.id).power is not Power.RUNNING:
+        vm = machine_of(engine, role.id)
+        if vm.power is not Power.RUNNING:
             return MoveMethod.MOVE
-        return drain_method(role.priority, engine.setting("MoveTypeThreshold", 2000))
+        return drain_method(role.priority, engine.setting("MoveTypeThreshold", 2000), vm.default_move)
 
     def plan(
         self, engine: Engine, role: Role, target: str, mb_s: int, at: MigrationStage | None = None, elapsed_ms: int = 0

@@ -181,7 +181,7 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
     limits = capacity if placed is role else capacity.without_needs()
     target = target or placement.best(placed, limits, {drain.node})
     refused = placement.refusal(placed, target, limits) if target else placement.why_nowhere(placed, limits)
-    if refused:
+    if refused and placement.refusal(placed, target, limits, way):
         _role_left(engine, drain, role.id, refused)
         return
     capacity.add_role(placed, target)

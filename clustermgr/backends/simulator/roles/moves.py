@@ -32,7 +32,7 @@ def move(engine: Engine, role: Role, target: str, why: ChangeReason, method: Mov
         transfer = Transfer(role.id, role.owner, target, why, order, task)
         transfers.queue(engine, transfer)
         return NOTHING
-    manner, word = MOVING[method]
+    manner, word = MOVING.get(method, (method.value, RoleStatus.MOVING))
     tasks = [task] if task else []
     role_changes.begin(engine, RoleChange(role.id, target, why, manner, tasks, word))
     return NOTHING

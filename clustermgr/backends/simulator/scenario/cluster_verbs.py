@@ -9,7 +9,7 @@ from clustermgr.backends.simulator.scenario.vocabulary import SetUpRows, Vocabul
 from clusters.domain.commands import COMMANDS
 
 SETUP: SetUpRows = {
-    "node": (Form(("memory", "host_memory", "cpus", "hardware", "site", "vote")), setup_verbs.node),
+    "node": (Form(("memory", "host_memory", "cpus", "hardware", "processor", "site", "vote")), setup_verbs.node),
     "disk": (Form(("size",)), setup_verbs.disk),
     "unclustered-disk": (Form(("size",)), setup_verbs.unclustered_disk),
     "pool": (Form(("drives", "cache", "size"), max_words=1), pool_verbs.pool),

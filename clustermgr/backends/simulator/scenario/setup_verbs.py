@@ -29,6 +29,7 @@ def node(engine: Engine, line: ScenarioLine) -> None:
             hardware=line.values.get("hardware", before.hardware), site=line.values.get("site", before.site),
             assigned_vote=line.count("vote", before.assigned_vote, maximum=1),
             host_memory_mb=line.size("host_memory", f"{before.host_memory_mb}"),
+            processor=line.values.get("processor", before.processor),
         )  # fmt: skip
         add_node(engine, changed, line)
 

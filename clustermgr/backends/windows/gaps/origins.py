@@ -42,6 +42,8 @@ OF_TABLES = {
     "access": ACCESS,
     "faults": Origin("faults", STORAGE, is_optional=True),
     "computer": Origin("computer", CIMV2, is_optional=True),
+    "processors": Origin("processors", CIMV2, is_optional=True),
+    "freememory": Origin("free-memory", CIMV2, COUNTERS.group, is_optional=True),
     "system": Origin("system", CIMV2, is_optional=True),
     "protectors": TPM,
     "certificates": TPM,

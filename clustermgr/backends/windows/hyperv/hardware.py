@@ -62,6 +62,7 @@ def with_hardware(machine: VirtualMachine, tables: Tables, folders: Folders) -> 
 def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
     is_dynamic = row.is_on("DynamicMemoryEnabled")
     firmware = FIRMWARE.get(row.code("Generation"), machine.firmware)
+    folder = row.text("Path", MAX_PATH)
     is_in_use = machine.power not in STOPPED and machine.memory_mb
     return updated(
         machine, memory_mb=machine.memory_mb if is_in_use else row.megabytes("MemoryStartup") or machine.memory_mb,
@@ -72,7 +73,7 @@ def _with_settings(machine: VirtualMachine, row: Record) -> VirtualMachine:
         start_action=START_ACTIONS.get(row.code("AutomaticStartAction")),
         stop_action=STOP_ACTIONS.get(row.code("AutomaticStopAction")),
         start_delay_s=row.number("AutomaticStartDelay", UNLIMITED), integration_version=_integration_version(row),
-        folder=row.text("Path", MAX_PATH),
+        folder=folder, other_folders=tuple({row.text("SnapshotFileLocation", MAX_PATH)} - {"", folder}),
     )  # fmt: skip
 
 

@@ -6,8 +6,9 @@ from dataclasses import replace
 from clustermgr.backends.windows.hyperv.backups import Backups
 from clustermgr.backends.windows.hyperv.hardware import unknown_machine, with_hardware
 from clustermgr.backends.windows.hyperv.inference import with_inference
-from clustermgr.backends.windows.hyperv.moves import Moves
+from clustermgr.backends.windows.hyperv.moves import WAITING, Moves, activity
 from clustermgr.backends.windows.hyperv.notes import Jobs, with_manager, with_notes, with_shielding, work_of
+from clustermgr.backends.windows.hyperv.parent_disks import ParentDisks
 from clustermgr.backends.windows.hyperv.power import STARTED, STOPPED, with_summary, without_summary
 from clustermgr.backends.windows.hyperv.relationships import Relationships
 from clustermgr.backends.windows.hyperv.replication import (
@@ -23,11 +24,12 @@ from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import Group, Member
-from clustermgr.backends.windows.state.resources import CONFIGURATION, state_of
+from clustermgr.backends.windows.state.resources import CONFIGURATION, MACHINE, state_of
 from clustermgr.backends.windows.state.roles import Guest
 from clustermgr.backends.windows.state.shares import Folders
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say, to_parameter
+from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.states import NodeState, ResourceState, RoleState
 from clusters.domain.text.ip_addresses import usable_addresses
 from clusters.domain.values.backups import Backup
@@ -45,6 +47,13 @@ from vms.domain.items import (
 )
 
 OFFLINE_ACTIONS = {action.value: action for action in OfflineAction}
+MOVE_TYPES = {
+    0: MoveMethod.TURN_OFF,
+    1: MoveMethod.QUICK,
+    2: MoveMethod.SHUT_DOWN,
+    3: MoveMethod.SHUT_DOWN_FORCED,
+    4: MoveMethod.LIVE,
+}
 RECOVERS_APPLICATIONS = 2
 PENDING = 4
 
@@ -56,6 +65,7 @@ class Machines:
         seen = facts.draft.all(VirtualMachine)
         self.summaries = Summaries({machine.uuid: machine.started_at for machine in seen if machine.started_at})
         self.settings = Settings()
+        self.parents = ParentDisks(facts)
         self.moves = Moves(facts)
         self.jobs = Jobs(facts)
         self.backups = Backups(facts)
@@ -112,7 +122,7 @@ class Machines:
 
     def with_settings(self, machine: VirtualMachine, folders: Folders) -> VirtualMachine:
         tables = self.settings.of(machine.uuid)
-        machine = self.jobs.with_jobs(with_hardware(machine, tables, folders))
+        machine = self.jobs.with_jobs(self.parents.with_parents(with_hardware(machine, tables, folders)))
         for options in tables["options"].records[:1] if "options" in tables else ():
             machine = with_shielding(machine, options)
         return _with_addresses(machine)
@@ -182,7 +192,11 @@ def _with_policy(machine: VirtualMachine, member: Member, owner: str) -> Virtual
         machine = _with_offline_action(machine, OfflineAction.SAVE)
     else:
         machine = _with_offline_action(machine, OFFLINE_ACTIONS.get(parameters.code("OfflineAction")))
-    return updated(machine, monitor_heartbeat=parameters.is_on("CheckHeartbeat") is not False)
+    return updated(
+        machine,
+        monitor_heartbeat=parameters.is_on("CheckHeartbeat") is not False,
+        default_move=MOVE_TYPES.get(parameters.code("DefaultMoveType")),
+    )
 
 
 def _with_offline_action(machine: VirtualMachine, action: OfflineAction | None) -> VirtualMachine:
@@ -215,6 +229,8 @@ def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> s
         return RoleStatus.APPLICATION_CRITICAL
     if machine.power is Power.OFF and group.row.code("State") == PENDING and group.row.is_on("PersistentState"):
         return "starting"  # its configuration comes online first
+    if machine.power in STOPPED and any(activity(member.row) == WAITING for member in group.of_type(MACHINE)):
+        return "starting"
     is_late = (resource is ResourceState.ONLINE_PENDING and machine.power in STOPPED) or (
         resource is ResourceState.OFFLINE_PENDING and machine.power is Power.RUNNING
     )

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 
 from clustermgr.backends.windows.hyperv.follow_ups import LOCAL_EVERY_SECONDS, FollowUps
+from clustermgr.backends.windows.hyperv.host_shares import HostShares
 from clustermgr.backends.windows.hyperv.hosts import Hosts
 from clustermgr.backends.windows.hyperv.machines import Machines, stop_machines
 from clustermgr.backends.windows.hyperv.readings import Readings
@@ -20,7 +21,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.values.item_copies import updated
-from vms.domain.items import UnclusteredMachine, VirtualMachine
+from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 OF_HOSTS = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINES, Part.LOCAL_MACHINES, Part.FILES)
 OF_FILES = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINE, Part.FILES)
@@ -44,6 +45,7 @@ class HyperVMirror(ClusterMirror):
         self._hosts = Hosts(self.facts, self._machines, self._files)
         self._follow_ups = FollowUps(self.facts, self._machines.summaries)
         self._counters = Counters()
+        self._shares = HostShares(self.facts)
         self._snapshot: Snapshot | None = None
         self._has_other_machines = False  # a machine has become a role, or is one no longer
         self._former_order = -1  # of the complete read before the last one
@@ -72,6 +74,9 @@ class HyperVMirror(ClusterMirror):
             case Part.REPLICATION if facts.has_cluster:
                 outdated = self._machines.relationships.miss(read) & self._roles.keys()
                 self._update_guests({self._roles[machine] for machine in outdated})
+            case Part.PARENTS if facts.has_cluster:
+                unread = self._roles.keys() & self._machines.parents.miss(host)
+                self._update_guests({self._roles[machine] for machine in unread})
             case Part.MOVES | Part.JOBS:
                 self._machines.moves.plan(SETTLE_SECONDS)
                 self._machines.jobs.plan(host, SETTLE_SECONDS)
@@ -89,6 +94,8 @@ class HyperVMirror(ClusterMirror):
         if machine is None or not machine.uuid:
             return super().details(role)
         reads = [self.facts.read_on(machine.owner, part, machine.uuid) for part in (Part.MACHINE, Part.MACHINE_FILES)]
+        if machine.power is Power.RUNNING and self.facts.host_of(machine.owner) in self.facts.newer_hosts:
+            reads.append(self.facts.read_on(machine.owner, Part.MONITORED, machine.uuid))
         if has_unread_owners(self.facts.draft.state(), role) and (name := self.group_name(role)):
             reads.append(Read(Part.GROUPS, groups=(name,)))
         return tuple(filter(None, (*reads, self.facts.read_on(machine.owner, Part.JOBS))))
@@ -106,8 +113,7 @@ class HyperVMirror(ClusterMirror):
         part = answer.read.part
         changed = {*machines.summaries.take(answer), *machines.backups.take(answer)}
         roles = set[str]()
-        if part in (Part.HOST, Part.MACHINE, Part.MACHINE_FILES):
-            changed.update(machines.settings.take(answer))
+        changed.update(self._take_settings(answer))
         self._follow_ups.take(answer)
         match part:
             case Part.HOST:
@@ -118,6 +124,7 @@ class HyperVMirror(ClusterMirror):
                 changed |= machines.jobs.take(answer)
             case Part.LOAD:
                 self._counters.take(answer)
+                self._shares.take(answer)
             case Part.REPLICATION:
                 changed |= machines.relationships.take(answer)
             case Part.FILES:
@@ -127,6 +134,19 @@ class HyperVMirror(ClusterMirror):
             described = (self._roles.get(row.guid("Name")) for row in answer.records("machines"))
             roles |= machines.waiting.intersection(described) | machines.note_undescribed(answer)
         return roles | {self._roles[machine] for machine in changed if machine in self._roles}
+
+    def _take_settings(self, answer: TableAnswer) -> Collection[str]:
+        """Return the machines whose settings may have changed."""
+        match answer.read.part:
+            case Part.HOST | Part.MACHINE | Part.MACHINE_FILES:
+                self._machines.parents.plan(answer)
+                return self._machines.settings.take(answer)
+            case Part.PARENTS:
+                return self._machines.parents.take(answer)
+            case Part.MONITORED:
+                names = (row.text("Name") for row in answer.records("monitored"))
+                self.take_monitored(self._roles.get(guid(answer.read.machine), ""), tuple(filter(None, names)))
+        return ()
 
     def guest_of(self, group: Group) -> Guest:
         member = next(group.of_type(MACHINE), None)
@@ -166,6 +186,7 @@ class HyperVMirror(ClusterMirror):
         if answer.read.part in OF_FILES or self._has_other_machines:
             self._files.update(self.folders)
         self._has_other_machines = False
+        self._shares.update(is_migrating=self._machines.moves.has_migrations)
         self._files.plan(answer)
         self._follow_ups.plan(answer)
         self._follow_ups.read_settings(self._machines.backups.take_reads())

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import Group, Member
 from clustermgr.backends.windows.state.records import UNLIMITED, Record
 from clustermgr.backends.windows.state.resources import state_of
-from clustermgr.backends.windows.state.roles import CANNOT_START
+from clustermgr.backends.windows.state.roles import CANNOT_START, QUEUED
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.states import NodeState, ResourceState
@@ -21,7 +21,7 @@ from vms.domain.items import MigrationState, VirtualMachine
 WAITING = 32771
 MIGRATING = 32774
 WITH_PROGRESS = frozenset({WAITING, 32772, 32773, MIGRATING, 32778, 32779})
-"""What Windows does with a machine: it waits, merges disks, is exported, migrates, or moves its disks."""
+"""What Windows does with a machine: it waits to start, merges disks, is exported, migrates, or moves its disks."""
 UNDER_WAY = {state.value: state for state in (MigrationState.SETUP, MigrationState.TRANSFER, MigrationState.MOVE)}
 ENDED = {state.value: state for state in (MigrationState.CANCELLED, MigrationState.FAILED)}
 SWITCHING = frozenset({ResourceState.OFFLINE_PENDING, ResourceState.OFFLINE, ResourceState.ONLINE_PENDING})
@@ -90,17 +90,20 @@ class Moves:
             return _migrating(machine, group, member, move), RoleStatus.LIVE_MIGRATING
         source = self._sources.pop(group.id, None)
         waited = self._waiting.pop(group.id, None)
-        if is_served and doing == WAITING:
+        is_queued = is_served and bool(group.row.flags("StatusInformation") & QUEUED)
+        if is_queued:
             self._waiting[group.id] = machine.owner
         elif is_served and machine.owner in (source, waited):
             self._stayed.append(group.name)
         self.busy.pop(group.id, None)
-        if is_served and doing in WITH_PROGRESS:
+        if is_queued or (is_served and doing in WITH_PROGRESS):
             self.busy[group.id] = machine.owner
         self._rows.pop(group.id, None)
-        return _not_migrating(
-            machine, group, move, old_owner
-        ), RoleStatus.QUEUED if is_served and doing == WAITING else ""
+        return _not_migrating(machine, group, move, old_owner), RoleStatus.QUEUED if is_queued else ""
+
+    @property
+    def has_migrations(self) -> bool:
+        return bool(self._sources)
 
     def forget(self, role: str) -> None:
         for by_role in (self.busy, self._sources, self._waiting, self._rows):

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import count
 
-from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.reads import MAY_HANG, Part, Read
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,7 +20,7 @@ class Lane:
 
 
 def lane_of(read: Read) -> Lane:
-    return Lane(read.node, None if read.node and read.part is not Part.MACHINE_FILES else read.part)
+    return Lane(read.node, None if read.node and read.part not in MAY_HANG else read.part)
 
 
 class Timetable:

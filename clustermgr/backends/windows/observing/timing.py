@@ -23,6 +23,7 @@ LIMITS_SECONDS = {
     Part.ROLES: 300.0,
     Part.HOST: 180.0,
     Part.FILES: 300.0,
+    Part.PARENTS: 300.0,
     Part.POOL_DISKS: 300.0,
 }
 DEFAULT_LIMIT_SECONDS = 60.0

@@ -111,6 +111,12 @@ foreach ($node in $ready) {
     if ($ended.Code -eq 0) { $installed += $node }
     Write-Output "${node}: $(if ($ended.Code -eq 0) { 'installed' } else { 'failed' })."
     Write-Output @($ended.Lines | ForEach-Object { "  $_" })
+    if ($ended.Code -eq -1) {
+        # If WinRM hangs while it restarts, going on could leave all nodes without it.
+        Write-Output "The remaining nodes were not changed. Check that the service WinRM runs on $node."
+        foreach ($other in $ready[$ready.IndexOf($node)..($ready.Count - 1)]) { Clear-Node $other }
+        break
+    }
     try { $found = @(Invoke-Command -ComputerName $node -ScriptBlock $certificates) }
     catch { $found = @("Its certificate could not be read. $($_.Exception.Message)") }
     if (-not $found) { $found = @('WinRM has no listener for HTTPS.') }

@@ -1,5 +1,6 @@
 """Nodes: their state, hardware and drain, and what their roles use."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 
@@ -22,6 +23,7 @@ SPACE_DEGRADED = 5987  # Win32
 RETURNING = 1
 RETURN_FAILED = 3
 SITE = "site:"
+TRADEMARKS = re.compile(r"\((R|TM)\)", re.IGNORECASE)
 
 
 class Usage:
@@ -121,10 +123,26 @@ def _with_hardware(facts: Facts, node: Node) -> Node:
     for host in (facts.of_host(node.id, "host") or ())[:1]:
         cpus = host.number("LogicalProcessorCount")
         memory_mb = host.megabytes("MemoryCapacity")
-        node = updated(node, cpus=cpus or node.cpus, memory_mb=memory_mb or node.memory_mb, host_memory_mb=LEAST_MB)
+        node = updated(
+            node,
+            cpus=cpus or node.cpus,
+            memory_mb=memory_mb or node.memory_mb,
+            host_memory_mb=node.host_memory_mb or LEAST_MB,
+        )
     for computer in (facts.of_host(node.id, "computer") or ())[:1]:
         maker = computer.text("Manufacturer").strip()
         model = computer.text("Model").strip()
         hardware = model if model.startswith(maker) else f"{maker} {model}".strip()
         node = updated(node, hardware=hardware[:MAX_TEXT] or node.hardware)
+    if facts.host_of(node.id) in facts.newer_hosts:
+        processors = facts.of_host(node.id, "processors")
+        node = updated(node, processor=_processor(processors[0]) if processors else None)
     return node
+
+
+def _processor(row: Record) -> str:
+    """Return vendor, model and generation. Models of one generation offer the same features."""
+    vendor = row.text("Manufacturer").removeprefix("Genuine").removeprefix("Authentic")
+    model = TRADEMARKS.sub("", row.text("Name")).split()
+    name = " ".join([vendor, *(word for word in model if word.casefold() != vendor.casefold())])
+    return ", ".join(filter(None, (name, row.text("Description"))))[:MAX_TEXT]

@@ -139,7 +139,7 @@ ASSUMPTIONS = {
         REPORT,
     ),
     "migration-status": Assumption(
-        lazy("Resources report live migrations."),
+        lazy("Resources report live migrations, as Failover Cluster Manager also expects."),
         lazy("No progress appears. Long queues can make results unknown."),
         REPORT,
         confirmed_by="self-test-migration-seen",
@@ -239,6 +239,18 @@ ASSUMPTIONS = {
         lazy("As in 2022, a drain in 2025 starts storage maintenance mode."),
         lazy("Nodes restart without it; storage can stall."),
         lazy("Install the updates on the node itself."),
+        why_no_switch="needs Windows",
+    ),
+    "adding-roles": Assumption(
+        lazy("Adding a role needs no second hop. One public report disagrees."),
+        lazy("Only that request fails."),
+        lazy("Use delegation, or give the endpoint a service account."),
+        why_no_switch="needs Windows",
+    ),
+    "free-memory": Assumption(
+        lazy("The memory balancer reports what machines can still get."),
+        lazy("Verdicts on nearly full nodes are unknown or wrong."),
+        REPORT,
         why_no_switch="needs Windows",
     ),
     "disk-conversion": Assumption(

@@ -15,6 +15,8 @@ SUBJECTS = {
     "states": lazy("the states of its virtual machines"),
     "all-machines": lazy("the virtual machines of the other nodes"),
     "settings": lazy("the settings of Hyper-V and its virtual machines"),
+    "processors": lazy("the type of its processors"),
+    "free-memory": lazy("its free memory"),
     "computer": lazy("its manufacturer and model"),
     "system": lazy("the edition and language of its Windows"),
     "tpm": lazy("the certificates of virtual TPMs"),

@@ -62,8 +62,8 @@ ACCOUNT = {
     "windows-password-refused": lazy(
         "Windows refused the account %(user)s. Probably the password is wrong or has expired, or the account is "
         "locked. Nodes also refuse while they start, without trust in the domain, with NTLM turned off, or if the "
-        "token filter restricts a local account. To avoid a lockout, the console waits at least an hour. To try "
-        "sooner, enter the password again."
+        "token filter restricts a local account. Members of Protected Users cannot use NTLM, and need Kerberos. To "
+        "avoid a lockout, the console waits at least an hour. To try sooner, enter the password again."
     ),
     "windows-refuses-after-restart": lazy(
         "%(node)s has restarted, but the console cannot sign in there. Correct this before you restart another node. "
@@ -73,7 +73,8 @@ ACCOUNT = {
         "%(name)s refused the logon of %(user)s, so data from there may be outdated. This is usual for a few minutes "
         "after a restart, and the console tries again. If it lasts, check the trust in the domain "
         "(Test-ComputerSecureChannel), whether NTLM is turned off, the token filter for local accounts "
-        "(LocalAccountTokenFilterPolicy), and the password."
+        "(LocalAccountTokenFilterPolicy), and the password. Members of Protected Users cannot use NTLM, and need "
+        "Kerberos."
     ),
     "windows-method-not-offered": lazy(
         "WinRM on %(node)s accepts neither NTLM nor Kerberos. Allow Negotiate in the settings of its service."

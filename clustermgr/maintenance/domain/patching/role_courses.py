@@ -7,7 +7,7 @@ from typing import NamedTuple
 from clustermgr.maintenance.domain.patching.run import Run
 from clusters.domain.items import Role
 from clusters.domain.state import State
-from clusters.domain.states import UNCOUNTED_ROLES, RoleType
+from clusters.domain.states import RoleType
 from clusters.domain.values.role_statuses import CONNECTED_STATUSES, LIVE_STATUSES, RoleStatus
 
 SERVING = CONNECTED_STATUSES | LIVE_STATUSES
@@ -38,7 +38,7 @@ def of_client_roles(changes: Sequence[RoleChange], state: State) -> list[RoleCha
     left_out = set()
     for role in filter(None, map(state.finder(Role), {change.role for change in changes})):
         is_clone = not role.owner and role.type is not RoleType.VIRTUAL_MACHINE
-        if role.type in UNCOUNTED_ROLES or (is_clone and role.id not in moved_or_stopped):
+        if not role.is_workload or (is_clone and role.id not in moved_or_stopped):
             left_out.add(role.id)
     return [change for change in changes if change.role not in left_out]
 

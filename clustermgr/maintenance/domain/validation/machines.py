@@ -1,7 +1,7 @@
 """Validation tests that only virtual machines have: they can run on every node, and have no forgotten checkpoints."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime, timedelta
 
 from clustermgr.maintenance.domain.validation.definition import (
@@ -15,14 +15,14 @@ from clustermgr.maintenance.domain.validation.definition import (
     unknown,
     warning,
 )
-from clusters.domain.items import Disk, Node, Role
-from clusters.domain.messages import say
+from clusters.domain.items import Node, Role
+from clusters.domain.messages import say, to_parameter
+from clusters.domain.placement.needs import Lack
 from clusters.domain.state import State
-from clusters.domain.states import DiskUse
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.votes import witness_server
-from vms.domain.file_places import FilePlace, file_places
+from vms.domain.hardware import NeedKind, Shortfall
 from vms.domain.hosted_machines import machines_named
 from vms.domain.items import (
     PERMANENT_BLOCK,
@@ -34,10 +34,14 @@ from vms.domain.items import (
     UnclusteredMachine,
     VirtualMachine,
 )
-from vms.domain.needs import NOT_ALLOWED, MachineNeeds
+from vms.domain.needs.machines import NOT_ALLOWED, MachineNeeds
+from vms.domain.needs.paths import ON_DRIVE
+from vms.domain.needs.rule import as_lack
 
 OLD_CHECKPOINT = timedelta(days=30)
 SHUTDOWNS = frozenset({OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED})
+SWITCHES = frozenset({NeedKind.NETWORK, NeedKind.LINK})
+TESTED_ELSEWHERE = SWITCHES | {NeedKind.CONNECTION}
 SILENT = frozenset({Heartbeat.LOST, Heartbeat.NO_CONTACT})
 
 
@@ -71,10 +75,15 @@ def connected_everywhere(state: State, at: datetime) -> Findings:
         return
     used = defaultdict(list)
     for machine in state.all(VirtualMachine):
-        for switch in {adapter.switch for adapter in machine.adapters} - {""}:
-            used[switch].append(machine)
-    for switch, machines in sorted(used.items()):
-        if missing := [node for node in nodes if node.id in needs.without_switch(switch)]:
+        if machine.are_nodes_asked:
+            absent = (one for one in machine.unmet_needs if one.type in SWITCHES and one.shortfall is Shortfall.MISSING)
+            without = {need.name: frozenset(need.nodes) for need in absent}
+        else:
+            without = {one.switch: needs.without_switch(one.switch) for one in machine.adapters if one.switch}
+        for switch_and_nodes in without.items():
+            used[switch_and_nodes].append(machine)
+    for (switch, lacking), machines in sorted(used.items()):
+        if missing := [node for node in nodes if node.id in lacking]:
             finding = say("found-switch-missing", switch=switch, nodes=listed(missing), roles=listed(machines))
             yield failed(finding, (*missing, *_roles(state, machines)))
     yield from _unread_hosts(state)
@@ -190,19 +199,9 @@ def need_no_repair(state: State, at: datetime) -> Findings:
 
 
 def files_shared(state: State, at: datetime) -> Findings:
-    """Find machines with files that are on no disk of the cluster."""
-    paths = tuple(disk.path.casefold() for disk in state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME and disk.path)
+    """Find machines with files or other needs that some node lacks."""
     machines = state.all(VirtualMachine)
-    is_local = _local_files(state)
-    has_paths = paths or on_real_windows(state)
-    files = [(vm, disk.path) for vm in machines for disk in vm.disks if disk.path and not disk.volume]
-    media = [(vm, vm.dvd) for vm in machines if vm.dvd and has_paths and not vm.dvd.casefold().startswith(paths)]
-    if found := list({vm.id: vm for vm, path in files if is_local(path)}.values()):
-        yield warning(say("found-local-disks", roles=listed(found), count=len(found)), _roles(state, found))
-    if found := [vm for vm, path in media if is_local(path)]:
-        yield warning(say("found-local-media", roles=listed(found), count=len(found)), _roles(state, found))
-    if found := list({vm.id: vm for vm, path in (*files, *media) if not is_local(path)}.values()):
-        yield unknown(say("found-files-elsewhere", roles=listed(found)), _roles(state, found))
+    yield from _files_of(machines, state)
     if not any(machine.disks for machine in machines):
         yield unknown(say("found-no-disk-files"))
         return
@@ -211,12 +210,50 @@ def files_shared(state: State, at: datetime) -> Findings:
         yield unknown(say("found-media-not-read", roles=listed(found)), _roles(state, found))
 
 
-def _local_files(state: State) -> Callable[[str], bool]:
-    """Return the test whether a file that is on no known disk of the cluster is certainly on a disk of its node."""
-    if not on_real_windows(state):
-        return lambda path: True
-    place_of = file_places(state)
-    return lambda path: place_of(path) is FilePlace.LOCAL
+def _files_of(machines: Sequence[VirtualMachine], state: State) -> Findings:
+    needs = MachineNeeds(state)
+    serving = {node.id for node in in_service(full_nodes(state)) if not node.paused}
+    local_disks: dict[str, VirtualMachine] = {}
+    local_media: dict[str, VirtualMachine] = {}
+    elsewhere = {vm.id: vm for vm in machines if _has_untested_disk(vm)}
+    others = []
+    for vm in machines:
+        for need in needs.unmet(vm):
+            if need.type in TESTED_ELSEWHERE or serving.isdisjoint(need.nodes):
+                continue
+            if need.type is NeedKind.DISK and need.shortfall is Shortfall.LOCAL:
+                local_disks[vm.id] = vm
+            elif need.name == vm.dvd and need.shortfall is not Shortfall.UNREAD:
+                local_media[vm.id] = vm
+            elif need.type is NeedKind.DISK and need.shortfall is Shortfall.DIFFERENT:
+                elsewhere[vm.id] = vm
+            else:
+                others.append((vm, as_lack(need)))
+    if found := list(local_disks.values()):
+        yield warning(say("found-local-disks", roles=listed(found), count=len(found)), _roles(state, found))
+    if found := list(local_media.values()):
+        yield warning(say("found-local-media", roles=listed(found), count=len(found)), _roles(state, found))
+    if found := list(elsewhere.values()):
+        yield unknown(say("found-files-elsewhere", roles=listed(found)), _roles(state, found))
+    yield from _unmet_needs(state, others)
+
+
+def _has_untested_disk(vm: VirtualMachine) -> bool:
+    """Nothing tests whether all nodes of Windows reach a share or a pass-through disk."""
+    paths = (disk.path for disk in vm.disks if disk.path and not disk.volume)
+    return not vm.are_nodes_asked and not all(map(ON_DRIVE.match, paths))
+
+
+def _unmet_needs(state: State, lacks: Iterable[tuple[VirtualMachine, Lack]]) -> Findings:
+    """Yield one finding for each kind of cause, with the first as its example."""
+    by_code = defaultdict(list)
+    for vm, lack in lacks:
+        by_code[lack.message.code].append((vm, lack))
+    for same in by_code.values():
+        found = list({vm.id: vm for vm, _lack in same}.values())
+        first = same[0][1]
+        message = say("found-unmet-needs", roles=listed(found), why=to_parameter([first.message]))
+        yield (warning if first.is_certain else unknown)(message, _roles(state, found))
 
 
 def no_old_checkpoints(state: State, at: datetime) -> Findings:

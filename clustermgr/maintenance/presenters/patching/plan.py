@@ -30,7 +30,7 @@ from clusters.models import Cluster
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.requesters import requester
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.states import StateMark, node_mark
 from clusters.presenters.words.values import memory
 
@@ -188,4 +188,4 @@ def _planned(
     if not problem:
         missing = patching_verdict(state, node.id, judge=judge).missing
         problem = next((one.message for one in missing if not one.roles or set(one.roles) - stopped), NOTHING)
-    return PlannedNode(node.id, node.name, node_mark(node), text, sentence(problem, names), is_selected, patched_at)
+    return PlannedNode(node.id, node.name, node_mark(node), text, with_remedy(problem, names), is_selected, patched_at)

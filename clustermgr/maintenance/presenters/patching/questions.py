@@ -18,7 +18,7 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.forecasts.present_verdicts import verdict_on_restart
 from clusters.presenters.words.names import Names
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.states import StateMark, node_mark
 
 DECISIONS = {
@@ -104,7 +104,7 @@ def _install(cluster: Cluster, work: NodeWork, node: Node | None, buttons: Butto
             text = sentence(say("verdict-pool-needs-maintenance-mode"), buttons.names)
             mark = StateMark("warn", "warn", _("Do not restart yet"))
         elif verdict.missing:
-            text = f"{sentence(verdict.missing[0].message, buttons.names)} {text}"
+            text = f"{with_remedy(verdict.missing[0].message, buttons.names)} {text}"
             mark = StateMark("unknown", "unk", _("Unknown"))
         else:
             mark = StateMark("good", "calm", _("Safe to restart"))

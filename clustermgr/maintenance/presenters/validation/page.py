@@ -15,6 +15,7 @@ from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import ValidationRun
 from clustermgr.maintenance.services.validation import run_of
 from clustermgr.maintenance.words.test_names import CATEGORIES, name_of_test
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.models import Cluster
@@ -79,7 +80,7 @@ def present_plan(cluster: Cluster, state: State, selected: Collection[str] | Non
         if (in_category := [test for test in tests if test.category is category])
     )
     reports = [_earlier(cluster.slug, row) for row in ValidationRun.objects.filter(cluster=cluster)[:MAX_REPORTS]]
-    nodes = count_text("nodes", len(state.nodes()))
+    nodes = count_text("nodes", len(hosts_among(state.nodes())))
     return ValidationPlan(groups, nodes, tuple(reports[:MAX_RECENT]), tuple(reports[MAX_RECENT:]))
 
 

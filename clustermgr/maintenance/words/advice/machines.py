@@ -71,6 +71,10 @@ ADVICE = {
         lazy("Move the disk to a shared volume."),
         "move-storage",
     ),
+    "found-unmet-needs": Advice(
+        lazy("The virtual machine cannot start on such a node."),
+        lazy("Provide the same on every node, or move the files to a shared volume."),
+    ),
     "found-local-media": Advice(
         lazy("Other nodes may be unable to read the file, so a live migration fails and a drain stops."),
         lazy("Eject the file in the settings of the virtual machine, or use a copy on a shared volume."),

@@ -213,8 +213,15 @@ FORECASTS = {
         "The quorum would then survive %(count)s more failures.",
         "count",
     ),
-    "forecast-next-failure": lazy(
-        "If one more node then fails, up to %(count)s roles would not start (if %(node)s fails)."
+    "forecast-next-failure": ngettext_lazy(
+        "If one more node then fails, %(count)s role would not start (if %(node)s fails).",
+        "If one more node then fails, up to %(count)s roles would not start (if %(node)s fails).",
+        "count",
+    ),
+    "group-has-machines": ngettext_lazy(
+        "%(name)s contains the virtual machine %(machines)s.",
+        "%(name)s contains the virtual machines %(machines)s, which start, stop and move together.",
+        "count",
     ),
     "forecast-in-progress": ngettext_lazy(
         "Already in progress, not an effect of this action: %(count)s role.",

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters.presenters.words.catalogue.refusals import memory
+from clusters.presenters.words.catalogue.remedies import REMEDIES
 from clusters.presenters.words.sentences import Sentences
 
 NEEDS = {
@@ -10,6 +11,10 @@ NEEDS = {
     "volume-access-unknown": lazy("It is unknown which nodes reach %(disk)s."),
     "volume-not-usable": lazy("%(disk)s is not online."),
     "host-may-need-memory": lazy("The node would be so full that it may lack memory for itself."),
+    "fits-only-if-early": lazy("There may be room only if the cluster places these roles before the others."),
+    "would-fit-if-early": lazy("There is room if the largest roles go first, so give them a higher priority."),
+    "would-be-refused": lazy("The operation would fail. %(why)s"),
+    "verdict-others-move-too": lazy("These machines would have to move too, and would be interrupted: %(roles)s."),
     "failed-role-may-not-start": lazy("The role has failed, and may not start on another node either."),
     "nodes-without-common-network": lazy("%(node)s and %(other)s have no working network in common."),
     "disk-paths-unknown": lazy("%(node)s has lost paths to the storage, and may not reach the disks of %(name)s."),
@@ -90,4 +95,5 @@ MIRRORS = {
 SENTENCES = Sentences(
     NEEDS | OUTAGES | HYPERVISORS | MIRRORS,
     {("node-is-overfilled", name): memory for name in ("needed_mb", "memory_mb")},
+    REMEDIES,
 )

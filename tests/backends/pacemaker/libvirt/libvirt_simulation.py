@@ -141,6 +141,7 @@ class LibvirtSimulation:
             "one": VolumeContent(str(self.volumes["one"]), 1000, 900),
             "two": VolumeContent(str(self.volumes["two"]), 1000, 100),
         }
+        self.owners = {}
         self.cluster = ManagedCluster(self, offers, self.state, self, lambda name: None)
         self.jobs = Jobs()
 
@@ -269,7 +270,9 @@ class LibvirtSimulation:
     def add_role(self, name: str, xml: str) -> None:
         path = xml.partition('name="config" value="')[2].partition('"')[0]
         agent = "ocf:heartbeat:VirtualDomain"
-        definition = Definition(name, agent, {"config": path, "migration_transport": "ssh"}, {}, {}, None)
+        definition = Definition(
+            name, agent, {"config": path, "migration_transport": "ssh"}, {"allow-migrate": "true"}, {}, None
+        )
         stopped = Instance(name, agent, "Stopped", "", True, False, False, False, "", ())
         unit = Unit(name, "resource", None, (stopped,))
         self._change({**self.view.cib.definitions, name: definition}, (*self.view.monitor.units, unit))

@@ -21,7 +21,11 @@ TPM = "<tpm><backend type='emulator'/></tpm>"
 def answers(top="", devices="", there=None, has_tpm=False):
     """Return those for a live migration and a start on N2."""
     hardware = read_hardware(parse_xml(f"<domain>{top}<devices>{devices}</devices></domain>", "domain"))
-    nodes = node("N1", hardware=INTEL), node("N2", **{"hardware": INTEL} | (there or {})), offer("N2", has_tpm=has_tpm)
+    nodes = (
+        node("N1", processor=INTEL),
+        node("N2", **{"processor": INTEL} | (there or {})),
+        offer("N2", has_tpm=has_tpm),
+    )
     state = cluster(PACEMAKER, *nodes, replace(MACHINE, host_parts=hardware.host_parts))
     return " ".join(can_run(state, WEB, "N2", way).answer for way in (Way.LIVE, Way.STARTS))
 
@@ -34,6 +38,8 @@ def answers(top="", devices="", there=None, has_tpm=False):
         ({"devices": "<interface type='hostdev'/>"}, "no unknown"),
         ({"devices": "<interface type='hostdev'><teaming type='transient'/></interface>"}, "unknown unknown"),
         ({"devices": "<hostdev mode='subsystem' type='usb'/>"}, "unknown unknown"),
+        ({"devices": "<hostdev type='pci'><teaming type='transient'/></hostdev>"}, "unknown unknown"),
+        ({"devices": "<disk><transient/></disk>"}, "no yes"),
         ({"devices": "<shmem role='peer'/>"}, "no unknown"),
         ({"devices": "<serial type='dev'/>"}, "unknown unknown"),
         ({"devices": "<console type='pipe'/>"}, "unknown unknown"),
@@ -46,10 +52,10 @@ def answers(top="", devices="", there=None, has_tpm=False):
         ({"devices": TPM}, "unknown unknown"),
         ({"devices": TPM, "has_tpm": True}, "yes yes"),
         ({"top": PASSTHROUGH}, "yes yes"),
-        ({"top": PASSTHROUGH, "there": {"hardware": "AMD EPYC"}}, "no yes"),
-        ({"top": PASSTHROUGH, "there": {"hardware": "Intel Haswell"}}, "unknown yes"),
-        ({"top": PASSTHROUGH, "there": {"hardware": ""}}, "unknown yes"),
-        ({"top": "<cpu mode='custom'/>", "there": {"hardware": "Intel Haswell"}}, "yes yes"),
+        ({"top": PASSTHROUGH, "there": {"processor": "AMD EPYC"}}, "no yes"),
+        ({"top": PASSTHROUGH, "there": {"processor": "Intel Haswell"}}, "unknown yes"),
+        ({"top": PASSTHROUGH, "there": {"processor": ""}}, "unknown yes"),
+        ({"top": "<cpu mode='custom'/>", "there": {"processor": "Intel Haswell"}}, "yes yes"),
         ({"top": PINNED}, "yes yes"),
         ({"top": PINNED, "there": {"cpus": 8}}, "unknown unknown"),
     ],

@@ -153,7 +153,7 @@ async def test_the_result_names_the_disks_that_the_console_never_deletes(tools, 
     )
     tools.add_definition("db", domain("db", "".join(disks)))
     task = await tools.do(DeleteMachine("db"))
-    assert task.message == say("disks-kept", files=f"{two}/link.qcow2, vda, {two}/quorum.qcow2, gone/db.qcow2")
+    assert task.message == say("disks-kept", files=f"{two}/link.qcow2, rbd:vms/db, {two}/quorum.qcow2, gone/db.qcow2")
     assert [file for file in tools.files() if "/web/" not in file] == [
         "two/link.qcow2",
         "two/quorum.qcow2",

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.acting.processors import V2
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
 from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
-from clustermgr.backends.pacemaker.libvirt.processors import V2
 from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition
 from clustermgr.backends.pacemaker.libvirt.xml.definition_gaps import find_gaps
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform, adapter_element, new_definition

@@ -8,7 +8,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_image, read_shared_folders, read_space
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_image, read_space
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clusters.contract.ssh.transport import Finished
@@ -207,16 +207,6 @@ async def test_the_format_of_a_disk_comes_from_its_definition(path: str, asked: 
 
     await observe(answer)
     assert queries == [asked]
-
-
-def test_only_writable_shared_file_systems_are_shared_folders():
-    mounts = (
-        "/dev/sda1 / ext4 rw,relatime 0 0\n"
-        "systemd-1 /srv/all\\040machines autofs rw 0 0\n"
-        "nas:/vms /srv/all\\040machines nfs4 rw,vers=4.2 0 0\n"
-        "nas:/old /srv/old nfs ro 0 0\n"
-    )
-    assert read_shared_folders(mounts) == ("/srv/all machines",)
 
 
 def test_a_size_that_is_no_real_number_is_not_read():

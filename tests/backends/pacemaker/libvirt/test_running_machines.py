@@ -8,7 +8,7 @@ from clusters.contract.ssh.errors import ProgramMissing
 from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import RecordedNode
 
-HYPERVISOR = RunningMachines(lambda: {"role-of-web": "web"})
+HYPERVISOR = RunningMachines(lambda: {"web": "role-of-web"})
 NO_LIBVIRT = Finished(1, "", "error: failed to connect to the hypervisor")
 
 

@@ -6,10 +6,10 @@ import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.checks.migration_addresses import address_of
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats, read_job, read_nodeinfo
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
-from clustermgr.backends.pacemaker.libvirt.migration_addresses import address_of
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
 from clustermgr.backends.pacemaker.observing.queries import CIB
 from clustermgr.backends.pacemaker.parsing.cib import Definition

@@ -65,10 +65,9 @@ def test_only_the_rows_of_changed_roles_are_computed_again(lab):
 
 def test_a_live_migration_is_a_move_and_a_job_of_its_source(lab):
     lab.run("live-migrate VM-0001 to=N2\nlive-migrate VM-0004 to=N2\nrun 4s")
-    moving, queued = read(lab, Part=["Moves"])["moves"]
+    (moving,) = read(lab, Part=["Moves"])["moves"]
     assert divmod(int(moving["ResourceSpecificData1"]), 2**32) == (32774, moving["MigrationProgress"])
     assert (moving["MigrationState"], moving["MigrationProgress"] > 0) == (2, True)
-    assert (int(queued["ResourceSpecificData1"]) >> 32, queued["MigrationState"]) == (32771, None)
     assert [(job["JobType"], job["JobState"]) for job in read(lab, Part=["Jobs"])["jobs"]] == [(305, 4)]
     lab.run("settle")
     assert read(lab, Part=["Moves"])["moves"] == []

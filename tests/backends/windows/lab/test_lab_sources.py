@@ -114,6 +114,8 @@ def test_every_table_has_the_recorded_columns():
 def test_the_busy_cluster_has_rows_in_every_table():
     assert set(COLUMNS) - {part["table"] for part in busy_parts() if part["rows"]} == {
         "problems",
+        "parents",
+        "monitored",
         "beat",
         "differences",
         "stored",

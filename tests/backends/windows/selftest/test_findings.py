@@ -47,7 +47,7 @@ def empty(visit, part, table, column):
 
 
 def test_slow_read_is_a_warning():
-    assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "2 rows in 250 ms."
+    assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "3 rows in 250 ms."
     assert read_finding(call_of(Part.CLUSTER, 3), has_machines=True).verdict is AccessVerdict.WELL
     assert read_finding(call_of(Part.GROUPS, 3), has_machines=True).verdict is AccessVerdict.WARNING
 

@@ -9,7 +9,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.placement.choice import rank
 from clusters.domain.placement.needs import Way
-from clusters.domain.states import AccessState, NetworkState, RoleState, RoleType
+from clusters.domain.states import AccessState, DiskUse, NetworkState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run
 from clusters.presenters.actions.targets import node_options
@@ -29,7 +29,6 @@ from vms.domain.hardware import Firmware, VirtualDisk
 from vms.domain.items import Power
 
 REAL = replace(WINDOWS, traits=(Trait.WINDOWS,))
-WITH_NFS = [offer(name, shared_folders=("/srv",)) for name in ("N1", "N2")]
 ALL_OWNERS = Resource("web.vm", "web", "web", possible_owners=("N1", "N2", "N3"))
 
 
@@ -63,10 +62,11 @@ CASES = {
         "unknown file-may-be-local",
     ),
     "a folder may be mounted by hand": (cluster(PACEMAKER, with_disk("/srv/web.qcow2")), "unknown file-may-be-local"),
-    "both nodes have mounted it by NFS": (cluster(PACEMAKER, with_disk("/srv/web.qcow2"), *WITH_NFS), "yes"),
-    "only the owner has": (cluster(PACEMAKER, with_disk("/srv/web.qcow2"), WITH_NFS[0]), "unknown file-may-be-local"),
+    "a disk is on the drive of another role": (
+        cluster(with_disk("E:\\web.vhdx"), Disk("e", "e", use=DiskUse.ROLE, role="files", owner="N1", path="E:")),
+        "no need-not-tied",
+    ),
     "a DVD is on a local drive": (cluster(replace(MACHINE, dvd="C:\\setup.iso")), "unknown file-may-be-local"),
-    "libvirt leaves a DVD out": (cluster(PACEMAKER, replace(MACHINE, dvd="/srv/setup.iso")), "yes"),
     "the hardware was not read": (
         cluster(replace(MACHINE, is_hardware_known=False)),
         "unknown machine-hardware-unread",

@@ -272,6 +272,10 @@ def test_a_cluster_with_more_machines_than_its_version_allows_restarts_none():
 
 def test_only_doubts_that_a_trial_has_met_are_missing():
     state = four(
-        role("db", "N1", 1), rule(RuleType.SAME_NODE, "web", "db"), owners("N1", "N2"), node("N4", memory_mb=None)
+        role("db", "N1", 1),
+        rule(RuleType.SAME_NODE, "web", "db"),
+        owners("N1", "N2"),
+        replace(owners("N1", "N2"), id="db.vm", role="db"),
+        node("N4", memory_mb=None),
     )
     assert (margin(state).nodes, margin(state).missing) == (1, ())

@@ -56,7 +56,7 @@ def test_a_node_that_the_quorum_needs_is_not_safe_to_reboot(drained: Cluster, al
 def test_a_node_is_not_safe_to_reboot_with_an_unknown_quorum(drained: Cluster) -> None:
     info = snapshots.current(drained.pk).state.cluster
     _replace_items(drained, replace(info, has_quorum=None))
-    assert _conditions(drained)["Quorum"] == "The cluster does not report whether it has quorum."
+    assert _conditions(drained)["Quorum"].startswith("The cluster does not report whether it has quorum. If this")
 
 
 def test_the_only_node_that_reaches_a_volume_is_not_safe_to_reboot(drained: Cluster, alice: Client) -> None:
@@ -82,7 +82,7 @@ def test_a_volume_whose_access_is_paused_has_unknown_paths(drained: Cluster) -> 
     volume = state.all(Disk)[0]
     accesses = [access for access in state.all(VolumeAccess) if access.disk == volume.id]
     _replace_items(drained, *(replace(access, state=AccessState.PAUSED) for access in accesses))
-    assert _conditions(drained)["Storage"] == f"It is unknown which nodes reach {volume.name}."
+    assert _conditions(drained)["Storage"].startswith(f"It is unknown which nodes reach {volume.name}.")
 
 
 def _drained_items(state: State) -> list[Item]:

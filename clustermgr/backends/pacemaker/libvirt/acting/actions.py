@@ -42,11 +42,11 @@ def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
     if command is commands.LiveMigrate:
         return cluster.against_moving(role)
     if command is commands.QuickMigrate:
-        return cluster.against_moving(role, live=False) or offline.against(definition, OfflineAction.SAVE)
+        return cluster.against_moving(role, live=False) or _against_all(role, cluster, OfflineAction.SAVE)
     if command is commands.TurnOffMachine and cluster.view and is_going_off(role, cluster.view):
         return cluster.why_untrusted()
     if command in (*STOPS, commands.ShutDownMachine):
-        of_agent = offline.against(definition, STOPS[command]) if command in STOPS else NOTHING
+        of_agent = _against_all(role, cluster, STOPS[command]) if command in STOPS else NOTHING
         return cluster.refusal(StopRole, Key("role", role)) or of_agent
     if command is commands.CancelMigration:
         return cluster.against_cancelling(role)
@@ -59,6 +59,13 @@ def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
     if command is commands.SetOfflineAction:
         return cluster.refusal(StopRole, Key("role", role)) or offline.against(definition)
     return say("not-with-pacemaker", command=getattr(command, "name", ""))
+
+
+def _against_all(role: str, cluster: PacemakerPort, action: OfflineAction) -> Message:
+    """Return why the agent of any machine of the role cannot stop it like that, or NOTHING."""
+    definitions = offline.definitions_of(role, cluster.view) if cluster.view else []
+    reasons = (offline.against(definition, action) for definition in definitions)
+    return next(filter(None, reasons), NOTHING) if definitions else offline.against(None, action)
 
 
 async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
@@ -75,12 +82,12 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
         return
     definition = offline.definition_of(role, trusted_view(cluster))
     if isinstance(command, commands.QuickMigrate):
-        require(offline.against(definition, OfflineAction.SAVE))
+        require(_against_all(role, cluster, OfflineAction.SAVE))
         stopping = offline.stop_attributes(definition, OfflineAction.SAVE)
         await cluster.move_role(key, role, command.target, MoveKind.QUICK, stopping)
     elif type(command) in STOPS:
         action = STOPS[type(command)]
-        require(offline.against(definition, action))
+        require(_against_all(role, cluster, action))
         await cluster.stop_role(key, role, offline.stop_attributes(definition, action))
     elif isinstance(command, commands.SetOfflineAction):
         require(refusal(commands.SetOfflineAction, role, cluster))

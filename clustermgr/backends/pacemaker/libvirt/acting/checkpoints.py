@@ -148,8 +148,8 @@ async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job:
         return
     if reason := libvirt_rules.against_checkpoint(machine.vm.power, hardware.firmware, is_on_host=bool(machine.host)):
         raise Refused(reason)
-    if raw := next((disk for disk in hardware.disks if disk.format != "qcow2"), None):
-        raise Refused(say("checkpoint-needs-qcow2", file=raw.label))
+    if reason := against_disks(hardware):
+        raise Refused(reason)
     require_paths(hardware.disks)
     at = datetime.now(UTC)
     name = label or f"{machine.vm.name} - {at:%Y-%m-%d %H:%M:%S}"
@@ -319,6 +319,16 @@ async def _change_images(hardware: Hardware, option: str, identity: str, cluster
             await hosts.output_of(
                 host, ("qemu-img", "snapshot", option, identity, disk.path), deadline_s=MEMORY_SECONDS
             )
+
+
+def against_disks(hardware: Hardware) -> Message:
+    """Return why these disks cannot have a checkpoint, or NOTHING."""
+    for disk in hardware.disks:
+        if disk.format != "qcow2":
+            return say("checkpoint-needs-qcow2", file=disk.label)
+        if disk.source:
+            return say("disk-without-path", disk=disk.label)
+    return NOTHING
 
 
 def _with_snapshots(hardware: Hardware) -> list[DiskFile]:

@@ -16,6 +16,7 @@ from clustermgr.backends.pacemaker.libvirt.acting import (
 )
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain import commands
 from vms.domain.items import VirtualMachine
@@ -43,6 +44,10 @@ def refusal(command: type, role: str, cluster: ManagedCluster) -> Message:
         return reason
     if command is commands.DeleteMachine:
         return membership.against_removing(role, cluster.pacemaker)
+    if command is commands.CreateCheckpoint and (definition := definition_of(role, cluster.view())):
+        domain = cluster.storage.configuration(definition.params.get("config", ""))
+        if domain and (reason := checkpoints.against_disks(domain.hardware)):
+            return reason
     needs_machine = command not in (commands.CreateMachine, commands.DiscardMachine, commands.EvacuateVolume)
     is_unknown = needs_machine and cluster.state().find(VirtualMachine, role) is None
     return say("role-unknown", role=role) if is_unknown else NOTHING

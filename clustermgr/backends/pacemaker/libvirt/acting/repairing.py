@@ -5,6 +5,7 @@ from dataclasses import replace
 from clustermgr.backends.pacemaker.libvirt.acting.definition_files import read_definition, read_running
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Repair, Situation
+from clustermgr.backends.pacemaker.libvirt.acting.repairs.live_migration import would_work
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.table import CORRECTIONS, needed
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import files_of, missing_ties, volume_names
 from clustermgr.backends.pacemaker.libvirt.machines import Subject
@@ -14,26 +15,30 @@ from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties, machine_files
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.contract.backend import Refused
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import RepairMachine
+from vms.domain.hardware import Shortfall
 from vms.domain.items import VirtualMachine
 from vms.domain.libvirt_rules import READ_ONLY
+from vms.domain.needs.rule import as_lack
 
 
 def with_repairs(
-    vm: VirtualMachine, subject: Subject, running: Domain | None, ties: Ties | None, offers: Offers
+    vm: VirtualMachine, subject: Subject, running: Domain | None, ties: Ties | None, offers: Offers, view: View | None
 ) -> VirtualMachine:
     """Return the machine with the corrections that it needs, and with a warning if it lacks ties to its volumes."""
-    if subject.domain is None or subject.definition is None or ties is None:
+    if subject.domain is None or subject.definition is None or ties is None or view is None:
         return vm
     parameters = subject.definition.params
     files = machine_files(parameters.get("config", ""), (subject.domain, running), offers)
     missing = ties.missing(vm.id, subject.definition.id, files)
     warnings = (say("not-tied-to-volumes", volumes=volume_names(missing)),) if missing else ()
-    return replace(
-        vm, repairs=needed(Situation(subject.domain, parameters, bool(missing), subject.definition)), warnings=warnings
-    )
+    seen = Situation(subject.domain, parameters, bool(missing), subject.definition, would_work(vm, view))
+    untied = (need for need in vm.unmet_needs if need.shortfall is Shortfall.UNTIED)
+    apart = {need.detail: as_lack(need).message for need in untied if view.providers.is_on_one_node(need.detail)}
+    return replace(vm, repairs=needed(seen), warnings=(*warnings, *apart.values()))
 
 
 async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> Message:
@@ -46,7 +51,8 @@ async def repair(command: RepairMachine, cluster: ManagedCluster, job: Job) -> M
         resource = definition_of(command.role, cluster.view())
         missing = missing_ties(command.role, files_of(machine.config, work.top, work.running, cluster), cluster.view())
         parameters = resource.params if resource else {}
-        seen = Situation(read_domain(edits.write_definition(work.top)), parameters, bool(missing), resource)
+        domain = read_domain(edits.write_definition(work.top))
+        seen = Situation(domain, parameters, bool(missing), resource, would_work(machine.vm, cluster.view()))
         if correction.is_needed(seen):
             try:
                 await correction.apply(work)

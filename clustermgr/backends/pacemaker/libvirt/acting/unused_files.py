@@ -29,6 +29,9 @@ async def unused_files(paths: Collection[str], cluster: ManagedCluster) -> Answe
     unlisted = (path for path in users.unnamed_images() if path not in found)
     if deep := sorted(path for path in unlisted if _is_deep_disk(path, cluster.volumes.values())):
         doubts.append(say("disks-too-deep", count=len(deep), file=deep[0]))
+    images = (path for path in users.unnamed_images() if PurePosixPath(path).parent.name.lower() == "images")
+    if templates := sorted(images):
+        doubts.append(say("disks-taken-for-templates", count=len(templates), file=templates[0]))
     # No node knows which other computers mount a shared file system.
     unused = (
         UnusedFile(path, listed[path].used_mb, _written_at(listed[path]), True) for path in listed.keys() - kept.files

@@ -6,7 +6,9 @@ from dataclasses import dataclass, field
 from clustermgr.backends.pacemaker.libvirt.xml.definition_gaps import Gap, find_gaps
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import Hardware, read_hardware, total_kib
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import files_in_definition
+from clustermgr.backends.pacemaker.libvirt.xml.start_needs import start_needs
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_number, parse_xml
+from vms.domain.needs.rule import StartNeed
 
 SOURCE_ATTRIBUTES = ("file", "dev", "name", "volume", "network", "bridge")
 """First the configured name, then the one that results from it."""
@@ -40,6 +42,8 @@ class Domain:
     gaps: frozenset[Gap] = frozenset()  # what libvirt chooses anew at each start
     has_agent: bool = False  # the guest agent of the running machine is connected
     named_paths: frozenset[str] = frozenset()  # all files and folders, also media and logs
+    needs: tuple[StartNeed, ...] = ()
+    base_images: frozenset[str] = frozenset()  # the definition of a running machine names all
 
 
 def read_domain(text: str) -> Domain:
@@ -59,6 +63,8 @@ def read_domain(text: str) -> Domain:
         gaps=find_gaps(top),
         has_agent=top.find(CONNECTED_AGENT) is not None,
         named_paths=frozenset(file.path for file in files_in_definition(top) if not file.pool),
+        needs=start_needs(top),
+        base_images=frozenset(map(_path, top.iterfind(".//backingStore/source"))),
     )
 
 

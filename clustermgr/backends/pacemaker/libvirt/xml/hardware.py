@@ -45,6 +45,7 @@ class DiskFile:
     volume: str = ""
     is_shared: bool = False  # read-only, or meant for several machines
     is_plain: bool = True  # not encrypted, and not a part of its file
+    source: str = ""  # of a disk on a server
 
     @property
     def is_file(self) -> bool:
@@ -53,7 +54,7 @@ class DiskFile:
     @property
     def label(self) -> str:
         """The name for messages."""
-        return self.path or "/".join(filter(None, (self.pool, self.volume))) or self.target
+        return self.path or "/".join(filter(None, (self.pool, self.volume))) or self.source or self.target
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,6 +197,7 @@ def disk_file(disk: Element) -> DiskFile:
         volume=names.get("volume", ""),
         is_shared=any(disk.find(part) is not None for part in ("shareable", "readonly")),
         is_plain=all(disk.find(part) is None for part in ("encryption", "source/encryption", "source/slices")),
+        source=f"{names['protocol']}:{names.get('name', '')}" if "protocol" in names else "",
     )
 
 

@@ -37,6 +37,7 @@ PORTS = ("serial", "parallel", "channel", "console")
 PARTS = (
     # libvirt migrates a machine with a USB device. For a mediated device, that depends on its driver.
     *_of_types("hostdev", "usb mdev", HostTie.DOUBTFUL, InClone.LEFT_OUT),
+    Part("devices/hostdev[teaming]", "<teaming>", HostTie.DOUBTFUL, InClone.LEFT_OUT),
     *_of_types("hostdev", "pci scsi scsi_host", HostTie.NOT_LIVE, InClone.LEFT_OUT),
     Part("devices/hostdev", "<hostdev>", HostTie.NOT_LIVE, InClone.LEFT_OUT),
     Part("devices/interface[@type='hostdev'][teaming]", "<teaming>", HostTie.DOUBTFUL, InClone.LEFT_OUT),
@@ -45,6 +46,7 @@ PARTS = (
     *_of_types("interface", "vhostuser ethernet server client udp vds", HostTie.DOUBTFUL),
     *_of_types("disk", "dir nvme vhostuser vhostvdpa", HostTie.DOUBTFUL),
     Part("devices/disk[@device='lun']", "<disk device='lun'>", HostTie.DOUBTFUL, InClone.REFUSED),
+    Part("devices/disk/transient", "<transient>", HostTie.ONLY_STARTS),
     Part("devices/disk/source/dataStore", "<dataStore>", HostTie.DOUBTFUL, InClone.REFUSED),
     Part("devices/filesystem", "<filesystem>", HostTie.DOUBTFUL, InClone.REFUSED),
     Part("devices/shmem[@role='master']", "<shmem>", HostTie.DOUBTFUL, InClone.REFUSED),

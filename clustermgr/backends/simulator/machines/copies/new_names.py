@@ -5,7 +5,7 @@ from typing import Any
 from clustermgr.backends.simulator.copies import new_names
 from clustermgr.backends.simulator.copies.new_names import DISK, NETWORK, NODE, ROLE
 from clustermgr.backends.simulator.copies.replacing import Replacements, Rule, Rules, kept, labelled, like_id
-from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk
+from vms.domain.hardware import Checkpoint, NetworkAdapter, UnmetNeed, VirtualDisk
 from vms.domain.items import GuestService, HostOffer, StoredFile, UnclusteredMachine, VirtualMachine
 
 SWITCH = labelled("switch")
@@ -56,6 +56,7 @@ RULES: Rules = {
         "adapters": _numbered("adapter"), "pending": _numeric, "drift": _numeric, "tpm_certificates": CERTIFICATE,
         "host_parts": _numbered_parts,
     },
+    UnmetNeed: {"name": labelled("need"), "nodes": NODE, "detail": labelled("detail")},
     VirtualDisk: {**like_id(_part), "volume": DISK},
     NetworkAdapter: {"id": _part, "switch": SWITCH},
     Checkpoint: {**like_id(CHECKPOINT), "parent": CHECKPOINT},

@@ -23,7 +23,7 @@ from clustermgr.backends.simulator.storage.volumes import DISK_TYPE
 from clusters.domain.items import Disk, Item, Node, Resource, Role
 from clusters.domain.observing.lifecycle import ROLE_STATUSES
 from clusters.domain.states import DiskUse, RoleState, RoleType
-from vms.domain.hardware import Checkpoint, IntegrationService, NetworkAdapter, VirtualDisk
+from vms.domain.hardware import Checkpoint, IntegrationService, NetworkAdapter, UnmetNeed, VirtualDisk
 from vms.domain.items import (
     FileType,
     GuestService,
@@ -162,6 +162,7 @@ PARTS = (
     ),
     LayoutPart("checkpoints", VerbLayout("vm-checkpoint", Shape(Checkpoint, {"size_mb": "size", "parent": "after"}))),
     LayoutPart("integration_services", VerbLayout("vm-service", Shape(IntegrationService))),
+    LayoutPart("unmet_needs", VerbLayout("vm-need", Shape(UnmetNeed, notations={"nodes": references("node")}))),
 )
 USUAL: Mapping[str, Any] = {"state": Power.RUNNING, "cpus": 2, "dirty": 10, "on": ..., "guest_heartbeat": _heartbeat}
 VM = VerbLayout(

@@ -21,6 +21,7 @@ class Situation:
     parameters: Mapping[str, str]
     lacks_ties: bool = False
     resource: Definition | None = None
+    could_migrate: bool = False  # if its resource allowed that
 
 
 class Repair:

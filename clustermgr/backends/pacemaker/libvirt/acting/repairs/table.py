@@ -3,6 +3,7 @@
 from clustermgr.backends.pacemaker.libvirt.acting.repairs import (
     devices,
     firmware,
+    live_migration,
     media,
     migration_timeout,
     permanent_block,
@@ -12,7 +13,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.repairs import (
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
 
 # The last one is refused until all nodes have the new agent, which must not hold up the others.
-PARTS = (ties, devices, firmware, media, transport, migration_timeout, permanent_block)
+PARTS = (ties, devices, firmware, media, transport, live_migration, migration_timeout, permanent_block)
 CORRECTIONS = tuple(one for part in PARTS for one in part.CORRECTIONS)
 
 

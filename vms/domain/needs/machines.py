@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 
-from clusters.domain.items import Disk, Node, Role
+from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import hypervisors
 from clusters.domain.placement.needs import Lack, LacksOf
@@ -12,9 +12,10 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.recorded import is_recorded
 from clusters.domain.versions.windows_versions import is_windows, windows_version
-from vms.domain.file_places import FilePlace, file_places
-from vms.domain.hardware import Firmware, HostTie
+from vms.domain.hardware import Firmware, HostTie, NeedKind, UnmetNeed
 from vms.domain.items import HostOffer, VirtualMachine
+from vms.domain.needs.paths import PathNeeds
+from vms.domain.needs.rule import as_lack
 from vms.domain.volumes import volumes_of
 
 NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
@@ -41,10 +42,7 @@ class MachineNeeds:
         self._volumes = frozenset(disk.id for disk in state.all(Disk))
         self._without_hypervisor = hypervisors.lacks(state)
         self._is_real = is_real(state)
-        self._place_of = file_places(state)
-        self._having: Callable[[str], frozenset[str]] = cache(
-            lambda folder: frozenset(offer.id for offer in self._offers if folder in offer.shared_folders)
-        )
+        self._paths = PathNeeds(state)
         self._without_switch: Callable[[str], frozenset[str]] = cache(
             lambda name: frozenset(offer.id for offer in self._offers if name not in offer.switches)
         )
@@ -57,23 +55,27 @@ class MachineNeeds:
         )
         self._of_part: Callable[[str, str, str], Sequence[Lack]] = cache(self._part)
 
-    def __call__(self, role: Role) -> Sequence[Lack]:
+    def to_migrate(self, role: Role) -> Sequence[Lack]:
         machine = self._find_machine(role.id)
+        return self.of_machine(machine) if machine else ()
+
+    def to_start(self, role: Role) -> Sequence[Lack]:
+        machine = self._find_machine(role.id)
+        if machine and (machine.pending or machine.unmet_needs):
+            return *self.of_machine(machine), *self._of_next_boot(machine)
         return self.of_machine(machine) if machine else ()
 
     def of_machine(self, machine: VirtualMachine) -> Sequence[Lack]:
         lacks = [*self._without_hypervisor, *self.of_host(machine.cpus, machine.firmware, machine.owner)]
         for adapter in machine.adapters:
-            lacks += self.of_switch(adapter.switch)
-        for disk in machine.disks:
-            if disk.path and not disk.volume:
-                lacks += self._file(disk.path, machine, is_disk=True)
+            if of_switch := self.of_switch(adapter.switch):
+                lacks += (lack for lack in of_switch if lack.is_certain or not machine.are_nodes_asked)
+        for need in self.unmet(machine):
+            if not need.is_live_only and need.type is not NeedKind.FIRMWARE_SETTINGS:
+                lacks.append(as_lack(need))
         for volume in sorted(volumes_of(machine) - self._volumes):
             doubt = say("volume-access-unknown", disk=volume)
             lacks.append(Lack(self._nodes - {machine.owner}, doubt, is_certain=False))
-        # libvirt leaves out a missing DVD.
-        if machine.dvd and is_windows(self._state.cluster):
-            lacks += self._file(machine.dvd, machine, is_disk=False)
         lacks += self.of_tpm(machine)
         if machine.host_parts != ():
             lacks += self._parts(machine)
@@ -82,6 +84,18 @@ class MachineNeeds:
         if not machine.is_hardware_known:
             lacks.append(Lack(self._nodes - {machine.owner}, say("machine-hardware-unread"), is_certain=False))
         return lacks
+
+    def unmet(self, machine: VirtualMachine) -> Sequence[UnmetNeed]:
+        """Return the files, devices, secrets and networks that some nodes lack."""
+        if machine.are_nodes_asked or self._paths.is_plainly_shared(machine):
+            return machine.unmet_needs
+        return *machine.unmet_needs, *self._paths.of(machine)
+
+    def _of_next_boot(self, machine: VirtualMachine) -> Sequence[Lack]:
+        """Return what nodes lack for a start, although a live migration would work."""
+        lacks = [as_lack(need) for need in machine.unmet_needs if need.type is NeedKind.FIRMWARE_SETTINGS]
+        cpus = dict(machine.pending).get("cpus", "")
+        return [*lacks, *self._processors(int(cpus), machine.owner)] if cpus.isdecimal() else lacks
 
     def without_switch(self, name: str) -> frozenset[str]:
         """Return the nodes that have listed their switches, and not this one."""
@@ -103,7 +117,7 @@ class MachineNeeds:
         """The console does not read the devices of nodes, so it never knows that another node has this one."""
         others = self._nodes - {owner}
         message = say("host-part-may-be-missing", part=name)
-        if tie == HostTie.PROCESSOR:
+        if tie in (HostTie.PROCESSOR, HostTie.ONLY_STARTS):
             return ()
         if tie == HostTie.LAYOUT:
             layouts = {node.id: (node.hardware, node.cpus) for node in self._state.nodes() if node.cpus}
@@ -167,24 +181,13 @@ class MachineNeeds:
         if tight and needed_mb > machine.known_memory_mb:
             yield Lack(tight, say("memory-may-not-suffice"), is_certain=False)
 
-    def _file(self, path: str, machine: VirtualMachine, *, is_disk: bool) -> Iterator[Lack]:
-        """A file that is on no volume. Other nodes may have the same DVD at the same path, but never the same disk."""
-        place = self._place_of(path)
-        others = self._nodes - {machine.owner}
-        if place is FilePlace.LOCAL and is_disk:
-            yield Lack(others, say("disk-is-local", path=path))
-        elif place is not FilePlace.SHARED and (doubtful := others - self._sharing(path, machine.owner)):
-            yield Lack(doubtful, say("file-may-be-local", path=path), is_certain=False)
 
-    def _sharing(self, path: str, owner: str) -> frozenset[str]:
-        """Return the nodes that have mounted the same shared folder as the one in which the owner has the file."""
-        own = self._state.find(HostOffer, owner)
-        folders = (folder for folder in (own.shared_folders if own else ()) if path.startswith(f"{folder}/"))
-        return self._having(max(folders, key=len, default=""))
+def of_starts(state: State) -> LacksOf | None:
+    return MachineNeeds(state).to_start if state.kinds.get(VirtualMachine.kind) else None
 
 
-def of_machines(state: State) -> LacksOf | None:
-    return MachineNeeds(state) if state.kinds.get(VirtualMachine.kind) else None
+def of_migrations(state: State) -> LacksOf | None:
+    return MachineNeeds(state).to_migrate if state.kinds.get(VirtualMachine.kind) else None
 
 
 def startup_memory(state: State) -> dict[str, int]:
@@ -197,85 +200,3 @@ def startup_memory(state: State) -> dict[str, int]:
 def _next_start_mb(machine: VirtualMachine) -> int:
     text = dict(machine.pending).get("memory_mb", "")
     return int(text) if text.isdecimal() else machine.startup_mb
-
-
-def same_model(state: State) -> LacksOf | None:
-    """A running machine needs the features of its present processor.
-
-    Windows tells only the model of each server. On libvirt, only some machines see the processor of their host.
-    """
-    models = {node.id: node.hardware for node in state.nodes() if node.hardware}
-    if Trait.MACHINE_FILES in state.cluster.traits:
-        return _same_processor(state)
-    if not is_real(state) or len(set(models.values())) < 2:
-        return None
-
-    @cache
-    def other_models(owner: str) -> Sequence[Lack]:
-        others = frozenset(node for node, model in models.items() if model != models.get(owner))
-        return (Lack(others, say("processor-may-differ"), is_certain=False),)
-
-    def lacks_of(role: Role) -> Sequence[Lack]:
-        machine = state.find(VirtualMachine, role.id)
-        return other_models(role.owner) if machine and not machine.processor_compatibility else ()
-
-    return lacks_of
-
-
-def _same_processor(state: State) -> LacksOf:
-    @cache
-    def other_processors(owner: str) -> Sequence[Lack]:
-        own = state.find(Node, owner)
-        model = own.hardware if own else ""
-        others = [node for node in state.nodes() if node.id != owner and (node.hardware != model or not model)]
-        foreign = frozenset(node.id for node in others if model and _vendor(node.hardware) not in ("", _vendor(model)))
-        doubtful = frozenset(node.id for node in others) - foreign
-        lacks = Lack(foreign, say("processor-of-other-vendor")), Lack(doubtful, say("host-processor-differs"), False)
-        return [lack for lack in lacks if lack.nodes]
-
-    return lambda role: other_processors(role.owner) if _parts_with(state, role, HostTie.PROCESSOR) else ()
-
-
-def _vendor(processor: str) -> str:
-    return processor.partition(" ")[0]
-
-
-def parts_that_migrate(state: State) -> LacksOf | None:
-    """The hypervisor refuses the live migration of a machine that uses certain devices of its host."""
-    nodes = accepting_ids(state)
-
-    def lacks_of(role: Role) -> Sequence[Lack]:
-        names = _parts_with(state, role, HostTie.NOT_LIVE)
-        return [Lack(nodes - {role.owner}, say("host-part-does-not-migrate", part=name)) for name in names]
-
-    return lacks_of
-
-
-def _parts_with(state: State, role: Role, wanted: HostTie) -> list[str]:
-    machine = state.find(VirtualMachine, role.id)
-    return [name for name, tie in machine.host_parts or () if tie == wanted] if machine else []
-
-
-def refreshed_configuration(state: State) -> LacksOf:
-    """A live migration fails while the cluster does not know what was changed outside (F21)."""
-    nodes = accepting_ids(state)
-
-    def lacks_of(role: Role) -> Sequence[Lack]:
-        machine = state.find(VirtualMachine, role.id) if role.drift else None
-        changed = [name for name, _value in machine.drift if name in NEEDED_ON_TARGET] if machine else []
-        return (Lack(nodes, say("configuration-not-refreshed", what=",".join(changed))),) if changed else ()
-
-    return lacks_of
-
-
-def tested_connections(state: State) -> LacksOf | None:
-    """A connection between two hosts that failed in its last test may have been repaired since."""
-    failed = {
-        offer.id: [
-            Lack(frozenset({other}), say("migration-test-failed", node=other, cause=cause), is_certain=False)
-            for other, cause in offer.connections
-            if cause and cause != NOT_ALLOWED
-        ]
-        for offer in state.all(HostOffer)
-    }
-    return (lambda role: failed.get(role.owner, ())) if any(failed.values()) else None

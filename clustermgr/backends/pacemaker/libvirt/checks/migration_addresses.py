@@ -1,5 +1,7 @@
 """The addresses that live migrations connect to. Pacemaker's resource agents choose them by parameters. Pure."""
 
+from collections.abc import Mapping
+
 from clustermgr.backends.pacemaker.libvirt.definitions import machines_of
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -21,3 +23,20 @@ def address_of(machine: Definition, node: str) -> str:
         return uri.replace("%s", node)
     host, dot, domain = node.partition(".")
     return f"{host}{machine.params.get('migration_network_suffix', '')}{dot}{domain}"
+
+
+def remote_uri(parameters: Mapping[str, str]) -> str:
+    """Return the URI with which the agent connects to the target's libvirt, as a pattern for `uri_of`."""
+    if uri := parameters.get("remoteuri"):
+        return uri
+    scheme, _, rest = (parameters.get("hypervisor") or "qemu:///system").partition("://")
+    server, _, path = rest.partition("/")
+    transport = f"+{parameters['migration_transport']}" if parameters.get("migration_transport") else ""
+    user = f"{parameters['migration_user']}@" if parameters.get("migration_user") else ""
+    port = "".join(server.partition(":")[1:])
+    return f"{scheme}{transport}://{user}<host>{parameters.get('migration_network_suffix', '')}<domain>{port}/{path}"
+
+
+def uri_of(pattern: str, node: str) -> str:
+    host, dot, domain = node.partition(".")
+    return pattern.replace("%n", node).replace("<host>", host).replace("<domain>", dot + domain)

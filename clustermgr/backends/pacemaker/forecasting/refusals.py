@@ -1,0 +1,42 @@
+"""Runs the checks with which an operation begins, so that its forecast can tell that it would be refused."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from clustermgr.backends.pacemaker.acting import move_results, targets
+from clustermgr.backends.pacemaker.forecasting.drafts import ID_PREFIX, MoveLive
+from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
+from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state.moves import MoveKind, read_moves
+from clusters.domain.commands import Command, MoveRole
+from clusters.domain.messages import Message, say, to_parameter
+
+MAX_REASONS = 4
+
+
+async def expected_refusals(commands: Sequence[Command], checks: HarmChecks, view: View, at: datetime) -> list[Message]:
+    """Return the findings for the forecast. Of other commands than moves, only a single one is checked: each would
+    need a run of the scheduler, after those before it have ended."""
+    reasons = await _of_moves(commands, checks, view, at)
+    if len(commands) == 1 and can_have_side_effects(commands[0], view):
+        reasons.append(await checks.against_command(commands[0], view, at))
+    found = [*dict.fromkeys(filter(None, reasons))][:MAX_REASONS]
+    return [say("would-be-refused", why=to_parameter(found))] if found else []
+
+
+async def _of_moves(commands: Sequence[Command], checks: HarmChecks, view: View, at: datetime) -> list[Message]:
+    earlier = {move.key for move in read_moves(view.cib)}  # a move waits until these have ended
+    reasons = []
+    planned = []
+    for command in commands:
+        unit = move_results.find_unit(view, command.subject.id)
+        if not isinstance(command, MoveRole | MoveLive) or unit is None or command.target in unit.nodes:
+            continue
+        if reason := targets.against_target(unit, command.target, earlier, view):
+            reasons.append(reason)
+        else:
+            kind = MoveKind.LIVE if isinstance(command, MoveLive) else MoveKind.MOVE
+            planned.append(targets.plan_move(f"{ID_PREFIX}-{unit.id}", unit, command.target, kind, view, at))
+    planned = await checks.with_targets(planned, earlier, view, at)
+    return [*reasons, *(await checks.against_moves(planned, earlier, view, at)).values()]

@@ -1,0 +1,1 @@
+"""Asks the nodes whether they have what the machines need to start."""

@@ -1,0 +1,36 @@
+"""What settles each fact that a verdict can lack."""
+
+from django.utils.translation import gettext_lazy as lazy
+
+from clusters.domain.placement.role_needs import NOT_UNDERSTOOD
+from clusters.domain.verdicts.pools import UNREAD_POOL
+
+CHECK_CONNECTION = lazy("If this lasts, look for the cause on the page Connection.")
+ASK_LATER = lazy("Ask again when that has ended.")
+
+REMEDIES = {
+    "state-is-outdated verdict-never-observed verdict-quorum-unknown memory-may-not-suffice": CHECK_CONNECTION,
+    "verdict-volume-users-unknown verdict-other-machines-unknown windows-owners-not-read": CHECK_CONNECTION,
+    "volume-access-unknown hypervisor-unconfirmed verdict-pool-copies-unknown": CHECK_CONNECTION,
+    " ".join(UNREAD_POOL): CHECK_CONNECTION,
+    "verdict-quorum-changes verdict-updating-runs": ASK_LATER,
+    "fits-only-if-early": lazy("Give the largest of them a higher priority, or free some memory."),
+    "host-may-need-memory": lazy(
+        "It has not reported how much it needs. Free some memory, or on Windows install the current endpoint."
+    ),
+    "failed-role-may-not-start": lazy("Start the role, or take it offline."),
+    "nodes-without-common-network": lazy("Repair their networks."),
+    "disk-paths-unknown": lazy("Repair the paths."),
+    "verdict-fault-not-judged": lazy("The forecast shows its effects."),
+    "verdict-witness-unknown": lazy("Check the witness on the page Quorum."),
+    "verdict-node-unknown verdict-role-state-unknown": lazy("Wait until the node has returned, or is down."),
+    "node-unclean node-unclean-online": lazy("Ask again after the fencing."),
+    "node-fencing-unknown": lazy("Name the node in pcmk_host_list or pcmk_host_map of its fencing device."),
+    "node-fencing-device-failed": lazy("Repair the device, and clean up its failures."),
+    " ".join((*NOT_UNDERSTOOD, "capacity-may-not-suffice")): lazy("A forecast or a rehearsal asks the scheduler."),
+    "verdict-memory-ignored": lazy("Give nodes and machines a utilization, and set placement-strategy."),
+    "mirror-disconnected mirror-behind": lazy("Check the copies with drbdadm status."),
+    "mirror-unreported": lazy("Let the agent of DRBD use its default promotion scores."),
+    "recording-incomplete": lazy("Record the cluster again, with all nodes running."),
+    "no-such-node": lazy("Check the name of the node."),
+}

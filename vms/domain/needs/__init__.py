@@ -1,0 +1,1 @@
+"""What a virtual machine needs of a node, and which nodes lack it."""
