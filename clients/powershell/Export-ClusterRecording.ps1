@@ -62,6 +62,7 @@ $rules = @{
         @{Columns = @('parts.Kind'); Pattern = '\A(?:VM(DvdDrive|FloppyDiskDrive|Processor|AssignableDevice|GpuPartitionAdapter))\z'}
         @{Columns = @('processors.Manufacturer'); Pattern = '\A(?:GenuineIntel|AuthenticAMD)\z'}
         @{Columns = @('processors.Description'); Pattern = '\A(?:(Intel|AMD)64 Family [0-9]{1,3} Model [0-9]{1,3} Stepping [0-9]{1,3})\z'}
+        @{Columns = @('processors.Name'); Pattern = '\A(?:(?i)(Intel\(R\) Xeon\(R\)|AMD EPYC) [A-Z0-9 @.+-]{1,50})\z'}
         @{Columns = @('freememory.Name'); Pattern = '\A(?:System Balancer|_Total)\z'}
         @{Columns = @('boot.Device'); Pattern = '\A(?:Disk|Dvd|Network)\z'}
         @{Columns = @('SecureBootTemplate'); Pattern = '\A(?:MicrosoftWindows|MicrosoftUEFICertificateAuthority|OpenSourceShieldedVM)\z'}

@@ -81,6 +81,7 @@ class NodeMemory:
     before_mb: int
     after_mb: int
     out: bool = False
+    host_mb: int = 0  # what machines cannot have
 
 
 @dataclass(frozen=True, slots=True)
@@ -363,4 +364,12 @@ def _node_memory(
         if node.memory_mb and after.find(Node, node.id):
             out = node.id in served - serving
             if out or later[node.id] != now[node.id] or (show_all and node.id in serving):
-                yield NodeMemory(node.id, node.name, node.memory_mb, now[node.id], 0 if out else later[node.id], out)
+                yield NodeMemory(
+                    node.id,
+                    node.name,
+                    node.memory_mb,
+                    now[node.id],
+                    0 if out else later[node.id],
+                    out,
+                    node.host_memory_mb,
+                )

@@ -46,6 +46,7 @@ def test_a_doubt_about_the_order_does_not_stop_a_patching_run():
 def test_a_provider_takes_its_room_first(nodes, machines):
     engine = cluster_after(f"nodes={nodes}", machines + SETS)
     assert (margin(engine.state()).nodes, loses(engine.state(), failure("N1")).lost_roles) == (0, ("web",))
+    assert said(loses(engine.state(), failure("N1"))).endswith("even if they are stopped: db.")
     assert suffer(engine, failure("N1"))[1]
 
 
@@ -60,6 +61,12 @@ def test_roles_that_must_stay_together_need_one_node_for_all(used, answer, owner
     engine = cluster_after("nodes=3", machines, "add-rule r type=same-node strength=enforced roles=t1,t2", "settle")
     assert loses(engine.state(), drain("N1")).answer == answer
     assert {suffer(engine, drain("N1"))[0].facts.role(role).owner for role in ("t1", "t2")} == {owner}
+
+
+def test_a_partner_with_more_possible_owners_is_named_as_the_cause():
+    machines = "vm a on=N1 memory=4g possible=N1,N3\nvm b on=N1 memory=4g"
+    engine = cluster_after("nodes=3", machines, "add-rule r type=same-node strength=enforced roles=a,b", "settle")
+    assert said(loses(engine.state(), failure("N1"))).endswith("Give both the same possible owners.")
 
 
 def during_drain():

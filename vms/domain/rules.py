@@ -6,10 +6,11 @@ from clusters.domain.editing import disk_changes, weakening
 from clusters.domain.incidents import interruptions
 from clusters.domain.placement import apart, other_machines, role_needs
 from clusters.domain.requests import announced_stops
-from clusters.domain.verdicts import margin, of_commands, relevance, votes
+from clusters.domain.verdicts import loses, margin, of_commands, relevance, votes
 from clusters.domain.versions import features
 from vms.domain import hosted_machines, versions
 from vms.domain.actions import changed_needs, machine_losses, writes
+from vms.domain.actions.interruptions import is_saved, stopped_by_drain
 from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
 from vms.domain.needs import live, machines
@@ -34,9 +35,11 @@ RULES = (
         machines.of_migrations,
         live.refreshed_configuration,
         live.reported,
-        live.same_processor,
         live.parts_that_migrate,
     ),
+    role_needs.MEMORY_NEEDS.plus(live.same_processor),
+    role_needs.IS_SAVED.plus(is_saved),
+    loses.DRAIN_REMARKS.plus(stopped_by_drain),
     role_needs.STARTUP_MEMORY.plus(machines.startup_memory),
     other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
     other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),

@@ -3,7 +3,9 @@
 from collections.abc import Iterator
 
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain.placement.recovery import MoveMethod
 from clusters.presenters.lists.facts import Fact, Note
 from clusters.presenters.words import values
 from clusters.presenters.words.durations import duration
@@ -11,6 +13,15 @@ from clusters.presenters.words.fields import field_word, value_word
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine
 from vms.words.hardware import VLAN_MODES, vlan_text
+
+MOVE_TYPES = {
+    MoveMethod.LIVE: lazy("Live migration"),
+    MoveMethod.QUICK: lazy("Quick migration"),
+    MoveMethod.MOVE: lazy("Move"),
+    MoveMethod.SHUT_DOWN: lazy("Shut down"),
+    MoveMethod.SHUT_DOWN_FORCED: lazy("Shut down (forced)"),
+    MoveMethod.TURN_OFF: lazy("Turn off"),
+}
 
 
 def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:
@@ -23,6 +34,8 @@ def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:
     if vm.adapters:
         networks = ", ".join(map(_network, vm.adapters))
         yield Fact(_("Networks"), networks)
+    if vm.default_move:
+        yield Fact("DefaultMoveType", str(MOVE_TYPES[vm.default_move]))
     if vm.host_parts:
         yield Fact(_("Depends on its node"), ", ".join(name for name, _tie in vm.host_parts))
     yield from _hyper_v_facts(vm)

@@ -15,7 +15,8 @@ TEXTS = {
     "processors-unread": lazy("The number of processors has not been read."),
     "processor-may-differ": lazy("The node may have another version of the processor."),
     "processor-of-other-vendor": lazy(
-        "The machine uses the processor of its host, and the node has a processor of another vendor."
+        "The machine uses the processor of its host, and the node has a processor of another vendor. Shut the "
+        "machine down before you move it there."
     ),
     "host-processor-differs": lazy("The machine uses the processor of its host, and the node may have another one."),
     "host-part-may-be-missing": lazy("The machine depends on its node through %(part)s."),
@@ -48,7 +49,11 @@ TEXTS = {
     "machine-hardware-unread": lazy("The disks and network adapters of the machine have not been read."),
     "disk-is-local": lazy("The disk %(path)s is on a local drive of the owner node."),
     "file-may-be-local": lazy("%(path)s is on no volume of the cluster, so other nodes may not have it."),
-    "folder-is-local": lazy("The folder %(path)s is on a local drive of the owner node. Use Move storage."),
+    "folder-is-local": lazy("The folder %(path)s is on a local drive of the owner node. Move it with Move-VMStorage."),
+    "default-move-stops": lazy(
+        "A drain shuts down or turns off these machines, as their DefaultMoveType says: %(roles)s."
+    ),
+    "monitored-services-unread": lazy("The guest has not said which of its services the cluster monitors."),
     "need-missing-there": lazy("The %(thing)s %(path)s is missing."),
     "need-unread": lazy("A node has not reported whether it has the %(thing)s %(path)s."),
     "need-not-tied": lazy(

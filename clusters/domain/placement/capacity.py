@@ -13,10 +13,12 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import host_memory
 from clusters.domain.placement.needs import Lacks, Needs, Way
 from clusters.domain.placement.other_machines import other_machines
-from clusters.domain.placement.role_needs import LIVE_NEEDS, NEEDS, START_NEEDS
+from clusters.domain.placement.role_needs import needs_of
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState, RoleType
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import RoleStatus
+from clusters.domain.values.traits import Trait
 from clusters.domain.versions.windows_versions import windows_version
 
 REFUSING_STATES: dict[NodeState, str] = {
@@ -29,6 +31,7 @@ REFUSING_STATES: dict[NodeState, str] = {
     NodeState.UNKNOWN: "node-unknown",
 }
 """Why a node in that state accepts no roles."""
+TARGET_UNKNOWN = say("migration-target-unknown")
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +73,11 @@ class Capacity:
             elif machine.node in self.by_id and not self.node_refusals[machine.node]:
                 self.unknown_memory.add(machine.node)
         self.doubtful_mb = host_memory.doubtful_mb(state)
+        self.why_near_limit = host_memory.NEAR_LIMIT
+        for source, memory_mb in self._leaving_mb().items():
+            self.why_near_limit = TARGET_UNKNOWN
+            for other in self.by_id.keys() - {source}:
+                self.doubtful_mb[other] = self.doubtful_mb.get(other, 0) + memory_mb
         profile = windows_version(state.cluster)
         self.max_vms_per_node = profile.max_vms_per_node if profile else None
         self.max_vms = profile.max_vms if profile else None
@@ -78,6 +86,15 @@ class Capacity:
         self.enforces_anti_affinity = dict(state.cluster.properties).get("ClusterEnforcedAntiAffinity", "0") == "1"
         self._needs: dict[Way, Needs] = {}
         self._rooms: list[Room] | None = None
+
+    def _leaving_mb(self) -> Counter[str]:
+        """Return the memory that is migrating away from each node. Windows does not say to which one."""
+        leaving = Counter[str]()
+        status = RoleStatus.LIVE_MIGRATING
+        for role in self.state.all(Role) if Trait.WINDOWS in self.state.cluster.traits else ():
+            if role.status == status and not role.target and not self.node_refusals.get(role.owner):
+                leaving[role.owner] += role.known_memory_mb
+        return leaving
 
     def copy(self) -> "Capacity":
         """Return a copy in which other plans can be made."""
@@ -101,7 +118,7 @@ class Capacity:
 
     def needs(self, way: Way = Way.STARTS) -> Needs:
         if way not in self._needs:
-            self._needs[way] = Needs(self.state, (*NEEDS, *(LIVE_NEEDS if way is Way.LIVE else START_NEEDS)))
+            self._needs[way] = Needs(self.state, needs_of(way))
         return self._needs[way]
 
     def free_mb(self, node: Node) -> int:
@@ -119,7 +136,7 @@ class Capacity:
         return self.free_mb(node) - reserved + own
 
     def is_near_limit(self, role: Role, node: str) -> bool:
-        """Return whether the role would take memory that the host may need for itself."""
+        """Return whether the role would take memory that the host, or a machine on its way, may need."""
         if not role.memory_mb or not (doubtful_mb := self.doubtful_mb.get(node)):
             return False
         return self.free_for(role, self.by_id[node]) - role.memory_mb < doubtful_mb

@@ -12,7 +12,6 @@ from clusters.domain.bookings import nodes_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement.capacity import REFUSING_STATES, Capacity
-from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
@@ -151,7 +150,7 @@ def doubts(role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> 
     is_unknown = role.memory_mb is None or (role.memory_mb > 0 and node in capacity.unknown_memory)
     if is_unknown:
         return (*found, say("memory-may-not-suffice"))
-    return (*found, NEAR_LIMIT) if capacity.is_near_limit(role, node) else found
+    return (*found, capacity.why_near_limit) if capacity.is_near_limit(role, node) else found
 
 
 def why_nowhere(

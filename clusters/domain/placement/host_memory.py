@@ -28,7 +28,7 @@ class HostShare:
         self._readings: deque[int] = deque(maxlen=READINGS)
 
     def take(self, used_mb: int | None) -> None:
-        """Take the memory that is neither free nor given to machines; None if the host has not reported it."""
+        """Take the memory that is neither free nor given to machines; None if that cannot be told."""
         if used_mb is None:
             self._readings.clear()
             self.mb = LEAST_MB

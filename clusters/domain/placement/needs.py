@@ -15,7 +15,8 @@ from clusters.domain.state import State
 class Way(StrEnum):
     """How a role gets to a node."""
 
-    STARTS = "starts"  # after a failure, a move or a quick migration
+    STARTS = "starts"  # it boots, as after a failure
+    SAVED = "saved"  # with its saved memory
     LIVE = "live"
 
 

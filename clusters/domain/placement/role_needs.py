@@ -20,6 +20,8 @@ UNREAD_VOLUMES: Rows[Callable[[State], object]] = Rows()
 """Functions that return something true if the volumes of a running role are unknown."""
 MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
 """Functions that return whether the cluster moves a running role without interrupting it."""
+IS_SAVED: Rows[Callable[[State, Role, bool], bool]] = Rows()
+"""Functions that return whether a move saves the memory of a role; with True, whether a drain does."""
 STARTUP_MEMORY: Rows[Callable[[State], Mapping[str, int]]] = Rows()
 """Functions that return, in MB, the memory of the running roles that need more to start than they use now."""
 
@@ -41,7 +43,14 @@ def needed_volumes(state: State, role: str) -> set[str]:
 
 def way_of_drain(state: State, role: Role) -> Way:
     """Return how a drain moves the role."""
-    return Way.LIVE if any(moves_live(state, role) for moves_live in MOVES_LIVE) else Way.STARTS
+    if any(moves_live(state, role) for moves_live in MOVES_LIVE):
+        return Way.LIVE
+    return way_of_move(state, role, is_drained=True)
+
+
+def way_of_move(state: State, role: Role, is_drained: bool = False) -> Way:
+    """Return how the role arrives if it is not live migrated."""
+    return Way.SAVED if any(is_saved(state, role, is_drained) for is_saved in IS_SAVED) else Way.STARTS
 
 
 def accepting_ids(state: State) -> frozenset[str]:
@@ -183,3 +192,11 @@ LIVE_NEEDS: Rows[Need] = Rows([migration_network])
 """What a live migration needs as well."""
 START_NEEDS: Rows[Need] = Rows()
 """What a start needs as well."""
+MEMORY_NEEDS: Rows[Need] = Rows()
+"""What a role needs to continue with its memory, live or saved."""
+
+
+def needs_of(way: Way) -> tuple[Need, ...]:
+    if way is Way.STARTS:
+        return *NEEDS, *START_NEEDS
+    return *NEEDS, *(LIVE_NEEDS if way is Way.LIVE else START_NEEDS), *MEMORY_NEEDS

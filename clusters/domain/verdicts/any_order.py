@@ -19,6 +19,9 @@ from clusters.domain.placement.needs import Way
 from clusters.domain.states import RoleState
 
 ORDER_DECIDES = say("fits-only-if-early")
+START_ORDER_DECIDES = say("start-order-decides")
+PARTNER_DECIDES = say("partner-has-other-nodes")
+ABOUT_ORDER = frozenset({ORDER_DECIDES.code, START_ORDER_DECIDES.code, PARTNER_DECIDES.code})
 
 
 class AnyOrder:
@@ -27,13 +30,13 @@ class AnyOrder:
     def __init__(self) -> None:
         self._free_mb: Mapping[str, int] = {}  # by node, before those roles
         self._roles: dict[str, Role] = {}
-        self._live: set[str] = set()
+        self._ways: dict[str, Way] = {}
         self._turns: list[Sequence[Role]] = []  # of the present outage
 
     def copy(self) -> "AnyOrder":
         other = copy(self)
         other._roles = dict(self._roles)
-        other._live = set(self._live)
+        other._ways = dict(self._ways)
         other._turns = []
         return other
 
@@ -50,10 +53,7 @@ class AnyOrder:
             yield from turn
 
     def note_way(self, role: Role, way: Way) -> None:
-        if way is Way.LIVE:
-            self._live.add(role.id)
-        else:
-            self._live.discard(role.id)
+        self._ways[role.id] = way
 
     def doubtful(self, capacity: Capacity, placed: Mapping[str, str], former: Iterable[str]) -> Iterator[Role]:
         """Yield the roles that another order may leave without a node. Any of the `former` ones, which earlier outages
@@ -66,7 +66,7 @@ class AnyOrder:
             for role in turn:
                 if not (role.memory_mb and placed.get(role.id)):
                     continue
-                kind = _kind(role, capacity), role.id in self._live
+                kind = _kind(role, capacity), self._ways.get(role.id)
                 if kind not in answers:
                     answers[kind] = self._is_certain(role, sizes, capacity, placed[role.id])
                 if not answers[kind]:
@@ -74,7 +74,7 @@ class AnyOrder:
 
     def fit_with_largest_first(self, capacity: Capacity, roles: Iterable[Role]) -> bool:
         """Return whether these roles, which found no room, and all others would have found it in that order."""
-        if any(role.id not in self._roles for role in roles):
+        if any(role.id not in self._roles or capacity.affinity.on_same_node(role.id) for role in roles):
             return False
         free_mb = dict(self._free_mb)
         for role in sorted(self._roles.values(), key=lambda role: -role.known_memory_mb):
@@ -84,21 +84,27 @@ class AnyOrder:
             free_mb[node] -= role.known_memory_mb
         return True
 
+    def may_be_led_away(self, role: Role, capacity: Capacity) -> bool:
+        """Return whether a role that it must stay with could go first, to a node that cannot run this one."""
+        return any(self._nodes(one, capacity) - self._nodes(role, capacity) for one in self._partners(role, capacity))
+
+    def _partners(self, role: Role, capacity: Capacity) -> list[Role]:
+        return [self._roles[one] for one in capacity.affinity.on_same_node(role.id) if one in self._roles]
+
     def _is_certain(self, role: Role, sizes: list[int], capacity: Capacity, node: str) -> bool:
         others = list(sizes)
         others.remove(role.known_memory_mb)
-        partners = [self._roles[one] for one in capacity.affinity.on_same_node(role.id) if one in self._roles]
+        partners = self._partners(role, capacity)
         if not partners:
             nodes = self._nodes_by_rules(role, capacity) | {node}
             return self._keeps_room(role.known_memory_mb, nodes, others)
-        nodes = self._nodes(role, capacity)
-        if any(self._nodes(partner, capacity) - nodes for partner in partners):
-            return False  # a partner could lead the way to a node that cannot run this role
+        if self.may_be_led_away(role, capacity):
+            return False
         if self._keeps_room(role.known_memory_mb, {node}, others):
             return True
         # Another role gets between the partners only while their node has the most room.
         needed_mb = sum(one.known_memory_mb for one in (role, *partners)) + max(others, default=0)
-        return self._keeps_room(needed_mb, nodes, others)
+        return self._keeps_room(needed_mb, self._nodes(role, capacity), others)
 
     def _keeps_room(self, needed_mb: int, nodes: Iterable[str], others: Sequence[int]) -> bool:
         """Return whether one of the nodes has that much left, wherever roles of the other sizes go."""
@@ -117,7 +123,7 @@ class AnyOrder:
 
     def _nodes(self, role: Role, capacity: Capacity) -> set[str]:
         """Return the nodes that certainly have what the role needs."""
-        lacks = capacity.lacks(role, Way.LIVE if role.id in self._live else Way.STARTS)
+        lacks = capacity.lacks(role, self._ways.get(role.id, Way.STARTS))
         possible = capacity.bookings.possible.get(role.id, self._free_mb)
         accepting = {node for node in possible if not capacity.node_refusals.get(node, True)}
         return accepting - lacks.closed - lacks.doubtful

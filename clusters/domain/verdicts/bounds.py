@@ -14,7 +14,6 @@ from clusters.domain.affinity import RuleType, Strength
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import NO_LACKS, Lacks
 from clusters.domain.pools.mirrors import CopyState, Mirror
 from clusters.domain.pools.resilience import MAX_NODES_AWAY
@@ -174,7 +173,7 @@ class _RoleBounds:
             strictly = self._failures(can, max(sizes.values()), is_strict=True)
             certain = min(certain, strictly)
             if strictly < count and can == may and self._capacity.doubtful_mb and not self._capacity.unknown_memory:
-                self._doubts[NEAR_LIMIT] = None
+                self._doubts[self._capacity.why_near_limit] = None
             unproven.update(() if count else sizes)
         if self._capacity.unknown_memory and any(self._displaced_mb):
             self._doubts[say("memory-may-not-suffice")] = None

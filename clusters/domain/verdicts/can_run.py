@@ -7,7 +7,7 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Disk, Role, VolumeAccess
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import choice
-from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.capacity import TARGET_UNKNOWN, Capacity
 from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import Way
 from clusters.domain.placement.role_needs import NO_PATH, needed_volumes
@@ -24,6 +24,7 @@ OF_MEMORY = frozenset(
         "not-enough-memory-where-allowed",
         "memory-may-not-suffice",
         NEAR_LIMIT.code,
+        TARGET_UNKNOWN.code,
     }
 )
 OF_STORAGE = frozenset({"volume-not-reached-there", "volume-access-unknown", "disk-paths-unknown"})

@@ -19,14 +19,14 @@ from clusters.domain.placement.preemption import (
     preempt_among,
 )
 from clusters.domain.placement.recovery import by_priority, starts_by_itself
-from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain
+from clusters.domain.placement.role_needs import STARTUP_MEMORY, way_of_drain, way_of_move
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, NodeState, RoleState
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts import recovery
-from clusters.domain.verdicts.any_order import ORDER_DECIDES, AnyOrder
+from clusters.domain.verdicts.any_order import ORDER_DECIDES, PARTNER_DECIDES, START_ORDER_DECIDES, AnyOrder
 from clusters.domain.verdicts.can_run import limit_of, without_volumes
 from clusters.domain.verdicts.outage import Manner, Outage, drain, failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED, roles_that_may_overfill
@@ -144,7 +144,7 @@ class Failover:
         leaving = {role.id: (role, node) for node in nodes for role in self._leaving(node, outage.manner, findings)}
         waiting: list[Role] = []
         unwanted = self.hosted.keys() - {outage.target} if outage.target else frozenset[str]()
-        for role in self._in_order([role for role, _node in leaving.values()], outage):
+        for role in self._in_order([role for role, _node in leaving.values()], outage, findings):
             if role.id not in leaving:
                 self._book(role)
             elif outage.manner is Manner.DRAIN:
@@ -169,7 +169,7 @@ class Failover:
         )
         return is_told or bool(outage.target)
 
-    def _in_order(self, roles: list[Role], outage: Outage) -> Iterable[Role]:
+    def _in_order(self, roles: list[Role], outage: Outage, findings: RoleFindings) -> Iterable[Role]:
         """Return the roles to place, with the memory that they will need, and the providers that start for them."""
         ordered = usual = list(by_priority(roles))
         if self._is_steered(outage):
@@ -177,8 +177,9 @@ class Failover:
         if outage.manner is Manner.FAIL:
             usual = list(map(self._booting, usual))
             ordered = self.providers.in_start_order(usual, self._started)
+            findings.providers.extend(self.providers.awaited(ordered))
         if outage.manner is not Manner.DRAIN:
-            return self._order.follow(ordered, self.capacity, by_priority=ordered == usual)
+            return self._order.follow(ordered, self.capacity, by_priority=not findings.providers)
         without_target = [role for role in ordered if not self._is_booked(role)]
         return chain(
             filter(self._is_booked, ordered), self._order.follow(without_target, self.capacity, by_priority=True)
@@ -196,13 +197,19 @@ class Failover:
         if findings.lost:
             lost = [role for roles in findings.lost.values() for role in roles]
             lacks_only_memory = all(limit is Limit.MEMORY for limit, _why in findings.lost)
-            if lacks_only_memory and not former and self._order.fit_with_largest_first(self.capacity, lost):
+            is_by_priority = not (former or findings.providers)
+            if lacks_only_memory and is_by_priority and self._order.fit_with_largest_first(self.capacity, lost):
                 findings.too_late.extend(lost)
             return
         named = {role.id for roles in findings.doubted.values() for role in roles}
         for role in self._order.doubtful(self.capacity, self.moved, former):
             if role.id not in named and role.id not in self._idle:
-                findings.doubted[Limit.MEMORY, ORDER_DECIDES].append(role)
+                if self._order.may_be_led_away(role, self.capacity):
+                    findings.doubted[Limit.OWNERS, PARTNER_DECIDES].append(role)
+                else:
+                    findings.doubted[Limit.MEMORY, START_ORDER_DECIDES if findings.providers else ORDER_DECIDES].append(
+                        role
+                    )
 
     def _without_idle(self, findings: RoleFindings) -> RoleFindings:
         """Leave out the roles that are down already. That a failed one can make a drain fail still counts."""
@@ -210,6 +217,7 @@ class Failover:
             return findings
         kept = RoleFindings(preempted=[role for role in findings.preempted if role.id not in self._idle])
         kept.not_started.extend(findings.not_started)
+        kept.providers.extend(findings.providers)
         for found, left in ((findings.lost, kept.lost), (findings.doubted, kept.doubted)):
             for cause, roles in found.items():
                 if counted := [role for role in roles if role.id not in self._idle or cause[1] == MAY_NOT_START]:
@@ -290,13 +298,15 @@ class Failover:
         if role.target or role.id in self.capacity.affinity:
             # Rules are stricter for a role that starts than for one that moves. Copying each role would take too long.
             self.capacity.bookings.add_starting(role := _stopped(role, source), source, -1)
-        # After a planned stop, it keeps its memory, and does not boot.
-        return self._start(self._booting(role) if manner is Manner.FAIL else role, findings)
+        if manner is Manner.FAIL:
+            return self._start(self._booting(role), findings)
+        needs_more = self.capacity.lacks(role, Way.SAVED).found != self.capacity.lacks(role).found
+        return self._start(role, findings, way_of_move(self.state, role) if needs_more else Way.STARTS)
 
-    def _start(self, role: Role, findings: RoleFindings) -> Collection[Role]:
+    def _start(self, role: Role, findings: RoleFindings, way: Way = Way.STARTS) -> Collection[Role]:
         """Place the role, and return the roles that are taken offline for it."""
-        if target := choice.best(role, self.capacity):
-            self._place(role, target, findings)
+        if target := choice.best(role, self.capacity, way=way):
+            self._place(role, target, findings, way)
             return ()
         target, victims = self._preemption(role)
         for victim in victims:
@@ -305,7 +315,7 @@ class Failover:
         if victims:
             self._place(role, target, findings)
         else:
-            self._lose(role, findings)
+            self._lose(role, findings, way)
             self.moved[role.id] = ""
         findings.preempted.extend(victims)
         return [_stopped(victim, target) for victim in victims]

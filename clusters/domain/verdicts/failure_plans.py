@@ -12,11 +12,11 @@ from clusters.domain.items import Node, Resource, Role
 from clusters.domain.messages import Message, from_parameter, say, to_parameter
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.role_needs import LACKS_CAPACITY, NOT_UNDERSTOOD
-from clusters.domain.verdicts.any_order import ORDER_DECIDES
+from clusters.domain.verdicts.any_order import ABOUT_ORDER
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED
 from clusters.domain.verdicts.verdict import Limit, Verdict, join, no
 
-DECIDED_BY_PLAN = frozenset({*NOT_UNDERSTOOD, LACKS_CAPACITY, MEMORY_IGNORED.code, ORDER_DECIDES.code})
+DECIDED_BY_PLAN = frozenset({*NOT_UNDERSTOOD, LACKS_CAPACITY, MEMORY_IGNORED.code, *ABOUT_ORDER})
 PLAN_FITS = "failure-plan-fits"
 PLAN_LOSES = "failure-plan-loses"
 
@@ -27,7 +27,7 @@ def needs_plan(verdict: Verdict) -> bool:
 
 def without_planned_doubts(verdict: Verdict, knows_order: bool = True) -> Verdict:
     """Only a cluster's own scheduler knows its order. The forecast for Windows uses that of the simulator."""
-    decided = DECIDED_BY_PLAN if knows_order else DECIDED_BY_PLAN - {ORDER_DECIDES.code}
+    decided = DECIDED_BY_PLAN if knows_order else DECIDED_BY_PLAN - ABOUT_ORDER
     return replace(verdict, missing=tuple(one for one in verdict.missing if one.cause.code not in decided))
 
 

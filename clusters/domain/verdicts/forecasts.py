@@ -30,6 +30,7 @@ SAFETY_UNKNOWN = "forecast-safety-unknown"
 WOULD_BE_REFUSED = "would-be-refused"
 """The code with which a planner says that the checks of the operation itself would end it."""
 LOSSES = frozenset({RoleEffect.STOPS, RoleEffect.UNWATCHED, RoleEffect.STAYS})
+WAYS = {Method.LIVE: Way.LIVE, Method.QUICK: Way.SAVED}
 MAX_REASONS = 4
 
 
@@ -66,7 +67,7 @@ def wrong_targets(forecast: Forecast, state: State) -> Iterator[Verdict]:
 def _lacking(forecast: Forecast, capacity: Capacity) -> Iterator[tuple[ForecastOutcome, Message]]:
     for move in (one for one in forecast.outcomes if one.effect is RoleEffect.MOVES and one.method is not Method.OWNER):
         if role := capacity.state.find(Role, move.role):
-            why = capacity.lacks(role, Way.LIVE if move.method is Method.LIVE else Way.STARTS).refusal(move.target)
+            why = capacity.lacks(role, WAYS.get(move.method, Way.STARTS)).refusal(move.target)
             if why and why not in role.failed_nodes:  # these are the planner's own business
                 yield move, why
 

@@ -1,17 +1,18 @@
 """Finds what the cluster loses in an outage, at its worst moment."""
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from copy import copy
 from dataclasses import replace
 
 from clusters.domain.items import Item, Role, key_of
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups, hypervisors
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.placement.replicas import against_drain
 from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.values.tables import Rows
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
@@ -23,6 +24,8 @@ from clusters.domain.verdicts.recorded import completeness
 from clusters.domain.verdicts.storage import Storage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
+DRAIN_REMARKS: Rows[Callable[[State, str], Message]] = Rows()
+"""What other apps have to say about the drain of a node."""
 OUT_OF_SIGHT = frozenset({NodeState.UNKNOWN, NodeState.ISOLATED})
 
 
@@ -97,8 +100,12 @@ class Judge:
             self._of_roles(outage, is_first=not closed_before),
             *clones.without_nodes(self.clones, self.away | self.drained, closed_before),
             *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
+            Verdict(remarks=self._remarks(outage.nodes)) if outage.manner is Manner.DRAIN else YES,
             *(self._backups(node, outage.manner) for node in outage.nodes if self._has_backups),
         ))  # fmt: skip
+
+    def _remarks(self, drained: Iterable[str]) -> tuple[Message, ...]:
+        return tuple(filter(None, (find(self.state, node) for node in drained for find in DRAIN_REMARKS)))
 
     def _of_hypervisors(self, outage: Outage) -> Iterator[Verdict]:
         """Machines leave in order only through their hypervisor. After a failure, the cluster chooses their node."""

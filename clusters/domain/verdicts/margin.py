@@ -9,7 +9,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.state import State
 from clusters.domain.values.tables import Members
 from clusters.domain.verdicts import votes
-from clusters.domain.verdicts.any_order import ORDER_DECIDES
+from clusters.domain.verdicts.any_order import ABOUT_ORDER
 from clusters.domain.verdicts.bounds import Bounds, bounds
 from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import failure
@@ -138,7 +138,7 @@ class _Search:
     @property
     def _depends_on_order(self) -> bool:
         """The last failure that a cluster survives often fills it. That is no reason to doubt the earlier ones."""
-        return any(reason.cause == ORDER_DECIDES for reason in self._missing_of_trials)
+        return any(reason.cause.code in ABOUT_ORDER for reason in self._missing_of_trials)
 
     def margin(self) -> Margin:
         for count in range(self._known.hoped + 1, len(self._nodes) + 1):

@@ -14,7 +14,7 @@ from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.dependents import carried_along, depending_on
 from clusters.domain.placement.needs import Way
-from clusters.domain.placement.role_needs import way_of_drain
+from clusters.domain.placement.role_needs import way_of_drain, way_of_move
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
@@ -26,7 +26,7 @@ from clusters.domain.verdicts.loses import Judge
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
-MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.STARTS, "live-migrate": Way.LIVE}
+MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.SAVED, "live-migrate": Way.LIVE}
 """By the name of the command."""
 STOPS = frozenset({"stop-role", "save-vm", "shut-down-vm", "turn-off-vm"})
 FURTHER_VERDICTS: Rows[Callable[[State, Sequence[Command]], Verdict]] = Rows()
@@ -73,6 +73,9 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     judge = Judge(state, started={command.subject.id for command in starts})
     for earlier in together(open_commands, state):
         judge.suffer(earlier)
+    if not outages:
+        moved = filter(None, (state.find(Role, command.subject.id) for command in moves))
+        judge.failover.end_moves(but={role.owner for role in moved})
     return join((
         others,
         *map(judge.suffer, outages),
@@ -132,7 +135,7 @@ def booked_move(command: Command, state: State, capacity: Capacity) -> tuple[str
     role = state.find(Role, command.subject.id)
     if role is None or role.state in INACTIVE:
         return commands.target_in(command), YES
-    way = MOVES[command.name]
+    way = way_of_move(state, role) if isinstance(command, commands.MoveRole) else MOVES[command.name]
     target = commands.target_in(command) or choice.best(role, capacity, {role.owner}, way)
     if not target:
         why = choice.why_nowhere(role, capacity, {role.owner}, way)

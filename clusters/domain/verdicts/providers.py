@@ -32,6 +32,12 @@ class Providers:
                     awaited[other] = len(self._before(other, starting))
         return [starting[role] for role in sorted(awaited, key=awaited.__getitem__)]
 
+    def awaited(self, roles: Sequence[Role]) -> list[Role]:
+        """Return those of the roles for which others of them wait."""
+        starting = {role.id for role in roles}
+        providers = {provider for role in starting & self._dependents for provider in self._before(role, starting)}
+        return [role for role in roles if role.id in providers]
+
     def _before(self, role: str, starting: Container[str]) -> list[str]:
         providers = roles_before(role, self._sets) if role in self._dependents else ()
         return [provider for provider in providers if provider in starting]

@@ -24,13 +24,20 @@ class RoleFindings:
     not_started: list[Role] = field(default_factory=list)
     staying: list[Role] = field(default_factory=list)  # offline
     too_late: list[Role] = field(default_factory=list)  # lost ones that would fit in another order
+    providers: list[Role] = field(default_factory=list)  # that start before other roles
+
+    def explained(self, limit: Limit, why: Message) -> str:
+        """Return the cause as the parameter of a message, with what the order has to do with it."""
+        if limit is Limit.MEMORY and self.providers:
+            return to_parameter([why, say("providers-start-first", roles=listed(self.providers))])
+        return to_parameter([why, HIGHER_PRIORITY] if self.too_late else [why])
 
 
 def as_verdict(findings: RoleFindings, manner: Manner) -> Verdict:
     reasons = []
     for (limit, why), roles in findings.lost.items():
         names = listed(roles)
-        because = to_parameter([why, HIGHER_PRIORITY] if findings.too_late else [why])
+        because = findings.explained(limit, why)
         message = (
             say("verdict-roles-cannot-leave", roles=names, why=because)
             if manner is Manner.DRAIN
@@ -38,7 +45,9 @@ def as_verdict(findings: RoleFindings, manner: Manner) -> Verdict:
         )
         reasons.append(Reason(limit, message, _ids(roles)))
     missing = [
-        Reason(limit, say("verdict-roles-in-doubt", roles=listed(roles), why=to_parameter([why])), _ids(roles))
+        Reason(
+            limit, say("verdict-roles-in-doubt", roles=listed(roles), why=findings.explained(limit, why)), _ids(roles)
+        )
         for (limit, why), roles in findings.doubted.items()
     ]
     lost = {role for reason in reasons for role in reason.roles}

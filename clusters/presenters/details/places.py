@@ -11,6 +11,7 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Interface, Node, Resource, Role, VolumeAccess, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.host_memory import doubtful_mb
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
@@ -73,7 +74,7 @@ def node_facts(subject: TabSubject, is_explained: bool = False) -> Facts:
         right.append(Fact(_("Site"), node.site, setting="site"))
     right += [Fact(_("Note"), sentence(remark, subject.names)) for remark in node.remarks]
     used = values.memory_in_use(node.memory_used_mb, node.memory_mb)
-    if node.host_memory_mb and node.memory:
+    if node.host_memory_mb and node.memory and node.id not in doubtful_mb(subject.state):
         used = _("%(used)s; %(host)s for the host") % {"used": used, "host": values.memory(node.host_memory_mb)}
     meter = Meter(_("Assigned Memory"), used, round(node.memory.percent) if node.memory else 0)
     key = Key("node", node.id)

@@ -281,7 +281,7 @@ def _line(outcome: ForecastOutcome, names: Names, reasons_address: Callable[[str
 
 
 def _meter(space: NodeMemory) -> Meter:
-    free = _("%(free)s free") % {"free": values.free_memory(max(0, space.memory_mb - space.after_mb))}
+    free = _("%(free)s free") % {"free": values.free_memory(max(0, space.memory_mb - space.host_mb - space.after_mb))}
     kept = min(space.before_mb, space.after_mb)
     parts = (kept, space.after_mb - kept, space.before_mb - kept)
     used, added, leaving = (percent(part, space.memory_mb) for part in parts)

@@ -23,6 +23,8 @@ def estimate(cluster: Cluster, node: str) -> Forecast:
     state = state_of(cluster)
     judge = Judge(state)
     placing = Judge(state, counts_votes=False)  # also without quorum
+    placing.failover.end_moves(but=[node])
+    placing.failover.moved.clear()  # other drains take room, but are no effect of this one
     placing.suffer(drain(node))
     verdict = judge.suffer(drain(node))
     after = placing.state_afterwards()

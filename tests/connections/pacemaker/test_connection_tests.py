@@ -148,7 +148,7 @@ def test_tests_change_nothing_on_the_cluster(node: Node) -> None:
         line
         for line in node.commands
         if line.startswith(("cibadmin", "virsh", "sh"))
-        and not {"--query", "--readonly", "--version"} & set(line.split())
+        and not {"--query", "--readonly", "--version", "pkcheck"} & set(line.split())
     ]
 
 

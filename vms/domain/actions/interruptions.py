@@ -10,9 +10,11 @@ from clusters.domain.impacts.grades import Treatment, interrupted
 from clusters.domain.impacts.of_roles import dependents_of
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.dependents import moving_with
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.state import State
+from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Down, RoleInterruption, role_key
 from clusters.domain.values.traits import Trait
 from vms.domain import commands
@@ -51,6 +53,17 @@ def grade_of_machine(state: State, role: Role, treatment: Treatment) -> Down | N
     if treatment is Treatment.DRAINED:
         return _by_drain(state, role, machine)
     return _by_offline_action(machine)
+
+
+def is_saved(state: State, role: Role, is_drained: bool) -> bool:
+    return grade_of_machine(state, role, Treatment.DRAINED if is_drained else Treatment.TAKEN_OFFLINE) is Down.PAUSED
+
+
+def stopped_by_drain(state: State, node: str) -> Message:
+    """Return the remark about machines that their own setting lets a drain shut down or turn off, or NOTHING."""
+    machines = filter(None, (state.find(VirtualMachine, role.id) for role in state.roles_on(node) if may_run(role)))
+    stopped = [machine for machine in machines if machine.default_move in STOPPING_MOVES]
+    return say("default-move-stops", roles=listed(stopped)) if stopped else NOTHING
 
 
 def _by_drain(state: State, role: Role, machine: VirtualMachine) -> Down | None:

@@ -6,9 +6,9 @@ from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_services
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
-from clustermgr.backends.pacemaker.libvirt.needs.report import Report
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import CLOUD_IMAGE, FoundFile, Image
 from clustermgr.backends.pacemaker.libvirt.offers import Offers, VolumeContent
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import Report
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import disk_name
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import NamedFile

@@ -13,7 +13,6 @@ from pathlib import PurePosixPath
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MigrationChecks
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats, info_command
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
-from clustermgr.backends.pacemaker.libvirt.needs.survey import Survey
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     FILES,
@@ -29,6 +28,7 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     read_space,
 )
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, read_pools
+from clustermgr.backends.pacemaker.libvirt.readings.need_survey import Survey
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, domain_in, read_machine
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER, Domain
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import DESCRIPTIONS

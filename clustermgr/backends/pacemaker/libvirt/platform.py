@@ -2,8 +2,8 @@
 
 from collections.abc import Collection
 
-from clustermgr.backends.pacemaker.libvirt.acting.processors import common_processor
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
+from clustermgr.backends.pacemaker.libvirt.needs.processors import common_processor
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
 from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform

@@ -11,7 +11,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
@@ -243,6 +243,7 @@ async def read_machine(host: Transport, argv: Iterable[str]) -> Domain | None:
     return domain_in(finished.out) if finished.code == 0 else None
 
 
+@lru_cache(maxsize=2048)  # definitions are read again regularly, and seldom change
 def domain_in(text: str) -> Domain | None:
     """Return the definition in a text, or None if it is none."""
     try:

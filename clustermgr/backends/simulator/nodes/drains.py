@@ -174,7 +174,7 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
         return
     # Stopping the service (D14) takes roles offline with their offline action, as it does without a drain.
     method = _method(engine, role) if drain.gentle else MoveMethod.MOVE
-    way = Way.LIVE if method is MoveMethod.LIVE else Way.STARTS
+    way = {MoveMethod.LIVE: Way.LIVE, MoveMethod.QUICK: Way.SAVED}.get(method, Way.STARTS)
     placed = role if role.state not in INACTIVE or role.persistent_online else replace(role, memory_mb=0)
     # If no node is fit for a live migration, Windows tries one, and reports why it fails.
     target = drain.target or required_node(engine, role) or placement.best(placed, capacity, {drain.node}, way)

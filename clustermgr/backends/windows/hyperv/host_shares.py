@@ -18,11 +18,12 @@ class HostShares:
     def __init__(self, facts: Facts) -> None:
         self._facts = facts
         self._shares = defaultdict[str, HostShare](HostShare)
-        self._free_mb: dict[str, int | None] = {}  # by host: readings that are not used yet
+        self._free_mb: dict[str, int] = {}  # by host: readings that are not used yet
 
     def take(self, answer: TableAnswer) -> None:
-        is_read = answer.is_complete("freememory")
-        self._free_mb[answer.host] = _free_mb(answer.records("freememory")) if is_read else None
+        """A host that stops reporting keeps its last share, which says more than an assumed one."""
+        if answer.is_complete("freememory") and (free_mb := _free_mb(answer.records("freememory"))) is not None:
+            self._free_mb[answer.host] = free_mb
 
     def update(self, *, is_migrating: bool) -> None:
         """Use the readings of hosts whose size is known. Windows does not name the target of a migration."""
@@ -33,7 +34,7 @@ class HostShares:
             free_mb = self._free_mb.pop(host)
             machines_mb = None if is_migrating or node is None else self._machines_mb(node.id)
             if node and node.memory_mb and machines_mb is not None:
-                self._shares[host].take(None if free_mb is None else node.memory_mb - free_mb - machines_mb)
+                self._shares[host].take(node.memory_mb - free_mb - machines_mb)
                 self._facts.draft.put(updated(node, host_memory_mb=self._shares[host].mb))
 
     def _machines_mb(self, node: str) -> int | None:

@@ -6,6 +6,7 @@ from clustermgr.backends.windows.hyperv.follow_ups import LOCAL_EVERY_SECONDS, F
 from clustermgr.backends.windows.hyperv.host_shares import HostShares
 from clustermgr.backends.windows.hyperv.hosts import Hosts
 from clustermgr.backends.windows.hyperv.machines import Machines, stop_machines
+from clustermgr.backends.windows.hyperv.notes import with_notes
 from clustermgr.backends.windows.hyperv.readings import Readings
 from clustermgr.backends.windows.hyperv.stored_files import StoredFiles
 from clustermgr.backends.windows.hyperv.traffic import Counters
@@ -17,13 +18,14 @@ from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS, ClusterMirr
 from clustermgr.backends.windows.state.records import guid, host_name
 from clustermgr.backends.windows.state.resources import MACHINE
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.values.item_copies import updated
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 OF_HOSTS = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINES, Part.LOCAL_MACHINES, Part.FILES)
+SERVICES_UNREAD = say("monitored-services-unread")
 OF_FILES = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINE, Part.FILES)
 
 
@@ -144,9 +146,14 @@ class HyperVMirror(ClusterMirror):
             case Part.PARENTS:
                 return self._machines.parents.take(answer)
             case Part.MONITORED:
-                names = (row.text("Name") for row in answer.records("monitored"))
-                self.take_monitored(self._roles.get(guid(answer.read.machine), ""), tuple(filter(None, names)))
+                self._take_services(answer)
         return ()
+
+    def _take_services(self, answer: TableAnswer) -> None:
+        if machine := self.facts.draft.find(VirtualMachine, self._roles.get(guid(answer.read.machine), "")):
+            remarks = () if answer.is_complete("monitored") else (SERVICES_UNREAD,)
+            self.facts.draft.put(with_notes(machine, SERVICES_UNREAD.code, remarks, ()))
+            self.take_monitored(machine.id, tuple(row.text("Name") for row in answer.records("monitored")))
 
     def guest_of(self, group: Group) -> Guest:
         member = next(group.of_type(MACHINE), None)

@@ -13,8 +13,10 @@ REMEDIES = {
     "verdict-volume-users-unknown verdict-other-machines-unknown windows-owners-not-read": CHECK_CONNECTION,
     "volume-access-unknown hypervisor-unconfirmed verdict-pool-copies-unknown": CHECK_CONNECTION,
     " ".join(UNREAD_POOL): CHECK_CONNECTION,
-    "verdict-quorum-changes verdict-updating-runs": ASK_LATER,
-    "fits-only-if-early": lazy("Give the largest of them a higher priority, or free some memory."),
+    "verdict-quorum-changes verdict-updating-runs migration-target-unknown": ASK_LATER,
+    "fits-only-if-early": lazy("Give large roles a higher priority, or free some memory."),
+    "start-order-decides": lazy("Free some memory."),
+    "partner-has-other-nodes": lazy("Give both the same possible owners."),
     "host-may-need-memory": lazy(
         "It has not reported how much it needs. Free some memory, or on Windows install the current endpoint."
     ),

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.pacemaker.libvirt.acting.processors import V2
+from clustermgr.backends.pacemaker.libvirt.needs.processors import V2
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
 from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
 from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition

@@ -8,8 +8,8 @@ from xml.etree.ElementTree import Element, SubElement, parse
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_addresses import remote_uri, uri_of
-from clustermgr.backends.pacemaker.libvirt.needs.mounts import read_mounts
-from clustermgr.backends.pacemaker.libvirt.needs.report import PROGRAM, question, read_report
+from clustermgr.backends.pacemaker.libvirt.readings.mounts import read_mounts
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PROGRAM, question, read_report
 from clustermgr.backends.pacemaker.libvirt.xml.start_needs import start_needs
 from tests.backends.pacemaker.libvirt.real_tools import needs_tools
 from vms.domain.hardware import NeedKind

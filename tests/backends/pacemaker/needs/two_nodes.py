@@ -9,7 +9,7 @@ from tempfile import TemporaryDirectory
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.libvirt.needs.report import PROGRAM
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PROGRAM
 from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
 from clusters.contract.backend import Question
 from clusters.contract.ssh.transport import Finished

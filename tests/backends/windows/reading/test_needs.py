@@ -16,11 +16,12 @@ from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.values.impact import Down
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.of_commands import verdict_on
-from clusters.domain.verdicts.outage import drain, failure
+from clusters.domain.verdicts.outage import drain, failure, stop
 from tests.backends.pacemaker.needs.two_nodes import said
 from tests.backends.windows.lab_reader import LabReader
 from tests.backends.windows.observed_lab import observed
 from tests.winlab.lab import Lab
+from vms.domain.commands import QuickMigrate
 from vms.domain.items import VirtualMachine
 
 DEFAULT_FOLDER = r"C:\ProgramData\Microsoft\Windows\Hyper-V"
@@ -75,6 +76,22 @@ def test_the_memory_of_the_host_is_read(memory, failing, answer):
     assert said(loses(read(lab), failure("1"))).split()[0] == answer
 
 
+def test_a_host_that_stops_reporting_keeps_its_share():
+    reader = LabReader(lab_with("vm db on=N2 memory=53g", "memory=128g host_memory=24g", "53g"))
+    for failing in ((), ["freememory"]):
+        reader.lab.set(failing=failing)
+        reader.read_everything()
+        assert loses(reader.state, failure("1")).answer == "no"
+
+
+@pytest.mark.parametrize(("line", "answer"), [("pause N2 drain", "no"), ("live-migrate big to=N3", "unknown")])
+def test_a_move_counts_what_another_tool_is_moving(line, answer):
+    lab = lab_with("node N3\nvm big on=N2 memory=48g", memory="40g")
+    lab.run(f"{line}\nrun 5s")
+    state = read(lab)
+    assert said(verdict_on(state, [MoveRole(web(state).id, "3")])).split()[0] == answer
+
+
 def test_the_share_of_a_host_follows_neither_noise_nor_one_odd_reading():
     share = HostShare()
     seen = []
@@ -93,6 +110,7 @@ def test_the_share_of_a_host_follows_neither_noise_nor_one_odd_reading():
 def test_servers_of_one_model_can_have_other_processors(processor, is_compatible, answer):
     state = read(lab_with(f'node N2 processor="{processor}"', processor_compatibility=is_compatible))
     assert (said(loses(state, drain("1"))).split()[0], state.cluster.hint.code) == (answer, "nodes-differ")
+    assert verdict_on(state, [QuickMigrate(web(state).id, "2")]).answer == loses(state, stop("1")).answer == answer
     assert loses(state, failure("1")).is_yes
 
 
@@ -119,6 +137,7 @@ def test_a_drain_follows_the_default_move_type(method, down):
     lab = lab_with(default_move=method)
     state = read(lab)
     assert grade_of(state, web(state), Treatment.DRAINED) is down
+    assert bool(loses(state, drain("1")).remarks) is (down not in (None, Down.PAUSED))
     started_at = web(lab.engine.facts, VirtualMachine).started_at
     lab.run("pause N1 drain\nsettle")
     assert (web(lab.engine.facts, VirtualMachine).started_at == started_at) is (down in (None, Down.PAUSED))

@@ -21,7 +21,7 @@ async def test_healthy_cluster_passes_and_is_only_read(winlab):
     measurements = await measure(lab)
     found = codes(measurements)
     assert not report(measurements).has_failed
-    not_recorded = {Part.FILES, Part.REPLICATION, Part.SCALE_UNITS}
+    not_recorded = {Part.PARENTS, Part.MONITORED, Part.FILES, Part.REPLICATION, Part.SCALE_UNITS}
     assert {call.read.part for _node, call in measurements.calls()} == set(Part) - not_recorded
     only_with_replicas = {"read-replication", "replication-details"}
     assert found[""].keys() | found["N2"].keys() == TITLES.keys() - only_with_replicas

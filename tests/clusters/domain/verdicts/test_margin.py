@@ -186,7 +186,10 @@ def check_margins(state):
             continue
         hoped, certain = tried(judge, at_once)
         known, found = bounds(judge, at_once), margin_of(judge, at_once)
-        assert (found.nodes, found.is_exact) == (hoped, True), before
+        if found.is_exact:
+            assert found.nodes == hoped, before
+        else:  # the order of the starts decides about one more node
+            assert certain <= found.nodes < hoped, before
         assert known.hoped <= hoped, before
         assert max(known.certain, found.certain) <= certain, before
         assert bool(found.missing) == (found.certain < found.nodes), before

@@ -38,7 +38,6 @@ STOPS: Mapping[type, OfflineAction] = {
 
 def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
     """Return why the command is not possible for that machine, or NOTHING."""
-    definition = offline.definition_of(role, cluster.view) if cluster.view else None
     if command is commands.LiveMigrate:
         return cluster.against_moving(role)
     if command is commands.QuickMigrate:
@@ -57,6 +56,7 @@ def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
     if command is commands.RefreshConfiguration:
         return cluster.why_untrusted() or membership.against_refreshing(role, cluster)
     if command is commands.SetOfflineAction:
+        definition = offline.definition_of(role, cluster.view) if cluster.view else None
         return cluster.refusal(StopRole, Key("role", role)) or offline.against(definition)
     return say("not-with-pacemaker", command=getattr(command, "name", ""))
 

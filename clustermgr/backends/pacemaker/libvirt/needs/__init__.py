@@ -1,1 +1,1 @@
-"""Asks the nodes whether they have what the machines need to start."""
+"""Judges from the reports of the nodes whether the machines can start there."""

@@ -7,10 +7,10 @@ from typing import NamedTuple
 from clustermgr.backends.pacemaker.libvirt.checks.migration_addresses import remote_uri
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.needs.evidence import Evidence, nodes_of_providers
-from clustermgr.backends.pacemaker.libvirt.needs.report import PATH_KINDS, Report
 from clustermgr.backends.pacemaker.libvirt.needs.volumes import folders_with_disks, volume_items
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.pools import Pools
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, Report
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View

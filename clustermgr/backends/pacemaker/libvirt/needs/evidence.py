@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from clustermgr.backends.pacemaker.libvirt.needs.mounts import mount_of
-from clustermgr.backends.pacemaker.libvirt.needs.report import PATH_KINDS, Report
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
+from clustermgr.backends.pacemaker.libvirt.readings.mounts import mount_of
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, Report
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.parsing.providers import Provider
 from clustermgr.backends.pacemaker.state.clones import configured_id

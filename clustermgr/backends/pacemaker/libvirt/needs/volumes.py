@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from hashlib import sha256
 
-from clustermgr.backends.pacemaker.libvirt.needs.report import Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import Report
 from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.states import AccessState, DiskState, DiskUse
 

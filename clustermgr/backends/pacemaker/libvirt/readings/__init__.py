@@ -1,1 +1,1 @@
-"""Measures hosts and guests: processor, memory, traffic and addresses."""
+"""Queries hosts and guests: processor, memory, traffic, IP addresses, mounts, and what the machines need."""

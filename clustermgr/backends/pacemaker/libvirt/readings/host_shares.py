@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.libvirt.machines import UP, Host
-from clustermgr.backends.pacemaker.libvirt.needs.report import Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import Report
 from clusters.domain.placement.host_memory import HostShare
 
 

@@ -44,6 +44,7 @@ COLUMNS = {
     "VM(DvdDrive|FloppyDiskDrive|Processor|AssignableDevice|GpuPartitionAdapter)": "parts.Kind",
     "GenuineIntel|AuthenticAMD": "processors.Manufacturer",
     r"(Intel|AMD)64 Family \d{1,3} Model \d{1,3} Stepping \d{1,3}": "processors.Description",
+    r"(?i)(Intel\(R\) Xeon\(R\)|AMD EPYC) [A-Z0-9 @.+-]{1,50}": "processors.Name",
     "System Balancer|_Total": "freememory.Name",
     "Disk|Dvd|Network": "boot.Device",
     "MicrosoftWindows|MicrosoftUEFICertificateAuthority|OpenSourceShieldedVM": "SecureBootTemplate",

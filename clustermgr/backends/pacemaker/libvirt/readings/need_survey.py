@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Callable, Hashable, Mapping
 from datetime import datetime, timedelta
 
-from clustermgr.backends.pacemaker.libvirt.needs.report import PROGRAM, Report, question, read_report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PROGRAM, Report, question, read_report
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport

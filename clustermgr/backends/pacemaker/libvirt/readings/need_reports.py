@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from clustermgr.backends.pacemaker.libvirt.needs.mounts import LOCAL_FILE_SYSTEMS, Mount, mount_of, read_mounts
+from clustermgr.backends.pacemaker.libvirt.readings.mounts import LOCAL_FILE_SYSTEMS, Mount, mount_of, read_mounts
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from vms.domain.hardware import NeedKind
 from vms.domain.needs.rule import ABSENT, PRESENT, WRITTEN, Sighting, StartNeed
