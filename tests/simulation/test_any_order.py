@@ -149,3 +149,11 @@ def test_a_yes_holds_during_a_drain(seed, kind, tally):
         answer = said(loses(engine.state(), outage)).split()[0]
         tally[f"{kind} during a drain", answer] += 1
         assert answer != "yes" or not (suffer(engine, outage)[1] or suffer(drained, outage)[1]), outage
+
+
+@pytest.mark.parametrize("owner", ["N1", "N2"])
+def test_a_medium_on_an_offline_volume_keeps_its_machine_down_whoever_owned_the_volume(owner):
+    setup = f"csv iso on={owner}\nfile win type=iso csv=iso\nvm a on=N1 csv=vol1"
+    engine = cluster_after("nodes=2", setup, "set vm a dvd=win", "run 1m", "take-offline iso", "run 2m")
+    assert loses(engine.state(), failure("N1")).lost_roles == ("a",)
+    assert suffer(engine, failure("N1"))[1]

@@ -38,3 +38,11 @@ def test_the_search_finds_a_machine_by_its_tag_once(cluster, bob):
     assert (hit.name, hit.note) == ("MON-01", "Tag Finance")
     assert [candidate_hit(found) for found in best_matches([cluster], "finance", ("role",), 5)] == [hit]
     assert [found.item.id for found in best_matches([cluster], "mon", ("role",), 5)].count("mon-01") == 1
+
+
+def test_each_machine_of_a_group_is_found(cluster, bob):
+    [role] = [item for item in sample_cluster.items() if item.id == "mon-01" and item.kind == "role"]
+    sample_cluster.store(cluster, instead=(replace(role, machines=("grafana", "Loki")),))
+    [hit] = find_all([cluster], "loki").hits
+    assert (hit.name, hit.note) == ("MON-01", "grafana, Loki")
+    assert "grafana, Loki" in bob.get(f"/clusters/{cluster.slug}/roles", {"q": "loki"}, follow=True).content.decode()

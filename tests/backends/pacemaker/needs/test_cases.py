@@ -254,3 +254,9 @@ async def test_each_node_gets_one_question_a_minute(case):
     for _ in range(3):
         await cluster.backend.observe("")
     assert cluster.second.surveys == before + 1
+
+
+async def test_the_monitoring_of_hyper_v_is_not_offered(case):
+    state, web = await case("drbd").observe(), Key("role", "web")
+    assert ACTIONS["set-offline-action"].applies(state, web)
+    assert not ACTIONS["set-monitoring"].applies(state, web)

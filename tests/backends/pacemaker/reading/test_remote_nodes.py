@@ -9,6 +9,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.dependents import dependent_roles
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.storage import Storage
@@ -87,5 +88,6 @@ def test_a_guest_node_is_a_part_of_its_machine() -> None:
     assert (service.nodes, service.guest_cluster, service.state) == (("vm-well",), "guest-well", "online")
     assert "guest-well" not in Storage(found).serving
     assert "remote-well" in Storage(found).serving
+    assert {"guest-well", "remote-well"} & {node.id for node in hosts_among(found.nodes())} == {"remote-well"}
     assert verdict_on(found, [StopRole("vm-well")]).lost_roles == ("on-guest-well",)
     assert not dependent_roles(found, Key("role", "vm-well"))  # a live migration does not interrupt it

@@ -160,3 +160,9 @@ async def test_settings_count_as_unread_if_one_of_their_tables_fails():
 def test_a_changed_module_has_a_new_version():
     code = module_text() + "".join(map(module_text, sorted(set(EXTRA_CODE.values()))))
     assert sha256(code.encode()).hexdigest()[:16] == DIGESTS[CURRENT_VERSION]
+
+
+@pytest.mark.parametrize(("activity", "status"), [("Ok", "off"), ("WaitingToStart", "starting")])
+def test_a_machine_in_its_start_delay_is_starting(activity, status, monkeypatch):
+    monkeypatch.setattr("tests.winlab.tables.groups.activity_of", lambda view, machine: activity)
+    assert web(read(lab_with(memory="4g state=off"))).status == status
