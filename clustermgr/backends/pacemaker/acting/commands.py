@@ -5,6 +5,7 @@ Commands that are not in the table are refused.
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from functools import cache
 from typing import Any, NamedTuple
 
 from clustermgr.backends.pacemaker.acting import (
@@ -223,6 +224,7 @@ OWN_TOOLS: dict[type, Message] = {
 """Commands for which administrators use the tools of the cluster."""
 
 
+@cache  # asked for each command and object, in every observation
 def against_unsupported(kind: type) -> Message:
     """Return that the command is not available with Pacemaker, or NOTHING."""
     if kind in OWN_TOOLS:
