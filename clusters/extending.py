@@ -9,37 +9,37 @@ from typing import cast
 from django.apps import AppConfig, apps
 from django.dispatch import Signal
 
-from clusters.domain.values.tables import Addition
+from clusters.domain.values.registries import Registration
 
 
 @dataclass(frozen=True, kw_only=True)
 class Extension:
-    """All that an app adds. Most additions are made by `plus` of a table, such as `CATALOGUE.plus(SENTENCES)`."""
+    """All that an app adds. Most registrations come from a registry, as in `CATALOGUE.register(SENTENCES)`."""
 
-    stored: tuple[Addition, ...] = ()  # classes that can be stored, and their tables
-    actions: tuple[Addition, ...] = ()
-    rules: tuple[Addition, ...] = ()  # what the core asks before it decides
-    texts: tuple[Addition, ...] = ()
-    pages: tuple[Addition, ...] = ()  # tabs, panels, links, and the regions of live pages
-    signals: tuple[Addition, ...] = ()  # made by `on`, and other functions that are told of something
+    stored: tuple[Registration, ...] = ()  # classes that can be stored, and their tables
+    actions: tuple[Registration, ...] = ()
+    rules: tuple[Registration, ...] = ()  # what the core asks before it decides
+    texts: tuple[Registration, ...] = ()
+    pages: tuple[Registration, ...] = ()  # tabs, panels, links, and the regions of live pages
+    signals: tuple[Registration, ...] = ()  # made by `on`, and other functions that are told of something
     # These are dotted names, because most commands do not need them, and they are slow to load.
     api: tuple[str, ...] = ()  # modules or packages with addresses of the API
     api_kinds: tuple[str, ...] = ()  # tables of `StoredKind`: rows whose changes programs can follow
     workers: tuple[str, ...] = ()  # classes or functions that return a worker
 
     @property
-    def additions(self) -> tuple[Addition, ...]:
+    def registrations(self) -> tuple[Registration, ...]:
         return (*self.stored, *self.actions, *self.rules, *self.texts, *self.pages, *self.signals)
 
     def install(self) -> None:
         """Add all of it."""
-        for addition in self.additions:
-            addition.install()
+        for registration in self.registrations:
+            registration.install()
 
 
-def on(signal: Signal, receiver: Callable[..., object], sender: object = None) -> Addition:
-    """Return the addition that calls the receiver for each such signal."""
-    return Addition(partial(signal.connect, receiver, sender=sender))
+def on(signal: Signal, receiver: Callable[..., object], sender: object = None) -> Registration:
+    """Return the registration that calls the receiver for each such signal."""
+    return Registration(partial(signal.connect, receiver, sender=sender))
 
 
 class App(AppConfig):

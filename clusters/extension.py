@@ -9,7 +9,7 @@ from clusters.access import signals as access_signals
 from clusters.audit import signals as audit_signals
 from clusters.domain import codec
 from clusters.domain.forecast import Forecast
-from clusters.domain.values.tables import Addition
+from clusters.domain.values.registries import Registration
 from clusters.extending import Extension, on
 from clusters.ledger import identities, snapshots
 from clusters.ledger.kinds import STORED_KINDS
@@ -30,7 +30,7 @@ from clusters.presenters.lists import margins, moves, role_counts
 from clusters.presenters.operations import details as operations
 from clusters.presenters.words import catalogue, impacts, of_actions, setting_limits
 from clusters.presenters.words.actions import ACTIONS
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 from clusters.views.key_converter import KeyConverter
 
 
@@ -44,30 +44,30 @@ WITH_CACHES = (weeks, states, current_state, loaded_changes, processors, tiles, 
 
 EXTENSION = Extension(
     stored=(
-        *codec.classes_plus(Forecast),
+        *codec.register_classes(Forecast),
         *STORED_KINDS,
     ),
     texts=(
-        ACTIONS.plus(of_actions.TEXTS),
+        ACTIONS.register(of_actions.TEXTS),
         *catalogue.TEXTS,
-        *catalogue_plus(impacts.SENTENCES, setting_limits.SENTENCES),
+        *register_sentences(impacts.SENTENCES, setting_limits.SENTENCES),
         *admin.TEXTS,
     ),
     pages=(
-        REGIONS.plus_new(CORE_REGIONS),
-        REGIONS.plus_new(BOARD_REGIONS),
+        REGIONS.register_unique(CORE_REGIONS),
+        REGIONS.register_unique(BOARD_REGIONS),
         *roles.TABS,
         *places.TABS,
         *operations.TABS,
-        stored_words.DESCRIPTIONS.plus(command_lines.described),
-        OBJECT_PAGES.plus(CRITICAL_EVENTS),
-        Addition(partial(register_converter, KeyConverter, "key")),
+        stored_words.DESCRIPTIONS.register(command_lines.described),
+        OBJECT_PAGES.register(CRITICAL_EVENTS),
+        Registration(partial(register_converter, KeyConverter, "key")),
     ),
     signals=(
         on(identities.role_replaced, replaced_roles.end_references),
         *access_signals.RECEIVERS,
         *audit_signals.RECEIVERS,
-        snapshots.ON_REMOVAL.plus(*(module.forget for module in WITH_CACHES), _forget_api_texts),
+        snapshots.ON_REMOVAL.register(*(module.forget for module in WITH_CACHES), _forget_api_texts),
     ),
     api=("clusters.api",),
     workers=("clusters.operations.supervisor.Supervisor", "clusters.incidents.worker.IncidentWorker"),

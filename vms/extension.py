@@ -11,7 +11,7 @@ from clusters.domain.text import synonyms
 from clusters.extending import Extension
 from clusters.incidents import reported
 from clusters.ledger import totals
-from clusters.ledger.mapping import kind_plus
+from clusters.ledger.mapping import register_kind
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.presenters.actions.current_values import UNREAD
@@ -45,18 +45,18 @@ PROGRESS = ("migration_progress", "migration_round", "migration_left_mb")
 EXTENSION = Extension(
     stored=(
         *STORED_CLASSES,
-        kind_plus(items.VirtualMachine, models.VirtualMachine, volatile=(*PROGRESS, "condition")),
-        kind_plus(items.GuestService, models.GuestService),
+        register_kind(items.VirtualMachine, models.VirtualMachine, volatile=(*PROGRESS, "condition")),
+        register_kind(items.GuestService, models.GuestService),
         # What can be used for new machines is no part of the cluster's history.
-        kind_plus(items.StoredFile, models.StoredFile, has_history=False),
-        kind_plus(items.UnclusteredMachine, models.UnclusteredMachine, has_history=False),
-        kind_plus(items.HostOffer, models.HostOffer, has_history=False),
-        kind_plus(items.UnconnectedClone, models.UnconnectedClone, has_history=False),
+        register_kind(items.StoredFile, models.StoredFile, has_history=False),
+        register_kind(items.UnclusteredMachine, models.UnclusteredMachine, has_history=False),
+        register_kind(items.HostOffer, models.HostOffer, has_history=False),
+        register_kind(items.UnconnectedClone, models.UnconnectedClone, has_history=False),
     ),
     actions=(
-        *registry.actions_plus(*ACTIONS),
-        synonyms.SYNONYMS.plus(SYNONYMS),
-        goals.HELD.plus(is_held),
+        *registry.register_actions(*ACTIONS),
+        synonyms.SYNONYMS.register(SYNONYMS),
+        goals.HELD.register(is_held),
     ),
     rules=(
         *RULES,
@@ -64,33 +64,33 @@ EXTENSION = Extension(
         *IDENTITIES,
         *COMPARISON,
         *EVENTS,
-        reported.OVERDUE.plus(forgotten_tests),
-        protections.STORED_ON.plus(machines_on),
-        role_interruptions.TAKEN_OFFLINE.plus(machine_losses.turned_off),
-        role_interruptions.BROUGHT_ONLINE.plus(cloning.started_on_network),
-        GRADES.plus_new({RoleType.VIRTUAL_MACHINE: interruptions.grade_of_machine}),
-        WAYS_OF_STOPPING.plus(interruptions.with_offline_actions),
-        OVERWRITES.plus_new(overwrites.OF_ROLES),
-        REMEMBERED.plus({items.UnconnectedClone.kind: unconnected.remembered}),
-        totals.EVENTS.plus({20415: (totals.LIVE_MIGRATIONS, "blackout_ms")}),
+        reported.OVERDUE.register(forgotten_tests),
+        protections.STORED_ON.register(machines_on),
+        role_interruptions.TAKEN_OFFLINE.register(machine_losses.turned_off),
+        role_interruptions.BROUGHT_ONLINE.register(cloning.started_on_network),
+        GRADES.register_unique({RoleType.VIRTUAL_MACHINE: interruptions.grade_of_machine}),
+        WAYS_OF_STOPPING.register(interruptions.with_offline_actions),
+        OVERWRITES.register_unique(overwrites.OF_ROLES),
+        REMEMBERED.register({items.UnconnectedClone.kind: unconnected.remembered}),
+        totals.EVENTS.register({20415: (totals.LIVE_MIGRATIONS, "blackout_ms")}),
     ),
     texts=(
         *words.TEXTS,
         *command_lines.TEXTS,
         *admin.TEXTS,
-        SETTING_TEXTS.plus({name: row.show for name, row in BY_NAME.items()}),
+        SETTING_TEXTS.register({name: row.show for name, row in BY_NAME.items()}),
     ),
     pages=(
-        LIVE_PAGES.plus_new(live.PAGES),
-        REGIONS.plus_new(live.REGIONS),
+        LIVE_PAGES.register_unique(live.PAGES),
+        REGIONS.register_unique(live.REGIONS),
         *checkpoints.TABS,
         *details.TABS,
         *action_pages.LINKS,
-        UNREAD.plus({("set-monitoring", "protected_network"): has_unread_adapters}),
-        OWN_FIELDS.plus(own_fields),
-        TIMES.plus({"set-machine": time_of_answer}),
-        OBJECT_PAGES.plus(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),
-        overview.PANELS.plus(balancing.panel_address),
+        UNREAD.register({("set-monitoring", "protected_network"): has_unread_adapters}),
+        OWN_FIELDS.register(own_fields),
+        TIMES.register({"set-machine": time_of_answer}),
+        OBJECT_PAGES.register(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),
+        overview.PANELS.register(balancing.panel_address),
     ),
     signals=failover_tests.RECEIVERS,
     api=("vms.api",),

@@ -54,10 +54,10 @@ def one_line(slug: str, audience: Audience) -> View:
     return View((cluster,), (PageRegion("line", cluster),), None, "en", audience)
 
 
-REGIONS.plus_new(
+REGIONS.register_unique(
     by_name(Region("line", "clusters/start/_row.html", EVERY_KIND, presented("row", present_row)))
 ).install()
-page_views.OWN_VIEWS.plus_new({"bench": one_line}).install()
+page_views.OWN_VIEWS.register_unique({"bench": one_line}).install()
 
 
 class Plain(AsyncWebsocketConsumer):

@@ -12,7 +12,7 @@ from clusters.access.signin import PROVIDER_NAMES
 from clusters.extending import Extension, on
 from clusters.live.visitors import SESSION_REFUSALS
 from clusters.models import CompanyAccount
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 from clusters.views.acting.confirmation import IDENTITY_CHECKS
 
 
@@ -22,11 +22,11 @@ def _provider_name(source: str) -> str:
 
 EXTENSION = Extension(
     rules=(
-        IDENTITY_CHECKS.plus(confirmation_error),
-        PROVIDER_NAMES.plus(_provider_name),
-        SESSION_REFUSALS.plus(requirement.is_overdue),
+        IDENTITY_CHECKS.register(confirmation_error),
+        PROVIDER_NAMES.register(_provider_name),
+        SESSION_REFUSALS.register(requirement.is_overdue),
     ),
-    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
+    texts=(*register_sentences(words.SENTENCES), *admin.TEXTS),
     signals=(
         on(post_delete, stored_factors.delete_secret, sender="mfa.Authenticator"),
         on(pre_delete, provider_secrets.give_up_with_account, sender=CompanyAccount),

@@ -14,7 +14,7 @@ from clusters.admin.readonly import ConsoleRecords, SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
 TEXTS = (
-    FIELDS.plus(
+    FIELDS.register(
         {
             "least_level": lazy("lowest level"),
             "all_clusters": lazy("all clusters"),

@@ -17,7 +17,7 @@ from clusters.models import AuditEntry
 from clusters.presenters.lists.planned_work import PLANNERS
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
 from clusters.presenters.search.places import CONSOLE_PAGES
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
 
 def _report_entry(instance: AuditEntry, created: bool, raw: bool, **also: object) -> None:
@@ -36,12 +36,12 @@ def _report_sign_in(event: str, words: Callable[[], tuple[str, str]], path: str,
 
 
 EXTENSION = Extension(
-    rules=(THRESHOLD_READERS.plus(rules.changed_thresholds), ALARMS.plus(_report_sign_in)),
-    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
+    rules=(THRESHOLD_READERS.register(rules.changed_thresholds), ALARMS.register(_report_sign_in)),
+    texts=(*register_sentences(words.SENTENCES), *admin.TEXTS),
     pages=(
-        PLANNERS.plus(planned_silences),
-        FURTHER_SECTIONS.plus(handover.silences_section),
-        CONSOLE_PAGES.plus(*search.PAGES, at=3),  # after Handover
+        PLANNERS.register(planned_silences),
+        FURTHER_SECTIONS.register(handover.silences_section),
+        CONSOLE_PAGES.register(*search.PAGES, at=3),  # after Handover
     ),
     signals=(on(post_save, _report_entry, sender=AuditEntry),),
     api=("clustermgr.alerts.api",),

@@ -7,7 +7,7 @@ from clusters.extending import Extension, on
 from clusters.models import Approval
 from clusters.operations import approvals
 from clusters.presenters.pages.added_panels import ACCESS_PANELS
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
 
 def _report_request(approval: Approval, **also: object) -> None:
@@ -23,8 +23,8 @@ def _store_words(approval: Approval, **also: object) -> None:
 
 
 EXTENSION = Extension(
-    texts=(*catalogue_plus(sentences.SENTENCES), *admin.TEXTS),
-    pages=(ACCESS_PANELS.plus(second_accounts_panel),),
+    texts=(*register_sentences(sentences.SENTENCES), *admin.TEXTS),
+    pages=(ACCESS_PANELS.register(second_accounts_panel),),
     signals=(on(approvals.created, _store_words), on(approvals.requested, _report_request)),
     api=("clustermgr.approvals.api",),
 )

@@ -6,7 +6,7 @@ from clusters.live.page_views import LIVE_PAGES, ONLY_STRIP
 
 EXTENSION = Extension(
     texts=admin.TEXTS,
-    pages=(LIVE_PAGES.plus_new({"audit": ONLY_STRIP}),),
+    pages=(LIVE_PAGES.register_unique({"audit": ONLY_STRIP}),),
     api=("clustermgr.auditlog.api",),
     workers=(
         "clustermgr.auditlog.worker.sealing.AuditWorker",

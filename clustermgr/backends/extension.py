@@ -7,6 +7,6 @@ from clusters.domain.codec import UPCASTS
 from clusters.extending import Extension
 
 EXTENSION = Extension(
-    stored=(UPCASTS.plus({"vms.vm": old_checkpoints.with_disk}),),
+    stored=(UPCASTS.register({"vms.vm": old_checkpoints.with_disk}),),
     texts=(*pacemaker_words.TEXTS, *windows_words.TEXTS),
 )

@@ -6,10 +6,10 @@ from clustermgr.bulk.services import edits
 from clusters.extending import Extension
 from clusters.operations.retention import OLD_ROWS
 from clusters.presenters.sheets.sheets import IMPORT_COLUMNS
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
 EXTENSION = Extension(
-    rules=(OLD_ROWS.plus_new({"bulk edits": edits.old_edits}),),
-    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS, IMPORT_COLUMNS.plus(import_columns)),
+    rules=(OLD_ROWS.register_unique({"bulk edits": edits.old_edits}),),
+    texts=(*register_sentences(words.SENTENCES), *admin.TEXTS, IMPORT_COLUMNS.register(import_columns)),
     workers=("clustermgr.bulk.worker.BulkWorker", "clustermgr.bulk.services.reading.ReadingWorker"),
 )

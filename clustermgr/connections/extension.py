@@ -13,9 +13,9 @@ from clusters.models.run import RUN_MODELS
 from clusters.presenters.actions.menu import COMMAND_NOTES
 
 EXTENSION = Extension(
-    stored=(RUN_MODELS.plus_new({"action-test": ActionTestRun}), *codec.classes_plus(ActionTest)),
+    stored=(RUN_MODELS.register_unique({"action-test": ActionTestRun}), *codec.register_classes(ActionTest)),
     texts=(*words.TEXTS, *admin.TEXTS),
-    pages=(COMMAND_NOTES.plus(proof_notes),),
+    pages=(COMMAND_NOTES.register(proof_notes),),
     signals=(on(post_save, action_tests.record_run, sender=ActionTestRun),),
     workers=("clustermgr.connections.worker.SelfTestWorker", "clustermgr.connections.worker.action_test_worker"),
 )

@@ -7,8 +7,8 @@ from clusters.presenters.details.details import TABS
 
 EXTENSION = Extension(
     pages=(
-        LIVE_PAGES.plus_new({"compare": ONLY_STRIP}),
-        *(TABS[kind].plus(around.TAB, at=0) for kind in around.STATES),
+        LIVE_PAGES.register_unique({"compare": ONLY_STRIP}),
+        *(TABS[kind].register(around.TAB, at=0) for kind in around.STATES),
     ),
     api=("clustermgr.history.api",),
 )

@@ -6,12 +6,12 @@ from clusters.domain import codec
 from clusters.extending import Extension
 from clusters.presenters.pages.places import HOUSEKEEPING
 from clusters.presenters.search.places import CONSOLE_PAGES, ConsolePage
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
 EXTENSION = Extension(
-    stored=codec.classes_plus(CheckedFiles),
-    texts=(*catalogue_plus(words.SENTENCES), *admin.TEXTS),
-    pages=(CONSOLE_PAGES.plus(ConsolePage("housekeeping", HOUSEKEEPING.label, HOUSEKEEPING.icon, "housekeeping")),),
+    stored=codec.register_classes(CheckedFiles),
+    texts=(*register_sentences(words.SENTENCES), *admin.TEXTS),
+    pages=(CONSOLE_PAGES.register(ConsolePage("housekeeping", HOUSEKEEPING.label, HOUSEKEEPING.icon, "housekeeping")),),
     api=("clustermgr.housekeeping.api",),
     workers=("clustermgr.housekeeping.worker.FileCheckWorker",),
 )

@@ -33,28 +33,30 @@ from clusters.presenters.pages.patching_link import PATCHING_LINKS
 
 EXTENSION = Extension(
     stored=(
-        RUN_MODELS.plus_new({"patching": PatchingRun, "validation": ValidationRun}),
-        OLD_ROWS.plus_new({"patching runs": retention.old_patching_runs, "validation reports": retention.old_reports}),
-        SCHEDULE_MODELS.plus(PatchingSchedule),
-        CHANGING_ROWS.plus_new({KIND: PatchingSchedule}),
-        OLD_ROWS.plus_new({"patching schedules": retention.old_schedules}),
-        *codec.classes_plus(PatchingRoutine, Run, Schedule, Validation),
+        RUN_MODELS.register_unique({"patching": PatchingRun, "validation": ValidationRun}),
+        OLD_ROWS.register_unique(
+            {"patching runs": retention.old_patching_runs, "validation reports": retention.old_reports}
+        ),
+        SCHEDULE_MODELS.register(PatchingSchedule),
+        CHANGING_ROWS.register_unique({KIND: PatchingSchedule}),
+        OLD_ROWS.register_unique({"patching schedules": retention.old_schedules}),
+        *codec.register_classes(PatchingRoutine, Run, Schedule, Validation),
     ),
     rules=(
-        UPDATING_REFUSALS.plus(patching.against_updating),
-        NODES_IN_WORK.plus(patching.nodes_in_work),
-        REPORTERS.plus_new({"patching": patching.waiting_runs, KIND: schedules.problems}),
-        WITHOUT_CONTROLLER.plus(log_downloads.RECORDED_AS),
+        UPDATING_REFUSALS.register(patching.against_updating),
+        NODES_IN_WORK.register(patching.nodes_in_work),
+        REPORTERS.register_unique({"patching": patching.waiting_runs, KIND: schedules.problems}),
+        WITHOUT_CONTROLLER.register(log_downloads.RECORDED_AS),
     ),
     texts=(*words.TEXTS, *admin.TEXTS),
     pages=(
-        LIVE_PAGES.plus_new(live.PAGES),
-        REGIONS.plus_new(live.REGIONS),
-        PATCHING_LINKS.plus(open_patching),
-        RESTARTS_OF_RUNS.plus(expected_back),
-        FURTHER_FACTS.plus(validation_fact),
-        PLANNERS.plus(planned_patching),
-        FURTHER_SECTIONS.plus(patching_section, at=0),  # before the silenced alerts
+        LIVE_PAGES.register_unique(live.PAGES),
+        REGIONS.register_unique(live.REGIONS),
+        PATCHING_LINKS.register(open_patching),
+        RESTARTS_OF_RUNS.register(expected_back),
+        FURTHER_FACTS.register(validation_fact),
+        PLANNERS.register(planned_patching),
+        FURTHER_SECTIONS.register(patching_section, at=0),  # before the silenced alerts
     ),
     signals=(
         on(post_save, audit.record_run, sender=PatchingRun),

@@ -16,15 +16,15 @@ from clusters.presenters.pages.added_panels import BREAK_PANELS
 from clusters.presenters.pages.cluster_facts import FURTHER_FACTS
 
 EXTENSION = Extension(
-    stored=(CHANGING_ROWS.plus_new({incidents.KIND: DrillRun}), *codec.classes_plus(Report)),
-    rules=(REPORTERS.plus_new({incidents.KIND: incidents.worse_results}),),
+    stored=(CHANGING_ROWS.register_unique({incidents.KIND: DrillRun}), *codec.register_classes(Report)),
+    rules=(REPORTERS.register_unique({incidents.KIND: incidents.worse_results}),),
     texts=(*words.TEXTS, *admin.TEXTS),
     pages=(
-        LIVE_PAGES.plus_new(live.PAGES),
-        REGIONS.plus_new(live.REGIONS),
-        FURTHER_FACTS.plus(rehearsal_fact),
-        BREAK_PANELS.plus(recorder_panel),
-        BREAK_REGIONS.plus("recorder", at=1),
+        LIVE_PAGES.register_unique(live.PAGES),
+        REGIONS.register_unique(live.REGIONS),
+        FURTHER_FACTS.register(rehearsal_fact),
+        BREAK_PANELS.register(recorder_panel),
+        BREAK_REGIONS.register("recorder", at=1),
     ),
     api=("clustermgr.rehearsals.api",),
     workers=(

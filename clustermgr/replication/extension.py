@@ -6,11 +6,11 @@ from clusters.extending import Extension
 from clusters.operations.admitting import COMMAND_REFUSALS
 from clusters.presenters.pages.places import REPLICATION
 from clusters.presenters.search.places import CONSOLE_PAGES, ConsolePage
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
 EXTENSION = Extension(
-    rules=(COMMAND_REFUSALS.plus(old_primaries.against_start),),
-    texts=catalogue_plus(starts.SENTENCES),
-    pages=(CONSOLE_PAGES.plus(ConsolePage("replication", REPLICATION.label, REPLICATION.icon, "replication")),),
+    rules=(COMMAND_REFUSALS.register(old_primaries.against_start),),
+    texts=register_sentences(starts.SENTENCES),
+    pages=(CONSOLE_PAGES.register(ConsolePage("replication", REPLICATION.label, REPLICATION.icon, "replication")),),
     api=("clustermgr.replication.api",),
 )

@@ -11,5 +11,5 @@ def _forget_metrics(cluster_id: int) -> None:
 
 
 EXTENSION = Extension(
-    signals=(ON_REMOVAL.plus(_forget_metrics),),
+    signals=(ON_REMOVAL.register(_forget_metrics),),
 )

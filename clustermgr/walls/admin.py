@@ -21,7 +21,7 @@ else:
     FormOfWall = ModelForm
 
 TEXTS = (
-    FIELDS.plus(
+    FIELDS.register(
         {
             "all_clusters": lazy("all clusters"),
             "masked": lazy("names masked"),

@@ -15,13 +15,13 @@ from clusters.presenters.pages.first_steps import FURTHER_STEPS
 from clusters.presenters.pages.search_results import MASKED_NAME_FINDERS
 
 EXTENSION = Extension(
-    rules=(KEY_HOLDERS.plus(live.SCREENS),),
+    rules=(KEY_HOLDERS.register(live.SCREENS),),
     texts=admin.TEXTS,
     pages=(
-        OWN_VIEWS.plus_new({"wall": live.find_view}),
-        REGIONS.plus_new(live.WALL_REGIONS),
-        MASKED_NAME_FINDERS.plus(find_masked),
-        FURTHER_STEPS.plus(wall_step),
+        OWN_VIEWS.register_unique({"wall": live.find_view}),
+        REGIONS.register_unique(live.WALL_REGIONS),
+        MASKED_NAME_FINDERS.register(find_masked),
+        FURTHER_STEPS.register(wall_step),
     ),
     signals=(
         on(post_save, planned_work.show_change, sender=Silence),

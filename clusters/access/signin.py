@@ -17,7 +17,7 @@ from clusters.access import programs
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.times import pauses
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import CompanyAccount
 
 PROVED_AT = "proved_at"  # seconds of the epoch
@@ -26,10 +26,10 @@ WAY = "way"  # a SignInWay
 FACTOR = "factor"  # what gave the second factor: "code", "passkey" or the way itself; "" if there was none
 REPLACED = "replaced"  # marks a session that has a successor with a new key, and ends in some seconds
 
-PROVIDER_NAMES: Rows[Callable[[str], str]] = Rows()
+PROVIDER_NAMES: ListRegistry[Callable[[str], str]] = ListRegistry()
 """Functions that return the name of the OpenID provider for the source of a company account, or ""."""
 
-ALARMS: Rows[Callable[[str, Callable[[], tuple[str, str]], str, datetime], object]] = Rows()
+ALARMS: ListRegistry[Callable[[str, Callable[[], tuple[str, str]], str, datetime], object]] = ListRegistry()
 """Functions that report a sign-in to everybody. They get the event, a function for subject and text, and a page."""
 
 

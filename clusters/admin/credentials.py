@@ -9,7 +9,7 @@ from clusters.admin.readonly import ReadOnly, SeenBySuperusers
 from clusters.presenters.words.fields import FIELDS
 
 TEXTS = (
-    FIELDS.plus(
+    FIELDS.register(
         {
             "public": lazy("public key"),
             "fingerprint": lazy("fingerprint"),

@@ -13,7 +13,7 @@ from django.db.models import Model
 from django.utils.translation import gettext_lazy as lazy
 
 from clusters import models
-from clusters.domain.values.tables import Addition
+from clusters.domain.values.registries import Registration
 from clusters.presenters.words.fields import FIELDS
 
 if TYPE_CHECKING:
@@ -22,13 +22,13 @@ if TYPE_CHECKING:
 
 def model_names(
     model: type[Model], one: _StrPromise, many: _StrPromise, *, except_fields: Collection[str] = ()
-) -> Addition:
+) -> Registration:
     """Return the addition that names a table, in the singular and the plural.
 
     Its fields get the names that `FIELDS` has by then. `except_fields` keep their own, because the same name
     means something else there.
     """
-    return Addition(partial(_set_names, model, one, many, except_fields))
+    return Registration(partial(_set_names, model, one, many, except_fields))
 
 
 def _set_names(model: type[Model], one: _StrPromise, many: _StrPromise, except_fields: Collection[str]) -> None:

@@ -16,7 +16,7 @@ from django.utils import translation
 from clusters.audit import entries, origin
 from clusters.domain.audit.entry import time_text
 from clusters.domain.audit.events import AuditEvent
-from clusters.domain.values.tables import Addition
+from clusters.domain.values.registries import Registration
 from clusters.extending import on
 from clusters.models import Cluster, LimitedPermission
 
@@ -76,7 +76,7 @@ RECORDED = {
 NAMES = {"ciphertext": "secret", "tier": "permission", "user_permissions": "permissions"}
 
 
-def receivers() -> Iterator[Addition]:
+def receivers() -> Iterator[Registration]:
     """Yield the receivers for the signals of all these tables."""
     for model in apps.get_models():
         if model._meta.label in RECORDED:

@@ -23,7 +23,7 @@ from clusters.domain import (
 )
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.renamed_codes import current_code
-from clusters.domain.values.tables import Addition, Table
+from clusters.domain.values.registries import Registration, Registry
 
 Json = Any
 """JSON data, which has no static type."""
@@ -58,22 +58,22 @@ def _with_present_names(role: dict[str, Json]) -> dict[str, Json]:
     return {RENAMED_FIELDS.get(name, name): value for name, value in role.items()} if "badness" in role else role
 
 
-_CLASSES = Table(_by_tag(
+_CLASSES = Registry(_by_tag(
     items.ClusterInfo, items.Node, items.Network, items.Interface, items.Disk, items.VolumeAccess, items.Witness,
     items.Role, items.Resource, items.GroupSet, items.ActiveFault, items.Limits, messages.Message,
     keys.Key, faults.Fault, affinity.AffinityRule, unclustered_disks.UnclusteredDisk,
     StoragePool, PoolVirtualDisk, PhysicalDisk, StorageJob, protections.Protection, *commands.COMMANDS,
 ))  # fmt: skip
-_TAGS = Table({cls: tag for tag, cls in _CLASSES.items()})
+_TAGS = Registry({cls: tag for tag, cls in _CLASSES.items()})
 
-UPCASTS: Table[str, Callable[[dict[str, Json]], dict[str, Json]]] = Table({"clusters.role": _with_present_names})
+UPCASTS: Registry[str, Callable[[dict[str, Json]], dict[str, Json]]] = Registry({"clusters.role": _with_present_names})
 """By tag: a function that converts the dictionary of an older version."""
 
 
-def classes_plus(*classes: type) -> tuple[Addition, ...]:
-    """Return the additions that allow these classes to be stored. The start fails if a tag is used already."""
+def register_classes(*classes: type) -> tuple[Registration, ...]:
+    """Return the registrations that allow these classes to be stored. The start fails if a tag is used already."""
     tagged = _by_tag(*classes)
-    return _CLASSES.plus_new(tagged), _TAGS.plus({cls: tag for tag, cls in tagged.items()})
+    return _CLASSES.register_unique(tagged), _TAGS.register({cls: tag for tag, cls in tagged.items()})
 
 
 def encode(value: object) -> Json:

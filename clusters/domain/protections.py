@@ -16,7 +16,7 @@ from clusters.domain.items import Disk, Resource, key_of
 from clusters.domain.keys import Key, parse_key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 KINDS = ("role", "disk", "cluster")
 """Kinds of objects that can be protected. A virtual machine is protected as its role."""
@@ -118,5 +118,5 @@ def unshared_disk(state: State, command: commands.SetDisk) -> Iterable[Key]:
     return disk_with_users(state, command.disk) if ("shared", "off") in command.values else ()
 
 
-STORED_ON: Rows[Callable[[State, str], Iterable[Key]]] = Rows()
+STORED_ON: ListRegistry[Callable[[State, str], Iterable[Key]]] = ListRegistry()
 """Functions that return the roles with files on a disk. `vms` adds its own."""

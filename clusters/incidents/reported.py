@@ -25,7 +25,7 @@ from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.state import State
 from clusters.domain.times import pauses
-from clusters.domain.values.tables import Rows, Table
+from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.domain.verdicts.verdict import REFUSALS
 from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
@@ -41,9 +41,9 @@ FAILURE_STANDS = timedelta(days=1)
 incident of its object has ended since then: the object is healthy again."""
 NO_RESPONSE_AFTER = timedelta(seconds=settings.STALE_AFTER_SECONDS)
 DATA_MISSING_AFTER = timedelta(minutes=1)  # reads also fail for a moment while a node starts or stops
-REPORTERS: Table[str, Callable[[int], Iterable[ObjectProblem]]] = Table()
+REPORTERS: Registry[str, Callable[[int], Iterable[ObjectProblem]]] = Registry()
 """Functions that return further problems for the id of a cluster, by the kind of change after which they are asked."""
-OVERDUE: Rows[Callable[[State, datetime], Iterable[ObjectProblem]]] = Rows()
+OVERDUE: ListRegistry[Callable[[State, datetime], Iterable[ObjectProblem]]] = ListRegistry()
 """Functions that return what has lasted too long at a cluster time. `vms` adds one."""
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from clusters.domain.incidents.problems import Thresholds
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,7 +17,7 @@ class ChangedThreshold:
     limit: int
 
 
-THRESHOLD_READERS: Rows[Callable[[], Iterable[ChangedThreshold]]] = Rows()
+THRESHOLD_READERS: ListRegistry[Callable[[], Iterable[ChangedThreshold]]] = ListRegistry()
 """Functions that read stored thresholds. All other rules keep their defaults."""
 
 

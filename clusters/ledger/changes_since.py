@@ -10,7 +10,7 @@ from weakref import WeakSet
 from django.db import connection
 from django.db.models import Model
 
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.ledger import mapping
 from clusters.models import Incident, LogEntry, Operation, Source
 from clusters.models.run import RUN_MODELS
@@ -18,7 +18,7 @@ from clusters.models.run import RUN_MODELS
 SOURCE = "source"
 """The pseudo-kind of changes in the sources of a cluster: one stopped responding, or responds again."""
 
-CHANGING_ROWS: Table[str, type[Model]] = Table()
+CHANGING_ROWS: Registry[str, type[Model]] = Registry()
 """By kind: further models with `cluster` and `seq`, which other apps add."""
 
 Changed = Mapping[str, Mapping[str, bool]]

@@ -30,7 +30,7 @@ from clusters.domain.observing.remembered import REMEMBERED, concluded, with_rem
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.protections import Protection, shares_objects, with_protections
 from clusters.domain.state import State
-from clusters.domain.values.tables import Members
+from clusters.domain.values.registries import SetRegistry
 from clusters.ledger import (
     change_counts,
     cluster_names,
@@ -53,7 +53,7 @@ from clusters.ledger.snapshots import Snapshot
 from clusters.models import Blob, Claim, Cluster, Gauge, Ledger, Operation, Sample, Source
 from clusters.models.lookups import Prepared
 
-WITHOUT_CONTROLLER: Members[str] = Members()
+WITHOUT_CONTROLLER: SetRegistry[str] = SetRegistry()
 """Actions whose open operations have no command. The process that began one ends it."""
 
 MAX_CLOCK_DEVIATION = timedelta(seconds=5)  # wall time; a slow observation alone stays below this

@@ -1,6 +1,6 @@
 """Converts items to database rows and back, by the names of their fields.
 
-Apps add their kinds with `kind_plus`. The item's `id` is stored in the column `key`, enumerations by their value, and
+Apps add their kinds with `register_kind`. The item's `id` is stored in the column `key`, enumerations by their value, and
 JSON columns through the codec. All other values are stored unchanged.
 """
 
@@ -20,7 +20,7 @@ from clusters.domain import codec
 from clusters.domain.items import Item
 from clusters.domain.keys import Key
 from clusters.domain.observing.json_texts import json_texts
-from clusters.domain.values.tables import Addition, Table
+from clusters.domain.values.registries import Registration, Registry
 from clusters.models import Observed
 from clusters.models.lookups import Prepared
 
@@ -74,14 +74,14 @@ def _changed_rows(model: type[Observed], columns: tuple[str, ...]) -> Prepared[A
     return Prepared(lambda cluster, since: present.filter(cluster_id=cluster, seq__gt=since).values_list(*columns))
 
 
-_MAPPINGS: Table[str, Mapping] = Table()
+_MAPPINGS: Registry[str, Mapping] = Registry()
 
 
-def kind_plus(
+def register_kind(
     item: type[Item], model: type[Observed], *, volatile: Sequence[str] = (), has_history: bool = True
-) -> Addition:
-    """Return the addition that stores items of this class in this model. The codec must know their parts by then."""
-    return Addition(lambda: _MAPPINGS.plus({item.kind: _mapping(item, model, volatile, has_history)}).install())
+) -> Registration:
+    """Return the registration that stores items of this class in this model. The codec must know their parts by then."""
+    return Registration(lambda: _MAPPINGS.register({item.kind: _mapping(item, model, volatile, has_history)}).install())
 
 
 def _mapping(item: type[Item], model: type[Observed], volatile: Sequence[str], has_history: bool) -> Mapping:

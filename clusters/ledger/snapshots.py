@@ -15,7 +15,7 @@ from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import ItemChange, apply
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.ledger import mapping
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.ledger.database import open_transactions
@@ -54,7 +54,7 @@ _snapshots: dict[int, Snapshot] = {}
 _committing: dict[int, Snapshot] = {}
 _locks: dict[int, Lock] = {}
 
-ON_REMOVAL: Rows[Callable[[int], None]] = Rows()
+ON_REMOVAL: ListRegistry[Callable[[int], None]] = ListRegistry()
 """Functions with which other caches forget a cluster that was removed. They get its id."""
 
 

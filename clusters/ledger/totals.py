@@ -9,12 +9,12 @@ from django.db.models import F
 
 from clusters.domain.log import LogEntry
 from clusters.domain.operations import Status
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.models import Total
 
 LIVE_MIGRATIONS = "live-migrations"  # with the time that the virtual machines did not respond
 
-EVENTS: Table[int, tuple[str, str]] = Table()
+EVENTS: Registry[int, tuple[str, str]] = Registry()
 """The events to count: by code, the name of the total and the parameter with the duration in milliseconds."""
 
 

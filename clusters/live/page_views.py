@@ -15,7 +15,7 @@ from django.http import QueryDict
 
 from clusters.access import selectors
 from clusters.access.permissions import Audience
-from clusters.domain.values.tables import Rows, Table
+from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.live import board_view
 from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
@@ -40,10 +40,10 @@ class LivePage:
     framed: bool = True
 
 
-OWN_VIEWS: Table[str, Callable[[str, Audience], View | None]] = Table()
+OWN_VIEWS: Registry[str, Callable[[str, Audience], View | None]] = Registry()
 """By URL name, for pages that belong to no cluster: returns the view for the slug in the address, if it is allowed."""
 
-BREAK_REGIONS = Rows(["speed", "faults-on", "topology", "log"])
+BREAK_REGIONS = ListRegistry(["speed", "faults-on", "topology", "log"])
 """The regions of the page that simulates failures."""
 
 
@@ -166,7 +166,7 @@ def _break_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> Pa
 ONLY_STRIP = LivePage(_regions_page("strip"), framed=False)
 """A page whose other statements depend on what is entered: `static/clusters/js/live/current.js` keeps them current."""
 
-LIVE_PAGES: Table[str, LivePage] = Table(
+LIVE_PAGES: Registry[str, LivePage] = Registry(
     {
         **{listed.page: LivePage(_list_page(kind)) for kind, listed in KINDS.items()},
         "nodes": LivePage(_nodes_page),

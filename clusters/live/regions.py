@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from django.db.models import Manager
 
 from clusters.access.permissions import Audience
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.ledger.changes_since import Changed
 from clusters.live.list_window import PageList
 from clusters.models import Cluster
@@ -126,7 +126,7 @@ class View:
         return dict(found)
 
 
-REGIONS: Table[str, Region] = Table()
+REGIONS: Registry[str, Region] = Registry()
 
 
 def by_name(*regions: Region) -> dict[str, Region]:

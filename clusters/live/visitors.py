@@ -19,7 +19,7 @@ from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
 from clusters.access import permissions, view_as
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.ledger.notify import Account
 from clusters.live import page_views
 from clusters.live.regions import View
@@ -41,9 +41,9 @@ class KeyHolder:
     find_view: Callable[[Cookies, str], View | None]
 
 
-KEY_HOLDERS: Rows[KeyHolder] = Rows()
+KEY_HOLDERS: ListRegistry[KeyHolder] = ListRegistry()
 
-SESSION_REFUSALS: Rows[Callable[[User, SessionBase, datetime], bool]] = Rows()
+SESSION_REFUSALS: ListRegistry[Callable[[User, SessionBase, datetime], bool]] = ListRegistry()
 """Functions that return whether a session must not see live pages now. While there is none, no session may."""
 
 

@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from clusters.domain.values.tables import Rows, Table
+from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.models.cluster import Cluster
 
 
@@ -30,9 +30,9 @@ class StoredRun(models.Model):
         return f"{self.cluster} {self.requested_at:%Y-%m-%d %H:%M}"
 
 
-RUN_MODELS: Table[str, type[StoredRun]] = Table()
+RUN_MODELS: Registry[str, type[StoredRun]] = Registry()
 """By the kind under which pages and programs hear of their changes."""
-SCHEDULE_MODELS: Rows[type[StoredRun]] = Rows()
+SCHEDULE_MODELS: ListRegistry[type[StoredRun]] = ListRegistry()
 """Their rows start runs in the name of their users, until they have ended."""
 
 

@@ -7,10 +7,10 @@ from clusters.domain.actions.definition import ActionContext
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State, for_last_state
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 
-COMMAND_REFUSALS: Rows[Callable[[Cluster, Command, State], Message]] = Rows()
+COMMAND_REFUSALS: ListRegistry[Callable[[Cluster, Command, State], Message]] = ListRegistry()
 """Functions that return why something outside the cluster's state forbids a command, or NOTHING."""
 
 context_of = for_last_state(ActionContext)

@@ -7,10 +7,10 @@ from clusters.domain import codec
 from clusters.domain.commands import PatchNode
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster, Operation, Source
 
-UPDATING_REFUSALS: Rows[Callable[[Cluster], Message]] = Rows()
+UPDATING_REFUSALS: ListRegistry[Callable[[Cluster], Message]] = ListRegistry()
 """Functions that return why Cluster-Aware Updating must not start on a cluster now, or NOTHING."""
 
 

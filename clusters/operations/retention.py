@@ -15,14 +15,14 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.ledger import change_counts, ledger, mapping, sources, stored_states, totals
 from clusters.models import Approval, Change, Incident, Ledger, LogEntry, Operation, Outage, Source, Transition
 from clusters.operations import inquiries
 
 CLOCK_JUMP = timedelta(days=1)  # clean-ups are an hour apart: more means another clock, or a console that was off
 KEPT_AFTER_JUMP = timedelta(days=7)  # time for an administrator to correct the clock
-OLD_ROWS: Table[str, Callable[[int, datetime], QuerySet[Any]]] = Table()
+OLD_ROWS: Registry[str, Callable[[int, datetime], QuerySet[Any]]] = Registry()
 """Functions that return what else is deleted, for the id of a cluster and the first day of its history. The key is the
 name of these rows in the log."""
 

@@ -8,7 +8,7 @@ from django.utils import translation
 
 from clusters.domain.commands import Command
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 log = logging.getLogger(__name__)
 
@@ -16,7 +16,7 @@ Words = dict[str, list[str]]
 """Lines by language."""
 ENGLISH = "en"
 
-DESCRIPTIONS: Rows[Callable[[Command, State], Iterable[str]]] = Rows()
+DESCRIPTIONS: ListRegistry[Callable[[Command, State], Iterable[str]]] = ListRegistry()
 """Functions that return the settings of a command, as pages show them."""
 
 

@@ -11,14 +11,14 @@ from clusters.domain.commands import Command, ShutDownNode
 from clusters.domain.operations import OPEN
 from clusters.domain.requests.judged_forecasts import planned_verdict
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Operation, Source
 from clusters.operations import inquiries
 
-NODES_IN_WORK: Rows[Callable[[int], Iterable[str]]] = Rows()
+NODES_IN_WORK: ListRegistry[Callable[[int], Iterable[str]]] = ListRegistry()
 """Functions that return the nodes of a cluster which may restart at any moment without an open operation."""
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from django.apps import apps
 
-from clusters.domain.values.tables import Members, Rows, Table
+from clusters.domain.values.registries import ListRegistry, Registry, SetRegistry
 from clusters.extending import App, Extension
 from tests.project.watched_imports import START
 from tests.support.source_code import PRODUCT, ROOT, Module, calls, modules, within
@@ -23,7 +23,7 @@ LIBRARY_CALLS = {"admin.site.register", "admin.site.unregister", "show", "regist
 CHANGED_WHILE_RUNNING = {"connections.CONTROLLED", "settings.ALLOWED_HOSTS"}
 CHANGING = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "update"}
 INSTALLERS = ("clusters.extending", "clusters.ledger.mapping", "clusters.presenters.details.details")
-"""The start, and the two modules whose additions wait for earlier ones."""
+"""The start, and the two modules whose registrations wait for earlier ones."""
 
 
 @pytest.mark.slow
@@ -42,7 +42,7 @@ def test_no_module_changes_another() -> None:
         "import other\ndef add():\n    other.ROWS.append(1)",
         "from other import ROWS\ndef add():\n    ROWS['a'] = 1",
         "from other import ROWS\ndef add():\n    dict.update(ROWS, a=1)",
-        "from other import ROWS\ndef add():\n    ROWS.plus(1).install()",
+        "from other import ROWS\ndef add():\n    ROWS.register(1).install()",
         "from django.dispatch import receiver",
         "from other import words  # noqa: F401",
     ],
@@ -76,7 +76,7 @@ def test_only_the_start_changes_values_of_other_modules_and_only_tables_and_sign
     ]
 
 
-@pytest.mark.parametrize(("cls", "content"), [(Table, {0: 1}), (Rows, [1, 0]), (Members, {0, 1})])
+@pytest.mark.parametrize(("cls", "content"), [(Registry, {0: 1}), (ListRegistry, [1, 0]), (SetRegistry, {0, 1})])
 def test_every_method_that_changes_a_container_is_refused(cls, content) -> None:
     tried = [(), (0,), (2,), (0, 2), ({0: 2, 2: 2},)]
     changing = [(name, given) for name in dir(content) for given in tried if _changes(content, name, given)]
@@ -89,9 +89,14 @@ def test_every_method_that_changes_a_container_is_refused(cls, content) -> None:
 
 
 def test_an_addition_waits_until_it_is_installed_and_adds_once() -> None:
-    table, rows, members = Table({"a": 1}), Rows("ad"), Members("a")
+    table, rows, members = Registry({"a": 1}), ListRegistry("ad"), SetRegistry("a")
     extension = Extension(
-        rules=(table.plus_new({"b": 2}), rows.plus("b", "c", at=1), rows.plus("e"), members.plus("b"))
+        rules=(
+            table.register_unique({"b": 2}),
+            rows.register("b", "c", at=1),
+            rows.register("e"),
+            members.register("b"),
+        )
     )
     assert (table, rows, members) == ({"a": 1}, list("ad"), {"a"})
     extension.install()
@@ -108,7 +113,7 @@ def faults(module):
     found = [node for node in found if ast.unparse(_acted_on(node)) not in LIBRARY_CALLS]
     found += [node for node in nodes if _is_constant_of(imported, _changed_by(node))]
     found += [alias for alias in aliases if alias.name == "receiver"]
-    if module.name != "clusters.domain.values.tables":
+    if module.name != "clusters.domain.values.registries":
         found += [node for name, node in calls(module) if _bypasses_tables(name, module)]
     unused = [f"{module.name}: imports a module for its effect"] if "F401" in module.text else []
     return [f"{module.at(node)}: {ast.unparse(node)[:80]}" for node in found] + unused

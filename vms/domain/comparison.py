@@ -25,7 +25,7 @@ def _corrections(machine: VirtualMachine) -> dict[str, Any]:
 
 
 COMPARISON = (
-    COMPARED.plus({VirtualMachine.kind: FIELDS}),
-    PARENTS.plus({VirtualMachine.kind: ("role", "role")}),
-    CORRECTIONS.plus({VirtualMachine.kind: _corrections}),
+    COMPARED.register({VirtualMachine.kind: FIELDS}),
+    PARENTS.register({VirtualMachine.kind: ("role", "role")}),
+    CORRECTIONS.register({VirtualMachine.kind: _corrections}),
 )

@@ -18,8 +18,8 @@ EVENT_CATEGORIES = {
 """The task categories of events about virtual machines. Some of them are cluster events."""
 
 EVENTS = (
-    narration.RECORDED_FIELDS.plus({"vm": RECORDED}),
-    logs.LOGS.plus({"machines": MACHINE_EVENTS}),
-    origins.SOURCES.plus({"hypervisor": HYPERVISOR_EVENTS}),
-    origins.CATEGORIES.plus(EVENT_CATEGORIES),
+    narration.RECORDED_FIELDS.register({"vm": RECORDED}),
+    logs.LOGS.register({"machines": MACHINE_EVENTS}),
+    origins.SOURCES.register({"hypervisor": HYPERVISOR_EVENTS}),
+    origins.CATEGORIES.register(EVENT_CATEGORIES),
 )

@@ -18,7 +18,7 @@ def identity_of(state: State, role: str) -> str:
 
 
 IDENTITIES = (
-    identities.IDENTITIES.plus({VirtualMachine.kind: identity_of}),
-    identities.CREATIONS.plus(CreateMachine.name),
-    identities.DELETIONS.plus(DeleteMachine.name),
+    identities.IDENTITIES.register({VirtualMachine.kind: identity_of}),
+    identities.CREATIONS.register(CreateMachine.name),
+    identities.DELETIONS.register(DeleteMachine.name),
 )

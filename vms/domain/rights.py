@@ -62,7 +62,7 @@ def _files(machine: VirtualMachine) -> set[str]:
 
 
 RIGHTS = (
-    reach.FINDERS.plus(_turned_off_later, _foreign_files, _shared_disks),
-    reach.TAG_CHANGES.plus(_changed_tags),
+    reach.FINDERS.register(_turned_off_later, _foreign_files, _shared_disks),
+    reach.TAG_CHANGES.register(_changed_tags),
 )
 """What the actions and commands of virtual machines add to the tables of limited permissions and approval."""

@@ -24,37 +24,39 @@ WITHOUT_EFFECT = (
 """Fields of a machine that do not decide where it can start."""
 
 RULES = (
-    features.COMMAND_RULES.plus(versions.RULES),
-    definition.GUARDS.plus(guards.refusal),
-    interruptions.VOLUMES.plus(volume_of),
-    role_needs.NEEDED_VOLUMES.plus(needed_volumes),
-    role_needs.UNREAD_VOLUMES.plus(unread_running_machines),
-    role_needs.MOVES_LIVE.plus(machine_losses.moves_live),
-    role_needs.START_NEEDS.plus(machines.of_starts),
-    role_needs.LIVE_NEEDS.plus(
+    features.COMMAND_RULES.register(versions.RULES),
+    definition.GUARDS.register(guards.refusal),
+    interruptions.VOLUMES.register(volume_of),
+    role_needs.NEEDED_VOLUMES.register(needed_volumes),
+    role_needs.UNREAD_VOLUMES.register(unread_running_machines),
+    role_needs.MOVES_LIVE.register(machine_losses.moves_live),
+    role_needs.START_NEEDS.register(machines.of_starts),
+    role_needs.LIVE_NEEDS.register(
         machines.of_migrations,
         live.refreshed_configuration,
         live.reported,
         live.parts_that_migrate,
     ),
-    role_needs.MEMORY_NEEDS.plus(live.same_processor),
-    role_needs.IS_SAVED.plus(is_saved),
-    loses.DRAIN_REMARKS.plus(stopped_by_drain),
-    role_needs.STARTUP_MEMORY.plus(machines.startup_memory),
-    other_machines.OTHER_MACHINES.plus(hosted_machines.other_machines),
-    other_machines.UNREAD_HOSTS.plus(hosted_machines.unread_hosts),
-    margin.FAILED_READS.plus("host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"),
-    relevance.IGNORED_KINDS.plus(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
-    relevance.IGNORED_FIELDS.plus({VirtualMachine.kind: WITHOUT_EFFECT}),
-    of_commands.FURTHER_VERDICTS.plus(
+    role_needs.MEMORY_NEEDS.register(live.same_processor),
+    role_needs.IS_SAVED.register(is_saved),
+    loses.DRAIN_REMARKS.register(stopped_by_drain),
+    role_needs.STARTUP_MEMORY.register(machines.startup_memory),
+    other_machines.OTHER_MACHINES.register(hosted_machines.other_machines),
+    other_machines.UNREAD_HOSTS.register(hosted_machines.unread_hosts),
+    margin.FAILED_READS.register(
+        "host-unread", "machine-hardware-unread", "processors-unread", "tpm-certificates-unread"
+    ),
+    relevance.IGNORED_KINDS.register(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
+    relevance.IGNORED_FIELDS.register({VirtualMachine.kind: WITHOUT_EFFECT}),
+    of_commands.FURTHER_VERDICTS.register(
         writes.verdict_on_space, hosted_machines.verdict_on_additions, hosted_machines.verdict_on_drift
     ),
-    apart.GUEST_CLUSTERS.plus(hosted_machines.guest_clusters),
-    votes.SERVER_NODES.plus(hosted_machines.nodes_of_server),
-    weakening.CHANGED_ITEMS.plus_new({SetMachine: changed_needs.changed_items}),
-    disk_changes.USERS.plus(users_of),
-    announced_stops.MACHINES.plus(hosted_machines.hosted_machines),
+    apart.GUEST_CLUSTERS.register(hosted_machines.guest_clusters),
+    votes.SERVER_NODES.register(hosted_machines.nodes_of_server),
+    weakening.CHANGED_ITEMS.register_unique({SetMachine: changed_needs.changed_items}),
+    disk_changes.USERS.register(users_of),
+    announced_stops.MACHINES.register(hosted_machines.hosted_machines),
 )
 """A program that runs the simulator without Django installs these itself, and `STORED_CLASSES`."""
 
-STORED_CLASSES = codec.classes_plus(*ITEMS, *COMMANDS)
+STORED_CLASSES = codec.register_classes(*ITEMS, *COMMANDS)

@@ -77,17 +77,17 @@ NEW_MACHINE_PAGE = ObjectPage(
 )
 
 LINKS = (
-    PAGES.plus(
+    PAGES.register(
         {
             "create-machine": lambda slug, key: reverse("new-machine", args=[slug]),
             "configure-machine": lambda slug, key: reverse("machine-settings", args=[slug, key.id]),
             "evacuate-volume": lambda slug, key: reverse("evacuation", args=[slug, key.id]),
         }
     ),
-    REMEDIES.plus({"create-vm": _removal_of_leftovers}),
-    TO_LEAVE.plus(CURES),
-    MOVES.plus("live-migrate", at=0),
-    KINDS.plus(OF_MACHINES),
-    LIST_ACTIONS["role"].plus("create-machine", at=0),
-    CREATION.plus({"role": (format_lazy("{}…", lazy("New virtual machine")), "new-machine")}),
+    REMEDIES.register({"create-vm": _removal_of_leftovers}),
+    TO_LEAVE.register(CURES),
+    MOVES.register("live-migrate", at=0),
+    KINDS.register(OF_MACHINES),
+    LIST_ACTIONS["role"].register("create-machine", at=0),
+    CREATION.register({"role": (format_lazy("{}…", lazy("New virtual machine")), "new-machine")}),
 )

@@ -15,7 +15,7 @@ from clusters.domain.actions import registry
 from clusters.domain.keys import Key
 from clusters.presenters.actions.links import address
 from clusters.presenters.current_state import snapshot_of
-from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.words import values
 from vms.domain.actions.checkpoint_rules import OF_PROGRAMS
 from vms.domain.hardware import Checkpoint, CheckpointType
@@ -155,7 +155,7 @@ def _is_machine(subject: TabSubject) -> bool:
 
 
 TABS = (
-    tabs_plus(
+    register_tabs(
         "role",
         TabSpec("checkpoints", lazy("Checkpoints"), "vms/_checkpoints.html", present_checkpoints, _is_machine),
         before="history",

@@ -56,7 +56,7 @@ def _storage(command: commands.MoveStorage, state: State, names: Names) -> Itera
 
 
 TEXTS = (
-    OWN_LINES.plus(
+    OWN_LINES.register(
         {
             commands.SetMachine: _machine,
             commands.SetOfflineAction: _settings,

@@ -11,7 +11,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.states import DiskUse, RoleType
 from clusters.presenters.actions.links import address, properties_address
-from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.places import selected
 from clusters.presenters.details.readings import readings_address
 from clusters.presenters.details.roles import policy_facts, role_meters, role_notes, why_facts
@@ -215,7 +215,7 @@ def machines_on(subject: TabSubject) -> FactTable:
 
 SUMMARY = TabSpec("summary", lazy("Summary"), "vms/_summary.html", machine_summary, is_machine)
 TABS = (
-    tabs_plus("role", SUMMARY, before="summary"),
-    tabs_plus("role", TabSpec("guests", lazy("Services inside"), TABLE, guests, has_guests), before="history"),
-    tabs_plus("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events"),
+    register_tabs("role", SUMMARY, before="summary"),
+    register_tabs("role", TabSpec("guests", lazy("Services inside"), TABLE, guests, has_guests), before="history"),
+    register_tabs("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events"),
 )

@@ -11,7 +11,7 @@ from clusters.presenters.words.events import CATEGORIES, LOGS, SOURCES
 from clusters.presenters.words.fields import FIELDS, VALUES
 from clusters.presenters.words.property_headings import HEADINGS
 from clusters.presenters.words.questions import CHOICES, QUESTIONS
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 from vms.words import (
     actions,
     answer_files,
@@ -32,25 +32,25 @@ from vms.words import (
 )
 
 TEXTS = (
-    *catalogue_plus(
+    *register_sentences(
         lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, needs.SENTENCES, repairs.SENTENCES, sentences.SENTENCES
     ),
-    *catalogue_plus(backups.SENTENCES, answer_files.SENTENCES),
+    *register_sentences(backups.SENTENCES, answer_files.SENTENCES),
     *cloning.TEXTS,
-    ACTIONS.plus(of_actions.TEXTS),
-    OTHER_OPERATIONS.plus({"open-screen": OperationText(lazy("Connect to the screen"))}),
-    QUESTIONS.plus(actions.QUESTIONS | lifecycle_actions.QUESTIONS),
-    CHOICES.plus(actions.CHOICES),
+    ACTIONS.register(of_actions.TEXTS),
+    OTHER_OPERATIONS.register({"open-screen": OperationText(lazy("Connect to the screen"))}),
+    QUESTIONS.register(actions.QUESTIONS | lifecycle_actions.QUESTIONS),
+    CHOICES.register(actions.CHOICES),
     *replicas.TEXTS,
-    HEADINGS.plus(settings.HEADINGS),
-    KNOWN.plus(actions.KNOWN | lifecycle_actions.KNOWN),
-    READS.plus(actions.READS | lifecycle_actions.READS),
-    UNREAD.plus(actions.UNREAD),
-    FIELDS.plus(hardware.FIELDS | settings.WORDS | events.FIELDS),
-    VALUES.plus(actions.VALUES | hardware.VALUES),
-    PARTS.plus(comparison.PARTS),
-    EVENTS.plus(events.EVENTS),
-    LOGS.plus(events.LOGS),
-    SOURCES.plus(events.SOURCES),
-    CATEGORIES.plus(events.CATEGORIES),
+    HEADINGS.register(settings.HEADINGS),
+    KNOWN.register(actions.KNOWN | lifecycle_actions.KNOWN),
+    READS.register(actions.READS | lifecycle_actions.READS),
+    UNREAD.register(actions.UNREAD),
+    FIELDS.register(hardware.FIELDS | settings.WORDS | events.FIELDS),
+    VALUES.register(actions.VALUES | hardware.VALUES),
+    PARTS.register(comparison.PARTS),
+    EVENTS.register(events.EVENTS),
+    LOGS.register(events.LOGS),
+    SOURCES.register(events.SOURCES),
+    CATEGORIES.register(events.CATEGORIES),
 )

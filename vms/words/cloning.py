@@ -15,7 +15,7 @@ from clusters.presenters.words.action_texts import QuestionText
 from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.names import name_of
 from clusters.presenters.words.questions import QUESTIONS
-from clusters.presenters.words.sentences import Sentences, catalogue_plus, reasons
+from clusters.presenters.words.sentences import Sentences, reasons, register_sentences
 from vms.domain import sizing
 
 REFUSALS = {
@@ -100,8 +100,8 @@ def _nodes(state: State, key: Key) -> Sequence[tuple[str, str]]:
 
 ACTION = "clone-machine"
 TEXTS = (
-    *catalogue_plus(SENTENCES),
-    QUESTIONS.plus_new(
+    *register_sentences(SENTENCES),
+    QUESTIONS.register_unique(
         {
             "clone_name": QuestionText(lazy("Name of the clone")),
             "copies": QuestionText(
@@ -112,8 +112,8 @@ TEXTS = (
             "start": QuestionText(lazy("Start the clone")),
         }
     ),
-    KNOWN.plus({(ACTION, "volume"): _volumes, (ACTION, "owner"): _nodes}),
-    READS.plus(
+    KNOWN.register({(ACTION, "volume"): _volumes, (ACTION, "owner"): _nodes}),
+    READS.register(
         {
             (ACTION, "clone_name"): lambda state, key: sizing.free_name(state, name_of(state, key)),
             (ACTION, "owner"): lambda state, key: "",

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.presenters.words.action_texts import ChoiceText, QuestionText
 from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.questions import CHOICES, QUESTIONS
-from clusters.presenters.words.sentences import Sentences, catalogue_plus
+from clusters.presenters.words.sentences import Sentences, register_sentences
 
 OF_REPLICAS = {
     "not-replicated": lazy("The virtual machine is neither a primary nor a replica."),
@@ -62,7 +62,7 @@ SENTENCES = Sentences(OF_REPLICAS, {("test-does-not-fit", name): memory for name
 RESULTS = {"not-checked": lazy("Not checked"), "worked": lazy("It worked"), "failed": lazy("It did not work")}
 
 TEXTS = (
-    *catalogue_plus(SENTENCES),
-    QUESTIONS.plus({"result": QuestionText(lazy("Did the test machine work?"), default="not-checked")}),
-    CHOICES.plus({("result", result): ChoiceText(label) for result, label in RESULTS.items()}),
+    *register_sentences(SENTENCES),
+    QUESTIONS.register({"result": QuestionText(lazy("Did the test machine work?"), default="not-checked")}),
+    CHOICES.register({("result", result): ChoiceText(label) for result, label in RESULTS.items()}),
 )

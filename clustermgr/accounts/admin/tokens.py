@@ -16,7 +16,7 @@ from clusters.models import ApiToken, Program
 from clusters.presenters.words.fields import FIELDS
 
 TEXTS = (
-    FIELDS.plus(
+    FIELDS.register(
         {"expires_at": lazy("expires at"), "last_used_at": lazy("last used"), "last_address": lazy("last address")}
     ),
     model_names(ApiToken, lazy("token"), lazy("tokens")),

@@ -9,9 +9,9 @@ from clustermgr.maintenance.words import (
     validation_of_roles,
     validation_of_windows,
 )
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
-TEXTS = catalogue_plus(
+TEXTS = register_sentences(
     logs.SENTENCES,
     patching.SENTENCES,
     schedules.SENTENCES,

@@ -4,7 +4,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.maintenance.domain.validation.definition import Category, CheckFinding
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words.sentences import sentence
 
 CATEGORIES: dict[Category, tuple[Promise, Promise]] = {
@@ -18,7 +18,7 @@ CATEGORIES: dict[Category, tuple[Promise, Promise]] = {
 }
 """Name and description."""
 
-TESTS: Table[str, Promise] = Table(
+TESTS: Registry[str, Promise] = Registry(
     {
         "node-models": lazy("Equal server models"),
         "node-processors": lazy("Equal number of processors"),

@@ -10,7 +10,7 @@ from clusters.api.reading.references import References
 from clusters.api.routes import declared
 from clusters.api.schemas import Output
 from clusters.domain.items import Item
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,4 +38,4 @@ class ObjectKind:
 @cache
 def shown_kinds() -> Mapping[str, ObjectKind]:
     """Return the kinds of all apps by the kind of their keys, such as "node"."""
-    return Table({kind.item.kind: kind for kind in declared(ObjectKind)})
+    return Registry({kind.item.kind: kind for kind in declared(ObjectKind)})

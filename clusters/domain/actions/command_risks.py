@@ -18,12 +18,12 @@ from clusters.domain.messages import Message
 from clusters.domain.placement import apart
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact, RoleInterruption, interruption_entries, of_entries, role_key
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 NAMES = "names"
 """The parameter with the roles that an effect is about."""
 
-WAYS_OF_STOPPING: Rows[Callable[[Sequence[Command], State], Iterable[Item]]] = Rows()
+WAYS_OF_STOPPING: ListRegistry[Callable[[Sequence[Command], State], Iterable[Item]]] = ListRegistry()
 """Functions that return the items whose way of stopping these commands change. `vms` adds the offline action."""
 
 

@@ -19,10 +19,10 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.migration_networks import without_migration_network
 from clusters.domain.state import State
 from clusters.domain.values.impact import Down, RoleInterruption
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.releases import Release
-from clusters.domain.values.tables import Rows
 
-GUARDS: Rows[Callable[[State, type, Key], Message]] = Rows()
+GUARDS: ListRegistry[Callable[[State, type, Key], Message]] = ListRegistry()
 """Return why an object forbids a kind of command, whichever action makes it. `vms` adds those of replicas."""
 
 

@@ -16,13 +16,13 @@ from clusters.domain.states import DiskState, DiskUse, DrainState, NodeState, Ro
 from clusters.domain.text.name_lists import split_names
 from clusters.domain.unread import has_unread_dependencies, has_unread_maintenance, has_unread_owners
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.role_statuses import MISPLACED_STATUSES
-from clusters.domain.values.tables import Rows
 from clusters.domain.values.traits import Trait
 
 ModeCommand = commands.MaintainNode | commands.MaintainCluster | commands.ManageRole
 
-HELD: Rows[Callable[[State, str], bool]] = Rows()
+HELD: ListRegistry[Callable[[State, str], bool]] = ListRegistry()
 """Functions that return whether the role with this id does no work, although it is online. `vms` adds one."""
 
 

@@ -37,7 +37,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement.dependents import members_of
 from clusters.domain.state import State
-from clusters.domain.values.tables import Addition, Table
+from clusters.domain.values.registries import Registration, Registry
 from clusters.domain.versions.features import missing_feature
 
 
@@ -50,7 +50,7 @@ def by_name(*rows: Action) -> dict[str, Action]:
     return named
 
 
-ACTIONS = Table(by_name(
+ACTIONS = Registry(by_name(
     *nodes.ACTIONS, *roles.ACTIONS, *storage.ACTIONS, *cluster.ACTIONS, *networks.ACTIONS, *placement.ACTIONS,
     *start_sets.ACTIONS, *role_configuration.ACTIONS, *upkeep.ACTIONS, *faults.ACTIONS, *disks.ACTIONS,
     *cluster_identity.ACTIONS, *reports.ACTIONS, *updating.ACTIONS,
@@ -64,9 +64,9 @@ PATCH_NODE = CommandRow(
 """The only command without an action. Patching runs request it."""
 
 
-def actions_plus(*rows: Action) -> tuple[Addition, ...]:
-    """Return the addition of these actions."""
-    return ACTIONS.plus_new(by_name(*rows)), Addition(actions_sending.cache_clear)
+def register_actions(*rows: Action) -> tuple[Registration, ...]:
+    """Return the registration of these actions."""
+    return ACTIONS.register_unique(by_name(*rows)), Registration(actions_sending.cache_clear)
 
 
 @cache

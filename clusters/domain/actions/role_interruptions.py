@@ -20,12 +20,12 @@ from clusters.domain.state import State
 from clusters.domain.states import DiskUse, NetworkUse, ResourceState
 from clusters.domain.text.name_lists import split_names
 from clusters.domain.values.impact import Down
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 
-TAKEN_OFFLINE: Rows[Callable[[State, str], Iterable[CommandEffect]]] = Rows()
+TAKEN_OFFLINE: ListRegistry[Callable[[State, str], Iterable[CommandEffect]]] = ListRegistry()
 """Functions that return what else happens to the role with this id when it is taken offline. `vms` adds one."""
-BROUGHT_ONLINE: Rows[Callable[[State, str], Iterable[CommandEffect]]] = Rows()
+BROUGHT_ONLINE: ListRegistry[Callable[[State, str], Iterable[CommandEffect]]] = ListRegistry()
 """The same for a role that is brought online."""
 
 MACHINE_RESOURCE = "virtual-machine"

@@ -14,11 +14,11 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskState, DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unclustered_disks import UnclusteredDisk
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 WORKING = frozenset({DiskState.ONLINE, DiskState.MAINTENANCE, DiskState.REDIRECTED})
 
-USERS: Rows[Callable[[State, str], Iterable[Item]]] = Rows()
+USERS: ListRegistry[Callable[[State, str], Iterable[Item]]] = ListRegistry()
 """Functions that return what has files on a disk. Other apps add theirs."""
 
 

@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed, split_names
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.domain.verdicts.margin import margin, single_failures
 
 WEAKER = "weaker-"
@@ -52,7 +52,7 @@ def _rule(command: commands.AddAffinityRule | commands.SetAffinityRule, state: S
     yield rule_of(command, state)
 
 
-CHANGED_ITEMS: Table[type, Callable[[Any, State], Iterable[Item]]] = Table({
+CHANGED_ITEMS: Registry[type, Callable[[Any, State], Iterable[Item]]] = Registry({
     commands.SetResource: _resource,
     commands.SetRole: _role,
     commands.SetNode: _node,

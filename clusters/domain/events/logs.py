@@ -1,12 +1,12 @@
 """The logs in which Windows keeps cluster events, by event ID. `vms` adds that of virtual machines."""
 
 from clusters.domain.events.ids import EventIds
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 SYSTEM = "system"
 """The log of all events that are in no other one: failures and warnings of the cluster."""
 
-LOGS: Table[str, EventIds] = Table({
+LOGS: Registry[str, EventIds] = Registry({
     "operational": EventIds(
         (
             (1061, 1062), (1126, 1126), (1128, 1128), (1131, 1131), (1153, 1154), (1200, 1204), (1637, 1641),

@@ -29,10 +29,10 @@ from clusters.domain.states import (
     WitnessState,
 )
 from clusters.domain.values.node_states import IN_SERVICE, LOST
+from clusters.domain.values.registries import Registry
 from clusters.domain.values.role_statuses import RoleStatus
-from clusters.domain.values.tables import Table
 
-RECORDED_FIELDS: Table[str, tuple[str, ...]] = Table(
+RECORDED_FIELDS: Registry[str, tuple[str, ...]] = Registry(
     {
         "cluster": ("has_quorum", "forced", "current_host"),
         "node": ("state", "paused", "drain"),

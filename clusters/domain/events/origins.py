@@ -1,16 +1,16 @@
 """Where events come from, by event ID: their source, and their task category. `vms` adds those of virtual machines."""
 
 from clusters.domain.events.ids import EventIds
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 CLUSTER_SERVICE = "cluster-service"
 """The source of all events that have no other one."""
-SOURCES: Table[str, EventIds] = Table()
+SOURCES: Registry[str, EventIds] = Registry()
 """By name: the events of every other source. No event has two of them."""
 
 OTHER = "other"
 """The task category of all events that have no other one."""
-CATEGORIES: Table[str, EventIds] = Table({
+CATEGORIES: Registry[str, EventIds] = Registry({
     "nodes": EventIds(((1011, 1011), (1062, 1062), (1135, 1137), (1672, 1673), (1677, 1677), (1680, 1682))),
     "quorum": EventIds(((1061, 1061), (1177, 1177), (1558, 1558), (1561, 1568), (5396, 5396))),
     "roles": EventIds(

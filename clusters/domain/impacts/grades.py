@@ -8,7 +8,7 @@ from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.values.impact import Down, RoleInterruption, role_key
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 
 class Treatment(Enum):
@@ -20,7 +20,7 @@ class Treatment(Enum):
     CUT_OFF = auto()  # from its power or its storage
 
 
-GRADES: Table[RoleType, Callable[[State, Role, Treatment], Down | None]] = Table()
+GRADES: Registry[RoleType, Callable[[State, Role, Treatment], Down | None]] = Registry()
 """For the types of roles that do not simply stop. `vms` adds virtual machines."""
 
 

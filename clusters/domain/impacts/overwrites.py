@@ -8,7 +8,7 @@ from clusters.domain.commands import Command, setting_text, values_in
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.items import Node
 from clusters.domain.state import State
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 
 class Overwrite(NamedTuple):
@@ -63,7 +63,7 @@ def _witness(settings: commands.SetWitness) -> str:
     return places[settings.type] or str(settings.type)  # a witness whose place is unknown is still a witness
 
 
-OVERWRITES: Table[type, Callable[[Any, State], Iterable[Overwrite]]] = Table({
+OVERWRITES: Registry[type, Callable[[Any, State], Iterable[Overwrite]]] = Registry({
     commands.SetCluster: _of_cluster,
     commands.SetSite: _of_site,
     commands.SetWitness: _of_quorum,

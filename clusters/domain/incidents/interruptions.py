@@ -14,11 +14,11 @@ from clusters.domain.log import Cause, Transition
 from clusters.domain.observing.changes import between
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskState
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 QUORUM: Identity = (RuleCode.QUORUM.value, Key("cluster", "self"))
 
-VOLUMES: Rows[Callable[[State, str], str]] = Rows()
+VOLUMES: ListRegistry[Callable[[State, str], str]] = ListRegistry()
 """Functions that return the volume with the files of a role, or "". Other apps add theirs."""
 
 

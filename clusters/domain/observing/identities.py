@@ -15,13 +15,13 @@ from clusters.domain.observing.changes import ItemChange
 from clusters.domain.operations import Operation
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.values.tables import Members, Table
+from clusters.domain.values.registries import Registry, SetRegistry
 from clusters.domain.values.traits import Trait
 
-IDENTITIES: Table[str, Callable[[State, str], str]] = Table()
+IDENTITIES: Registry[str, Callable[[State, str], str]] = Registry()
 """By kind of the items that have the id of their role: returns what identifies it, or "". `vms` adds its own."""
-CREATIONS = Members({CreateRole.name})
-DELETIONS: Members[str] = Members()
+CREATIONS = SetRegistry({CreateRole.name})
+DELETIONS: SetRegistry[str] = SetRegistry()
 """Names of the commands that create a role, and of those that delete its machine. `vms` adds its own."""
 
 

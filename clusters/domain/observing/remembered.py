@@ -6,9 +6,9 @@ from clusters.domain.items import Item
 from clusters.domain.observing.changes import ItemChange, between
 from clusters.domain.operations import Operation
 from clusters.domain.state import State
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
-REMEMBERED: Table[str, Callable[[State, Sequence[ItemChange], Sequence[Operation]], Iterable[Item]]] = Table()
+REMEMBERED: Registry[str, Callable[[State, Sequence[ItemChange], Sequence[Operation]], Iterable[Item]]] = Registry()
 """By kind: returns all its items, from the new state, the changes that led to it, and the operations that are open or
 end now. `vms` adds its own."""
 

@@ -14,11 +14,11 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State, for_last_state
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.text.name_lists import listed
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 ApartGroup = tuple[str, Sequence[str]]
 """The name of roles that should not fail together, and their ids."""
-GUEST_CLUSTERS: Rows[Callable[[State], Iterable[ApartGroup]]] = Rows()
+GUEST_CLUSTERS: ListRegistry[Callable[[State], Iterable[ApartGroup]]] = ListRegistry()
 
 
 @for_last_state

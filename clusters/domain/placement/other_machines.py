@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,8 +18,8 @@ class OtherMachine:
     is_certain: bool = True  # False: its state is unknown
 
 
-OTHER_MACHINES: Rows[Callable[[State], Iterable[OtherMachine]]] = Rows()
-UNREAD_HOSTS: Rows[Callable[[State], Iterable[str]]] = Rows()
+OTHER_MACHINES: ListRegistry[Callable[[State], Iterable[OtherMachine]]] = ListRegistry()
+UNREAD_HOSTS: ListRegistry[Callable[[State], Iterable[str]]] = ListRegistry()
 """Functions that return the nodes that have not said which machines they have."""
 
 

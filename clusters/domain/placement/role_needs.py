@@ -11,18 +11,18 @@ from clusters.domain.placement.migration_networks import unconnected_for_migrati
 from clusters.domain.placement.needs import Lack, LacksOf, Need, Way
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 
-NEEDED_VOLUMES: Rows[Callable[[State, str], Collection[str]]] = Rows()
+NEEDED_VOLUMES: ListRegistry[Callable[[State, str], Collection[str]]] = ListRegistry()
 """Functions that return the shared volumes that a role needs."""
-UNREAD_VOLUMES: Rows[Callable[[State], object]] = Rows()
+UNREAD_VOLUMES: ListRegistry[Callable[[State], object]] = ListRegistry()
 """Functions that return something true if the volumes of a running role are unknown."""
-MOVES_LIVE: Rows[Callable[[State, Role], bool]] = Rows()
+MOVES_LIVE: ListRegistry[Callable[[State, Role], bool]] = ListRegistry()
 """Functions that return whether the cluster moves a running role without interrupting it."""
-IS_SAVED: Rows[Callable[[State, Role, bool], bool]] = Rows()
+IS_SAVED: ListRegistry[Callable[[State, Role, bool], bool]] = ListRegistry()
 """Functions that return whether a move saves the memory of a role; with True, whether a drain does."""
-STARTUP_MEMORY: Rows[Callable[[State], Mapping[str, int]]] = Rows()
+STARTUP_MEMORY: ListRegistry[Callable[[State], Mapping[str, int]]] = ListRegistry()
 """Functions that return, in MB, the memory of the running roles that need more to start than they use now."""
 
 NO_PATH = "NoDiskConnectivity"
@@ -187,12 +187,12 @@ def migration_network(state: State) -> LacksOf | None:
     return lambda role: lacks_of_node(role.owner)
 
 
-NEEDS: Rows[Need] = Rows([constraints, read_owners, volumes, own_disks, networks])
-LIVE_NEEDS: Rows[Need] = Rows([migration_network])
+NEEDS: ListRegistry[Need] = ListRegistry([constraints, read_owners, volumes, own_disks, networks])
+LIVE_NEEDS: ListRegistry[Need] = ListRegistry([migration_network])
 """What a live migration needs as well."""
-START_NEEDS: Rows[Need] = Rows()
+START_NEEDS: ListRegistry[Need] = ListRegistry()
 """What a start needs as well."""
-MEMORY_NEEDS: Rows[Need] = Rows()
+MEMORY_NEEDS: ListRegistry[Need] = ListRegistry()
 """What a role needs to continue with its memory, live or saved."""
 
 

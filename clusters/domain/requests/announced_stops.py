@@ -24,7 +24,7 @@ from clusters.domain.requests.out_of_service import stranded_roles
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DiskUse, RoleState
 from clusters.domain.values.impact import Impact
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.outage import failure, restart, stop
 from clusters.domain.verdicts.pools import LOSES_VOLUMES
@@ -49,7 +49,7 @@ class AnnouncedMachine:
     is_stopped: bool
 
 
-MACHINES: Rows[Callable[[State, Collection[str] | None], Iterable[AnnouncedMachine]]] = Rows()
+MACHINES: ListRegistry[Callable[[State, Collection[str] | None], Iterable[AnnouncedMachine]]] = ListRegistry()
 """Functions that return the machines of a state, on some nodes or all. Other apps add theirs."""
 
 

@@ -5,7 +5,7 @@ The names are those of actions (`clusters/domain/actions`) and pages (`clusters/
 
 from collections.abc import Mapping, Sequence
 
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 FAILOVER_CLUSTER_MANAGER = "Failover Cluster Manager"
 KUBERNETES = "Kubernetes"
@@ -18,7 +18,7 @@ EVERYWHERE = ""
 Synonyms = Mapping[str, Mapping[str, Sequence[str]]]
 """By name of the action or page, and by product."""
 
-SYNONYMS: Table[str, Mapping[str, Sequence[str]]] = Table(
+SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
     {
         "pause-drain": {
             VSPHERE: ("maintenance mode", "enter maintenance mode", "evacuate host", "onderhoudsmodus"),

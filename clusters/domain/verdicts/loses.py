@@ -12,7 +12,7 @@ from clusters.domain.placement.replicas import against_drain
 from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
@@ -24,7 +24,7 @@ from clusters.domain.verdicts.recorded import completeness
 from clusters.domain.verdicts.storage import Storage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
-DRAIN_REMARKS: Rows[Callable[[State, str], Message]] = Rows()
+DRAIN_REMARKS: ListRegistry[Callable[[State, str], Message]] = ListRegistry()
 """What other apps have to say about the drain of a node."""
 OUT_OF_SIGHT = frozenset({NodeState.UNKNOWN, NodeState.ISOLATED})
 

@@ -7,7 +7,7 @@ from math import comb, perm
 
 from clusters.domain.items import Node, Role
 from clusters.domain.state import State
-from clusters.domain.values.tables import Members
+from clusters.domain.values.registries import SetRegistry
 from clusters.domain.verdicts import votes
 from clusters.domain.verdicts.any_order import ABOUT_ORDER
 from clusters.domain.verdicts.bounds import Bounds, bounds
@@ -25,7 +25,7 @@ ROLES_FOR_A_STEP = 3
 """Finding the bounds of so many roles takes about as long as placing one."""
 STEPS_FOR_A_NODE = 10
 """Preparing a trial takes about as long as placing so many roles."""
-FAILED_READS = Members(
+FAILED_READS = SetRegistry(
     {"volume-access-unknown", "memory-may-not-suffice", "verdict-witness-unknown", INCOMPLETE.code, *UNREAD_POOL}
 )
 """Codes of missing facts that the console usually has. Other apps add theirs."""

@@ -18,7 +18,7 @@ from clusters.domain.placement.role_needs import way_of_drain, way_of_move
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.text.name_lists import listed
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.failover import Failover
@@ -29,7 +29,7 @@ from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.SAVED, "live-migrate": Way.LIVE}
 """By the name of the command."""
 STOPS = frozenset({"stop-role", "save-vm", "shut-down-vm", "turn-off-vm"})
-FURTHER_VERDICTS: Rows[Callable[[State, Sequence[Command]], Verdict]] = Rows()
+FURTHER_VERDICTS: ListRegistry[Callable[[State, Sequence[Command]], Verdict]] = ListRegistry()
 """What other apps say about the commands of a request."""
 
 

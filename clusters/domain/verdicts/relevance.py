@@ -11,10 +11,10 @@ from clusters.domain.observing.changes import ItemChange, between
 from clusters.domain.pools.items import PoolVirtualDisk, StorageJob, StoragePool
 from clusters.domain.protections import Protection
 from clusters.domain.state import State
-from clusters.domain.values.tables import Members, Table
+from clusters.domain.values.registries import Registry, SetRegistry
 
-IGNORED_KINDS = Members({ActiveFault.kind, Limits.kind, Protection.kind})
-IGNORED_FIELDS = Table({
+IGNORED_KINDS = SetRegistry({ActiveFault.kind, Limits.kind, Protection.kind})
+IGNORED_FIELDS = Registry({
     ClusterInfo.kind: "speed alive updating current_host",
     Node.kind: "drain_done drain_total until",
     Disk.kind: "used_mb owner information backup",

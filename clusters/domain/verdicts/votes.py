@@ -10,13 +10,13 @@ from clusters.domain.quorum import Ballot, QuorumResult
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind, WitnessState
 from clusters.domain.unread import is_marked_as_old
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.outage import Manner, Outage
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, unknown
 from clusters.domain.versions.windows_versions import windows_version
 
-SERVER_NODES: Rows[Callable[[State, str], Iterable[str]]] = Rows()
+SERVER_NODES: ListRegistry[Callable[[State, str], Iterable[str]]] = ListRegistry()
 """Functions that return the nodes on which a server with this name or address runs. Other apps add theirs."""
 NOT_READ = say("windows-quorum-not-read")
 

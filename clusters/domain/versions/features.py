@@ -14,7 +14,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import Priority
 from clusters.domain.values.priorities import PRIORITIES, priority
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.domain.values.traits import Trait
 from clusters.domain.versions.profiles import Profile
 from clusters.domain.versions.windows_versions import windows_version
@@ -122,7 +122,7 @@ def _witness_rule(state: State, command: Command, profile: Profile) -> Message:
     return NOTHING if has_dynamic else say("dynamic-quorum-not-in-version", version=profile.label)
 
 
-COMMAND_RULES: Table[type, Rule] = Table(
+COMMAND_RULES: Registry[type, Rule] = Registry(
     {
         commands.SetRole: _role_rule,
         commands.CreateRole: _new_role_rule,

@@ -15,7 +15,7 @@ from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.commands import CLUSTER, Command, fields_in, setting_text, values_in
 from clusters.domain.commands.quorum import present_settings
 from clusters.domain.state import State
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.actions.current_values import KNOWN, current_text, value_text
 from clusters.presenters.words.action_texts import FieldWords
 from clusters.presenters.words.actions import operation_text
@@ -25,7 +25,7 @@ from clusters.presenters.words.questions import question_label
 Line = tuple[str, str]
 """The label of a setting, and its value or its change."""
 
-OWN_LINES: Table[type, Callable[[Any, State, Names], Iterator[Line]]] = Table()
+OWN_LINES: Registry[type, Callable[[Any, State, Names], Iterator[Line]]] = Registry()
 """By command: the function for its lines, if its page has other words than the questions of its actions."""
 
 

@@ -14,8 +14,8 @@ from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
+from clusters.domain.values.registries import Registry
 from clusters.domain.values.role_statuses import WARNING
-from clusters.domain.values.tables import Table
 from clusters.presenters.actions.links import action_title, address, properties_address
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
@@ -58,7 +58,7 @@ TO_START: Cures = {
 }
 """For a role that does not run, the best first."""
 
-TO_LEAVE: Table[str, CureText] = Table(
+TO_LEAVE: Registry[str, CureText] = Registry(
     {
         "clean-up": CLEAN_UP,
         "manage": CureText(lazy("Lets the cluster start, stop and move the role again.")),

@@ -21,8 +21,8 @@ from clusters.domain.state import State
 from clusters.domain.states import DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.unread import has_unread_dependencies, has_unread_owners
+from clusters.domain.values.registries import Registry
 from clusters.domain.values.scores import INFINITY
-from clusters.domain.values.tables import Table
 from clusters.domain.versions.properties import can_be_set, has_effect
 from clusters.presenters.words import values
 from clusters.presenters.words.questions import choice_label
@@ -90,7 +90,7 @@ def _possible_roles(state: State, key: Key) -> list[tuple[str, str]]:
     return [*unused, *((role.id, role.name) for role in disk_changes.possible_roles(state, disk))]
 
 
-READS: Table[tuple[str, str], Read] = Table(
+READS: Registry[tuple[str, str], Read] = Registry(
     {
         ("set-witness", "type"): lambda state, key: next((witness.type for witness in state.all(Witness)), None),
         ("set-failures", "leaves_after"): lambda state, key: getattr(state.get(key), "failover_threshold", None),
@@ -113,7 +113,7 @@ READS: Table[tuple[str, str], Read] = Table(
 )
 """Functions that read the current value, by action and question."""
 
-UNREAD: Table[tuple[str, str], Callable[[State, Key], bool]] = Table(
+UNREAD: Registry[tuple[str, str], Callable[[State, Key], bool]] = Registry(
     {
         ("set-possible-owners", "possible_owners"): _has_unread_owners,
         ("set-dependencies", "depends_on"): _has_unread_dependencies,
@@ -122,7 +122,7 @@ UNREAD: Table[tuple[str, str], Callable[[State, Key], bool]] = Table(
 )
 """By action and question: whether the console does not read the value of an object."""
 
-KNOWN: Table[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]]]] = Table(
+KNOWN: Registry[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]]]] = Registry(
     {
         ("set-cluster", "property"): lambda state, key: [
             (name, _property(state.cluster, name, value))

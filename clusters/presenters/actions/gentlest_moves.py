@@ -4,9 +4,9 @@ from clusters.domain.actions.definition import Action
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
-MOVES = Rows(["move-role"])
+MOVES = ListRegistry(["move-role"])
 """Actions that move a role to a selected node, the gentlest first. `vms` adds that of virtual machines."""
 
 

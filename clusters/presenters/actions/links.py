@@ -14,7 +14,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words.actions import ACTIONS, action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -25,7 +25,7 @@ ONLY_APPLICABLE = "only-applicable"
 """The parameter of an address that leaves out the selected objects which do not have the action."""
 MOVE_LETTER = "m"
 """The key of the usual move of each kind of object."""
-PAGES: Table[str, Callable[[str, Key], str]] = Table(
+PAGES: Registry[str, Callable[[str, Key], str]] = Registry(
     {
         "add-disk": lambda slug, key: reverse("add-disk", args=[slug]),
         "add-node": lambda slug, key: reverse("add-node", args=[slug]),

@@ -5,7 +5,7 @@ from dataclasses import replace
 from clusters.domain.actions import registry
 from clusters.domain.actions.permits import Rights
 from clusters.domain.commands import CLUSTER
-from clusters.domain.values.tables import Rows, Table
+from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.models import Cluster
 from clusters.presenters.actions.earlier_menus import earlier_items
 from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem, menu_item, page_items
@@ -13,13 +13,13 @@ from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.words.names import names_of
 
-LIST_ACTIONS = Table(
+LIST_ACTIONS = Registry(
     {
-        "role": Rows(["create-role"]),
-        "node": Rows(["add-node", "patching"]),
-        "disk": Rows(["add-disk"]),
-        "event": Rows(["reset-events"]),
-        "network": Rows(["set-migration-networks"]),
+        "role": ListRegistry(["create-role"]),
+        "node": ListRegistry(["add-node", "patching"]),
+        "disk": ListRegistry(["add-disk"]),
+        "event": ListRegistry(["reset-events"]),
+        "network": ListRegistry(["set-migration-networks"]),
     }
 )
 """For each kind of list the actions and pages of the cluster that belong to it. `vms` adds its own."""

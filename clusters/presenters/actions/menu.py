@@ -15,7 +15,7 @@ from clusters.domain.actions.submenus import IN_TABS, POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 from clusters.presenters.actions.links import (
     BEST,
@@ -38,7 +38,7 @@ from clusters.presenters.words.submenus import SUBMENUS
 
 MAX_NAMED = 2
 """Actions that the line of a submenu names."""
-COMMAND_NOTES: Rows[Callable[[Cluster, State, Sequence[Key]], Mapping[type, str]]] = Rows()
+COMMAND_NOTES: ListRegistry[Callable[[Cluster, State, Sequence[Key]], Mapping[type, str]]] = ListRegistry()
 """Functions that return what is known about commands for these objects, by the class of the command."""
 
 

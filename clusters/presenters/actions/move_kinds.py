@@ -15,7 +15,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.domain.values.impact import Down, Impact, role_key
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.actions.links import BEST
 from clusters.presenters.impacts import tone_of
 from clusters.presenters.words.actions import action_label
@@ -59,7 +59,7 @@ class KindOfMove:
         return self.said | self.said_by_risk if risk is Risk.DESTROYS else self.said
 
 
-KINDS: Table[str, KindOfMove] = Table()
+KINDS: Registry[str, KindOfMove] = Registry()
 """By the name of the action that asks for a node."""
 
 

@@ -18,7 +18,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 from clusters.presenters.protections import dialog_address
 
@@ -101,7 +101,7 @@ def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
     )
 
 
-OBJECT_PAGES: Rows[ObjectPage] = Rows(
+OBJECT_PAGES: ListRegistry[ObjectPage] = ListRegistry(
     [
         _protection_page("protect", lazy("Protect from deletion"), on=True),
         _protection_page("unprotect", lazy("Switch off delete protection"), on=False),

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from clusters.domain import items
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.values.tables import Addition, Rows, Table
+from clusters.domain.values.registries import ListRegistry, Registration, Registry
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.availability import availability, availability_of
@@ -83,7 +83,7 @@ class Details:
     protection: ProtectionLine | None = None
 
 
-TABS = Table({kind: Rows[TabSpec]() for kind in ("role", "node", "disk", "network", "operation", "event")})
+TABS = Registry({kind: ListRegistry[TabSpec]() for kind in ("role", "node", "disk", "network", "operation", "event")})
 """Tabs by kind, in order. Resources have none: they are shown with their role."""
 
 _KINDS: dict[str, type[items.Item]] = {
@@ -91,14 +91,14 @@ _KINDS: dict[str, type[items.Item]] = {
 }  # fmt: skip
 
 
-def tabs_plus(kind: str, *tabs: TabSpec, before: str = "") -> Addition:
-    """Return the addition of tabs to a kind, before the tab of that name or at the end."""
+def register_tabs(kind: str, *tabs: TabSpec, before: str = "") -> Registration:
+    """Return the registration of tabs to a kind, before the tab of that name or at the end."""
 
     def install() -> None:
         place = next((number for number, tab in enumerate(TABS[kind]) if tab.name == before), None)
-        TABS[kind].plus(*tabs, at=place).install()
+        TABS[kind].register(*tabs, at=place).install()
 
-    return Addition(install)
+    return Registration(install)
 
 
 def find_subject(

@@ -16,7 +16,7 @@ from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.draining import Draining, draining, why_it_stayed
 from clusters.presenters.details.node_connections import network_table, volume_table
 from clusters.presenters.details.node_facts import (
@@ -267,7 +267,7 @@ def _is_shared(subject: TabSubject) -> bool:
 
 
 TABS = (
-    tabs_plus(
+    register_tabs(
         "node",
         TabSpec("summary", lazy("Summary"), "clusters/details/_node.html", node_summary),
         TabSpec("roles", lazy("Roles"), TABLE, node_roles),
@@ -278,13 +278,13 @@ TABS = (
         ),
         TabSpec("events", lazy("Events"), TABLE, event_table),
     ),
-    tabs_plus(
+    register_tabs(
         "disk",
         TabSpec("summary", lazy("Summary"), FACTS, disk_facts),
         TabSpec("access", lazy("Access per node"), TABLE, access, _is_shared),
         TabSpec("events", lazy("Events"), TABLE, event_table),
     ),
-    tabs_plus(
+    register_tabs(
         "network",
         facts_tab(
             "summary",

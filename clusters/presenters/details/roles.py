@@ -17,7 +17,7 @@ from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.models import LogEntry
 from clusters.presenters.actions.critical_events import events_address
 from clusters.presenters.actions.links import properties_address
-from clusters.presenters.details.details import TabSpec, TabSubject, restricted_owners, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs, restricted_owners
 from clusters.presenters.details.history import history
 from clusters.presenters.details.last_move import current_move
 from clusters.presenters.details.tables import TABLE
@@ -272,7 +272,7 @@ def event_table(subject: TabSubject) -> FactTable:
 
 
 TABS = (
-    tabs_plus(
+    register_tabs(
         "role",
         TabSpec("summary", lazy("Summary"), "clusters/details/_role.html", role_summary),
         TabSpec("resources", lazy("Resources"), TABLE, resources),

@@ -7,7 +7,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import ClusterInfo
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.models import Cluster
 from clusters.presenters import editable_csv
 from clusters.presenters.current_state import state_of
@@ -92,7 +92,7 @@ class ListPage:
         return any(head.css == UNTIL for head in self.heads)
 
 
-CREATION: Table[str, tuple[Promise, str]] = Table()
+CREATION: Registry[str, tuple[Promise, str]] = Registry()
 """By kind of list: the label and the name of the address. `vms` adds the page for virtual machines."""
 
 

@@ -6,13 +6,13 @@ from clusters.domain.commands import PatchNode, ShutDownNode
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.states import NodeState
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.past_records import open_operations
 
-RESTARTS_OF_RUNS: Rows[Callable[[Cluster], Mapping[str, bool]]] = Rows()
+RESTARTS_OF_RUNS: ListRegistry[Callable[[Cluster], Mapping[str, bool]]] = ListRegistry()
 """Functions that return, for the nodes that a run waits for or has given up, whether it still expects them back."""
 
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 
 
@@ -21,7 +21,7 @@ class PlannedWork:
     reason: str = ""
 
 
-PLANNERS: Rows[Callable[[Mapping[int, Cluster]], Iterable[PlannedWork]]] = Rows()
+PLANNERS: ListRegistry[Callable[[Mapping[int, Cluster]], Iterable[PlannedWork]]] = ListRegistry()
 """Functions that return the work in these clusters, which are given by id."""
 
 

@@ -11,10 +11,10 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import codec
 from clusters.domain.values.legible import legible
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.models import LogEntry, Operation, Transition
 from clusters.operations.stored_words import lines_in
-from clusters.presenters.details.details import TabSpec, TabSubject, tabs_plus
+from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.tables import FACTS, table_tab
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, Note
@@ -29,7 +29,7 @@ from clusters.presenters.words.sentences import original_message, sentence
 Remedy = tuple[str, str]
 """Address and label of an action."""
 
-REMEDIES: Table[str, Callable[[str, codec.Json], Remedy]] = Table()
+REMEDIES: Registry[str, Callable[[str, codec.Json], Remedy]] = Registry()
 """By command name: what else helps after a failure, from the cluster's slug and the stored command."""
 
 
@@ -121,7 +121,7 @@ def event_facts(subject: TabSubject) -> Facts:
 
 
 TABS = (
-    tabs_plus(
+    register_tabs(
         "operation",
         TabSpec("summary", lazy("Summary"), FACTS, operation_facts),
         table_tab(
@@ -135,5 +135,5 @@ TABS = (
             empty=lazy("No changes recorded yet."),
         ),
     ),
-    tabs_plus("event", TabSpec("summary", lazy("General"), "clusters/details/_event.html", event_details)),
+    register_tabs("event", TabSpec("summary", lazy("General"), "clusters/details/_event.html", event_details)),
 )

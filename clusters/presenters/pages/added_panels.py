@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 
 
@@ -15,10 +15,10 @@ class AddedPanel:
     context: Mapping[str, object]
 
 
-BREAK_PANELS: Rows[Callable[[Cluster], AddedPanel]] = Rows()
+BREAK_PANELS: ListRegistry[Callable[[Cluster], AddedPanel]] = ListRegistry()
 """Functions that return a panel that stands above the faults of a simulated cluster."""
 
-ACCESS_PANELS: Rows[Callable[[], AddedPanel]] = Rows()
+ACCESS_PANELS: ListRegistry[Callable[[], AddedPanel]] = ListRegistry()
 """Functions that return a panel that superusers see below all rights on the page Access."""
 
 

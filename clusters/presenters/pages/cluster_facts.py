@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.editing.cluster_changes import core_state
 from clusters.domain.items import ClusterInfo, Network, Resource, Witness
 from clusters.domain.states import QuorumModel, ResourceState, WitnessKind
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.versions.properties import changed_properties
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
@@ -25,7 +25,7 @@ from clusters.presenters.words.resources import type_text
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
-FURTHER_FACTS: Rows[Callable[[Cluster], Fact]] = Rows()
+FURTHER_FACTS: ListRegistry[Callable[[Cluster], Fact]] = ListRegistry()
 """Functions that return a line below the recent events, such as the result of the last validation."""
 
 

@@ -21,7 +21,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.times.moments import with_moment
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.ledger.past import states as past
 from clusters.models import Cluster, Incident
 from clusters.presenters.actions.links import address
@@ -53,7 +53,7 @@ POWER = FirstStep("power", "bolt", lazy("Cut the power"), lazy("Watch the failov
 BACK = FirstStep("back", "history", lazy("Look back"), lazy("See the cluster as it was earlier."))
 BULK = FirstStep("bulk", "pencil", lazy("Edit in bulk"), lazy("Change all VDI machines together."))
 
-FURTHER_STEPS: Rows[Callable[[Audience], tuple[FirstStep, str] | None]] = Rows()
+FURTHER_STEPS: ListRegistry[Callable[[Audience], tuple[FirstStep, str] | None]] = ListRegistry()
 """Functions that return a step of another app with its address, if users with these permissions can take it."""
 
 

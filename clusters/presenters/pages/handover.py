@@ -11,8 +11,8 @@ from clusters.domain.items import Node
 from clusters.domain.operations import OPEN
 from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import DrainState, NodeState
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.role_statuses import CRITICAL, role_severity
-from clusters.domain.values.tables import Rows
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.listing import present_cause
@@ -59,7 +59,7 @@ class HandoverSection:
         return any(line.at for line in self.lines)
 
 
-FURTHER_SECTIONS: Rows[Callable[[Sequence[Cluster]], HandoverSection]] = Rows()
+FURTHER_SECTIONS: ListRegistry[Callable[[Sequence[Cluster]], HandoverSection]] = ListRegistry()
 """Functions that return a section for these clusters. It is shown below the open operations."""
 
 

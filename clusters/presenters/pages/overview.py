@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.commands import CLUSTER
 from clusters.domain.items import ClusterInfo
 from clusters.domain.placement.guest_nodes import hosts_among
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
@@ -27,7 +27,7 @@ from clusters.presenters.protections import ProtectionLine, protection_line
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
-PANELS: Rows[Callable[[str], str]] = Rows()
+PANELS: ListRegistry[Callable[[str], str]] = ListRegistry()
 """Functions that return the address of a panel, for the slug of a cluster. The overview and the page Placement load
 them every few seconds. With `brief` in its query, a panel shows only what it recommends. `vms` adds its own."""
 

@@ -2,11 +2,11 @@
 
 from collections.abc import Callable
 
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 from clusters.presenters.lists.facts import StateLink
 
-PATCHING_LINKS: Rows[Callable[[Cluster], StateLink | None]] = Rows()
+PATCHING_LINKS: ListRegistry[Callable[[Cluster], StateLink | None]] = ListRegistry()
 """Functions that return how far an open patching run is. The first that finds one is shown."""
 
 

@@ -22,7 +22,7 @@ from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StoragePo
 from clusters.domain.text.amounts import is_between
 from clusters.domain.text.ip_addresses import found_address, is_address_text
 from clusters.domain.text.search_text import Match, match
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import cached_until_change, state_of
@@ -87,7 +87,7 @@ class Found:
     full: bool = False
 
 
-MASKED_NAME_FINDERS: Rows[Callable[[Sequence[Cluster], str], Sequence[Hit]]] = Rows()
+MASKED_NAME_FINDERS: ListRegistry[Callable[[Sequence[Cluster], str], Sequence[Hit]]] = ListRegistry()
 """Functions that return the objects of these clusters that are shown somewhere under this masked name."""
 
 

@@ -17,7 +17,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.text.amounts import amount
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.presenters.actions.conflicts import CHOSEN, SEEN, resolve_conflicts, stored_answers
 from clusters.presenters.actions.property_parts import (
     PropertyPart,
@@ -59,7 +59,7 @@ class OwnFields(Protocol):
     def calls(self, reason: str) -> Sequence[Call]: ...
 
 
-OWN_FIELDS: Rows[Callable[[State, Key, Rights, QueryDict], OwnFields | None]] = Rows()
+OWN_FIELDS: ListRegistry[Callable[[State, Key, Rights, QueryDict], OwnFields | None]] = ListRegistry()
 """`vms` adds those of virtual machines."""
 
 

@@ -13,7 +13,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.pages.places import Account
@@ -93,7 +93,7 @@ COPY_PAGES = (
 )
 """Pages that only a copy has. Their addresses need its slug."""
 
-CONSOLE_PAGES = Rows(
+CONSOLE_PAGES = ListRegistry(
     [
         ConsolePage("start", lazy("All clusters"), "home", "start"),
         ConsolePage("incidents", lazy("Incidents"), "history", "incidents"),

@@ -19,7 +19,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.why import PastMove, present_move, transitions
@@ -59,7 +59,7 @@ PLAIN_FIELDS = {"operation": {"who": "requested_by_name"}}
 
 Line = Sequence[str]
 
-IMPORT_COLUMNS: Rows[Callable[[Cluster], Mapping[str, Callable[[str], str]]]] = Rows()
+IMPORT_COLUMNS: ListRegistry[Callable[[Cluster], Mapping[str, Callable[[str], str]]]] = ListRegistry()
 """Functions that return the columns that an import of roles needs: by heading, the cell for the id of a role."""
 
 

@@ -4,12 +4,12 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.actions.registry import actions_sending
 from clusters.domain.requests.operation_names import shown_name
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words.action_texts import ActionText, FieldWords, OperationText
 
-ACTIONS: Table[str, ActionText] = Table()
+ACTIONS: Registry[str, ActionText] = Registry()
 
-OTHER_OPERATIONS: Table[str, OperationText] = Table(
+OTHER_OPERATIONS: Registry[str, OperationText] = Registry(
     {
         "drain-node": OperationText(lazy("Drain")),
         "restart-node": OperationText(lazy("Restart node")),

@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic
 from clusters.domain.values.file_shares import FileShare
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words import questions, values
 from clusters.presenters.words.fields import FIELDS, VALUES, field_word, value_word
 from clusters.presenters.words.references import REFERENCES
@@ -53,7 +53,7 @@ WHEN_EMPTY: dict[str, Promise] = {
 AMOUNTS = ("memory_mb", "memory_min_mb", "memory_max_mb", "capacity_mb")
 CHOICES = ("assigned_vote", "rule_type", "strength", *QUESTIONS.values())
 
-PARTS: Table[type, Callable[[Any, "Wording"], str]] = Table(
+PARTS: Registry[type, Callable[[Any, "Wording"], str]] = Registry(
     {FileShare: lambda share, wording: f"{share.name} ({share.path})"}
 )
 """By class: the text of a part in a list. `vms` adds its own."""

@@ -8,18 +8,18 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.events.origins import category_of, source_of
 from clusters.domain.values.legible import legible
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.models import LogEntry
 from clusters.presenters.words.catalogue.eventlog import EVENTS, WITH_PARAMETER
 from clusters.presenters.words.durations import parameter
 from clusters.presenters.words.references import parameter_with_name
 from clusters.presenters.words.sentences import REASONS, _Params, reasons
 
-LOGS: Table[str, Promise] = Table({"system": lazy("System"), "operational": lazy("Operational")})
+LOGS: Registry[str, Promise] = Registry({"system": lazy("System"), "operational": lazy("Operational")})
 """Names of the logs that cluster events are in. `vms` adds its own."""
 
-SOURCES: Table[str, Promise] = Table({"cluster-service": lazy("Cluster service")})
-CATEGORIES: Table[str, Promise] = Table({
+SOURCES: Registry[str, Promise] = Registry({"cluster-service": lazy("Cluster service")})
+CATEGORIES: Registry[str, Promise] = Registry({
     "nodes": lazy("Nodes"), "quorum": lazy("Quorum"), "roles": lazy("Roles and resources"),
     "networks": lazy("Networks"), "volumes": lazy("Volumes"), "fencing": lazy("Fencing"), "other": lazy("Other"),
 })  # fmt: skip

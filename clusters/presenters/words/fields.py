@@ -12,7 +12,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words import actions, questions, replication, states, values
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 Format = Callable[[Any], str]
 
-FIELDS: Table[str, _StrPromise] = Table(
+FIELDS: Registry[str, _StrPromise] = Registry(
     {
         "name": lazy("name"),
         "cluster": lazy("cluster"),
@@ -217,7 +217,7 @@ STORAGE_HEALTH = {
     "unhealthy": lazy("Unhealthy"),
     "unknown": lazy("Unknown"),
 }
-VALUES: Table[tuple[str, str], Format] = Table(
+VALUES: Registry[tuple[str, str], Format] = Registry(
     {
         ("cluster", "quorum_model"): text_from(values.QUORUM_MODELS),
         ("cluster", "speed"): lambda value: f"{float(value):g}×",

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
 from clusters.domain.values.impact import Down
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words.fields import field_word
 from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.sentences import Sentences
@@ -27,7 +27,7 @@ LOST = {
     Down.POWER_CUT: lazy("Power cut, stays offline"),
     Down.UNKNOWN: lazy("Stopped in an unknown way, stays offline"),
 }
-SETTING_TEXTS: Table[str, Callable[[str], str]] = Table()
+SETTING_TEXTS: Registry[str, Callable[[str], str]] = Registry()
 """By setting: the function that writes one of its values. `vms` adds those of virtual machines."""
 
 

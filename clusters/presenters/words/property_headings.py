@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +28,7 @@ NAME = Heading("name", lazy("Name"), "file-text", CLUSTER)
 OWNERS = Heading("owners", lazy("Owners"), "users", CLUSTER, 50, ("possible_owners",))
 FAILOVER = Heading("failover", lazy("Priority and failover"), "adjustments", CLUSTER, 60, ("priority", "failback"))
 
-HEADINGS: Table[str, Heading] = Table(
+HEADINGS: Registry[str, Heading] = Registry(
     {
         **dict.fromkeys(("rename-role", "rename-cluster"), NAME),
         **dict.fromkeys(("set-possible-owners", "set-preferred-owners"), OWNERS),
@@ -46,5 +46,5 @@ LABELS: dict[str, tuple[Promise, Promise | str]] = {
 }
 """By question: the label and a hint, where the label in its own dialog is too long for this form."""
 
-TIMES: Table[str, Callable[[State, Sequence[Key], str, str], str]] = Table()
+TIMES: Registry[str, Callable[[State, Sequence[Key], str, str], str]] = Registry()
 """By action: returns when the answer to a question takes effect on these objects, or "" for immediately."""

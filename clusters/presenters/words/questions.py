@@ -3,11 +3,11 @@
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext_lazy
 
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 from clusters.presenters.words import values
 from clusters.presenters.words.action_texts import ChoiceText, QuestionText
 
-QUESTIONS: Table[str, QuestionText] = Table(
+QUESTIONS: Registry[str, QuestionText] = Registry(
     {
         "target": QuestionText(lazy("To"), description="The node to move to, by name or id"),
         "priority": QuestionText(lazy("Startup priority")),
@@ -95,7 +95,7 @@ QUESTIONS: Table[str, QuestionText] = Table(
 )
 
 
-CHOICES: Table[tuple[str, str], ChoiceText] = Table(
+CHOICES: Registry[tuple[str, str], ChoiceText] = Registry(
     {
         ("priority", "3000"): ChoiceText(pgettext_lazy("priority", "High")),
         ("priority", "2000"): ChoiceText(pgettext_lazy("priority", "Medium")),

@@ -1,7 +1,7 @@
 """Sentences for message codes.
 
 A code without a sentence is shown as it is, with its parameters, so that no message of a cluster is lost. Each app adds
-its sentences with `catalogue_plus` in its extension.
+its sentences with `register_sentences` in its extension.
 """
 
 from collections.abc import Callable, Mapping
@@ -16,15 +16,15 @@ from clusters.domain.messages import Message, from_parameter
 from clusters.domain.renamed_codes import current_code
 from clusters.domain.text.original_texts import ORIGINAL, original_texts
 from clusters.domain.values.legible import legible
-from clusters.domain.values.tables import Addition, Table
+from clusters.domain.values.registries import Registration, Registry
 from clusters.presenters.words.durations import IN_SECONDS, parameter
 from clusters.presenters.words.references import parameter_with_name
 
-CATALOGUE: Table[str, Promise] = Table()
-PARAMETER_TEXTS: Table[tuple[str, str], Callable[[str], str]] = Table()
+CATALOGUE: Registry[str, Promise] = Registry()
+PARAMETER_TEXTS: Registry[tuple[str, str], Callable[[str], str]] = Registry()
 """By code and parameter: the function that returns the text of a value, for example of a state."""
 
-REMEDIES: Table[str, Promise] = Table()
+REMEDIES: Registry[str, Promise] = Registry()
 """By the code of a fact that a verdict lacks: what settles it."""
 WITH_DOUBTS = frozenset({"forecast-safety-unknown", "safety-unknown", "verdict-roles-in-doubt", "replicas-with-cause"})
 """The codes of the messages that contain such facts."""
@@ -41,12 +41,12 @@ class Sentences:
     remedies: Mapping[str, Promise] = field(default_factory=dict)  # by codes, with spaces between them
 
 
-def catalogue_plus(*files: Sentences) -> tuple[Addition, ...]:
-    """Return the additions of these sentences, for the `texts` of an extension."""
+def register_sentences(*files: Sentences) -> tuple[Registration, ...]:
+    """Return the registrations of these sentences, for the `texts` of an extension."""
     return (
-        *(CATALOGUE.plus(file.by_code) for file in files),
-        *(PARAMETER_TEXTS.plus(file.parameter_texts) for file in files),
-        REMEDIES.plus(
+        *(CATALOGUE.register(file.by_code) for file in files),
+        *(PARAMETER_TEXTS.register(file.parameter_texts) for file in files),
+        REMEDIES.register(
             {code: text for file in files for codes, text in file.remedies.items() for code in codes.split()}
         ),
     )

@@ -5,9 +5,9 @@ from collections.abc import Callable
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
 
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
-IDENTITY_CHECKS: Rows[Callable[[HttpRequest], str]] = Rows()
+IDENTITY_CHECKS: ListRegistry[Callable[[HttpRequest], str]] = ListRegistry()
 """Functions that check what the person has entered, and return what is wrong, or "". All must accept it."""
 
 

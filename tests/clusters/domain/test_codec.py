@@ -76,9 +76,9 @@ def test_two_classes_cannot_share_a_tag() -> None:
         __module__ = "clusters.elsewhere"
 
     with pytest.raises(ValueError, match=r"two entries are called clusters\.role"):
-        Extension(stored=codec.classes_plus(Duplicate)).install()
+        Extension(stored=codec.register_classes(Duplicate)).install()
     with pytest.raises(ValueError, match="two classes"):
-        codec.classes_plus(Role, Duplicate)
+        codec.register_classes(Role, Duplicate)
 
 
 def test_command_names_are_unique_in_all_apps() -> None:

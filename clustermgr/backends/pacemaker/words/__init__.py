@@ -12,9 +12,9 @@ from clustermgr.backends.pacemaker.words import (
     supervision,
     switching,
 )
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
-TEXTS = catalogue_plus(
+TEXTS = register_sentences(
     adding.SENTENCES,
     causes.SENTENCES,
     cloning.SENTENCES,

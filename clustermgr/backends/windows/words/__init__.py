@@ -26,9 +26,9 @@ from clustermgr.backends.windows.words import (
     updates,
     validation_report,
 )
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
-TEXTS = catalogue_plus(
+TEXTS = register_sentences(
     acting.SENTENCES,
     assumptions.SENTENCES,
     checks.SENTENCES,

@@ -2,9 +2,9 @@
 
 from clustermgr.maintenance.words.advice import hardware, machines, services
 from clustermgr.maintenance.words.advice.definition import Advice
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 __all__ = ["ADVICE", "Advice"]
 
-ADVICE: Table[str, Advice] = Table({**hardware.ADVICE, **services.ADVICE, **machines.ADVICE})
+ADVICE: Registry[str, Advice] = Registry({**hardware.ADVICE, **services.ADVICE, **machines.ADVICE})
 """By the code of the finding."""

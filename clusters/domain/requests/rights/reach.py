@@ -17,7 +17,7 @@ from clusters.domain.quorum import votes_without
 from clusters.domain.requests.claims import claims, drained_node
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, Priority, RoleState
-from clusters.domain.values.tables import Rows
+from clusters.domain.values.registries import ListRegistry
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +33,7 @@ class Need:
 Finder = Callable[[Command, State], Iterable[Need]]
 
 
-TAG_CHANGES: Rows[Callable[[Command, State], Iterable[str]]] = Rows()
+TAG_CHANGES: ListRegistry[Callable[[Command, State], Iterable[str]]] = ListRegistry()
 """Functions that return the tags that a command adds or removes. `vms` adds one."""
 
 
@@ -105,7 +105,7 @@ def _other_machines(command: Command, state: State) -> Iterator[Need]:
         yield Need(CLUSTER, say("other-machines-need-cluster"))
 
 
-FINDERS: Rows[Finder] = Rows(
+FINDERS: ListRegistry[Finder] = ListRegistry(
     [_claimed, _started_first, _kept_together, _kept_apart, _raised_priority, _lost_quorum, _other_machines]
 )
 """`vms` adds its own."""

@@ -7,7 +7,7 @@ from typing import Any
 from clusters.domain.commands import role_settings
 from clusters.domain.items import ClusterInfo, Disk, Item, Node
 from clusters.domain.states import NodeState
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 
 class Topic(StrEnum):
@@ -36,7 +36,7 @@ def topics(**fields: str) -> dict[str, Topic]:
     return {field: Topic(topic) for topic, names in fields.items() for field in names.split()}
 
 
-COMPARED: Table[str, dict[str, Topic]] = Table({
+COMPARED: Registry[str, dict[str, Topic]] = Registry({
     "cluster": topics(
         settings="name profile quorum_model dynamic_quorum address empty_sites properties",
         states="has_quorum forced", owners="current_host",
@@ -65,7 +65,7 @@ COMPARED: Table[str, dict[str, Topic]] = Table({
 """By kind and field. `vms` adds its own."""
 
 
-PARENTS = Table({"resource": ("role", "role"), "interface": ("node", "node")})
+PARENTS = Registry({"resource": ("role", "role"), "interface": ("node", "node")})
 """By kind: the kind of the object that it is a part of, and the field with its id. `vms` adds its own."""
 
 
@@ -83,7 +83,7 @@ def _of_disk(disk: Disk) -> dict[str, Any]:
     return {"capacity_mb": UNREAD, "file_system": UNREAD} if disk.capacity_mb is None else {}
 
 
-CORRECTIONS: Table[str, Callable[[Any], dict[str, Any]]] = Table(
+CORRECTIONS: Registry[str, Callable[[Any], dict[str, Any]]] = Registry(
     {"cluster": _of_cluster, "node": _of_node, "disk": _of_disk}
 )
 """By kind: returns the values that are not compared as the item has them. `vms` adds its own."""

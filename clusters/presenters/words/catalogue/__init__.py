@@ -26,9 +26,9 @@ from clusters.presenters.words.catalogue import (
     versions,
     watching,
 )
-from clusters.presenters.words.sentences import catalogue_plus
+from clusters.presenters.words.sentences import register_sentences
 
-TEXTS = catalogue_plus(
+TEXTS = register_sentences(
     announced_stops.SENTENCES,
     api.SENTENCES,
     api_lists.SENTENCES,

@@ -6,7 +6,7 @@ A description uses only parameters that every backend provides.
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.values.tables import Table
+from clusters.domain.values.registries import Registry
 
 EventText = tuple[Promise, Promise]
 
@@ -119,5 +119,5 @@ WITH_PARAMETER: dict[tuple[int, str], Promise] = {
 }
 """More exact descriptions for events that have this parameter. Not every backend provides it."""
 
-EVENTS: Table[int, EventText] = Table({**NODES, **CLUSTER, **ROLES, **NETWORKS, **STORAGE, **PACEMAKER})
+EVENTS: Registry[int, EventText] = Registry({**NODES, **CLUSTER, **ROLES, **NETWORKS, **STORAGE, **PACEMAKER})
 """All events by ID. `vms` adds those of virtual machines."""

@@ -52,7 +52,7 @@ def test_actions_that_send_the_same_command_share_its_row() -> None:
 def test_two_actions_cannot_have_the_same_name() -> None:
     twin = replace(ACTIONS["pause-drain"], place=99)
     with pytest.raises(ValueError, match="pause-drain"):
-        ACTIONS.plus_new(by_name(twin)).install()
+        ACTIONS.register_unique(by_name(twin)).install()
     with pytest.raises(ValueError, match="pause-drain"):
         by_name(ACTIONS["pause-drain"], twin)
 
