@@ -11,7 +11,7 @@ from django.db.models.signals import post_save
 from clusters.audit import entries
 from clusters.domain import codec
 from clusters.domain.actions.origins import action_of
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import Command
 from clusters.domain.state import State
@@ -51,7 +51,7 @@ def _chosen(stored: codec.Json) -> str:
     """Return the name of the action, if actions as different as a start and a forced start share the command."""
     with suppress(codec.Unreadable):
         command = codec.decode(stored) if stored else None
-        if isinstance(command, Command) and row_of(command).chooses_action and (action := action_of(command, State())):
+        if isinstance(command, Command) and spec_of(command).chooses_action and (action := action_of(command, State())):
             return action.name
     return ""
 

@@ -16,7 +16,7 @@ from clusters.access.permissions import Denied, User
 from clusters.audit.origin import note_refusal
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
-from clusters.domain.actions.registry import against_protections, row_of
+from clusters.domain.actions.registry import against_protections, spec_of
 from clusters.domain.commands import Command, RenameCluster, StartUpdating
 from clusters.domain.commands.proof import needing_proof
 from clusters.domain.keys import Key
@@ -166,7 +166,7 @@ def _against_other_requests(cluster: Cluster, command: Command) -> Message:
 
 def _against_protections(cluster: Cluster, command: Command, state: State) -> Message:
     """Another request may have protected an object since the state was read."""
-    is_loss = row_of(command).deletes is not None
+    is_loss = spec_of(command).deletes is not None
     return against_protections(with_stored(cluster.pk, state), command) if is_loss else NOTHING
 
 

@@ -4,7 +4,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from clusters.domain import codec
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status
@@ -20,7 +20,7 @@ def find_superseded(cluster: Cluster, command: Command) -> Operation | None:
     A queued operation does not end: the controller would still start it. One that waits for the stop of another role
     does, so that the start order never keeps anybody from turning a machine off.
     """
-    superseded = [other.name for other in row_of(command).supersedes]
+    superseded = [other.name for other in spec_of(command).supersedes]
     if not isinstance(command, ResumeNode) and not superseded:
         return None
     is_replaceable = ~Q(status=Status.QUEUED) | Q(message__code=STOP_WAITS)

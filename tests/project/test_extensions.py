@@ -160,7 +160,7 @@ def _is_constant_of(imported, node):
 def _bypasses_tables(name, module):
     owner, _, method = name.rpartition(".")
     if method == "install":
-        return "plus" in owner and module.name not in INSTALLERS
+        return "register" in owner and module.name not in INSTALLERS
     return owner in ("dict", "list", "set") and method in {*CHANGING, "__setitem__"}
 
 

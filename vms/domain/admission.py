@@ -13,7 +13,7 @@ from vms.domain import settings, sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import FileType, Power, StoredFile, VirtualMachine
-from vms.domain.setting_rows import MACHINE_SETTINGS
+from vms.domain.setting_specs import MACHINE_SETTINGS
 from vms.domain.windows import windows_machines
 
 SOURCES = {DiskSource.TEMPLATE: (FileType.TEMPLATE,), DiskSource.EXISTING: (FileType.DISK,)}

@@ -5,7 +5,7 @@ from typing import Any
 
 from clusters.domain.times.comparison.fields import COMPARED, CORRECTIONS, PARENTS, UNREAD, topics
 from vms.domain.items import VirtualMachine
-from vms.domain.setting_rows import TOPICS
+from vms.domain.setting_specs import TOPICS
 from vms.domain.settings import unknown_settings
 
 FIELDS = TOPICS | topics(settings="checkpoints pending", hardware="disk disks adapters")

@@ -2,7 +2,7 @@
 
 from clusters.domain.events import logs, narration, origins
 from clusters.domain.events.ids import EventIds
-from vms.domain.setting_rows import RECORDED
+from vms.domain.setting_specs import RECORDED
 
 HYPERVISOR_EVENTS = EventIds(((12000, 33999),))
 MACHINE_EVENTS = EventIds((*HYPERVISOR_EVENTS.included, (90003, 90004), (90006, 90006)))

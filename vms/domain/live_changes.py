@@ -8,7 +8,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.versions.profiles import Profile
 from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.setting_rows import Applied, applied
+from vms.domain.setting_specs import Applied, applied
 
 
 def waits_for_start(state: State, machine: VirtualMachine, name: str, text: str = "") -> bool:

@@ -22,12 +22,12 @@ from vms.domain.items import (
     VirtualMachine,
 )
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import MACHINE_SETTINGS, READERS, ROWS, Known
+from vms.domain.setting_specs import MACHINE_SETTINGS, READERS, SPECS, Known
 from vms.domain.vlans import vlan_refusals
 from vms.domain.windows.windows_settings import MEMORY, windows_refusals
 
-MAY_BE_UNKNOWN = tuple(row.name for row in ROWS if row.known is Known.UNLESS_NONE)
-READ_WITH_HARDWARE = tuple(row.name for row in ROWS if row.known is Known.WITH_HARDWARE)
+MAY_BE_UNKNOWN = tuple(spec.name for spec in SPECS if spec.known is Known.UNLESS_NONE)
+READ_WITH_HARDWARE = tuple(spec.name for spec in SPECS if spec.known is Known.WITH_HARDWARE)
 
 
 def pending_after(state: State, machine: VirtualMachine, values: Values) -> Values:

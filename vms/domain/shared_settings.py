@@ -6,7 +6,7 @@ from operator import attrgetter
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import setting_text
-from clusters.domain.commands.role_settings import POSSIBLE_OWNERS, ROLE_SETTINGS, SettingRow
+from clusters.domain.commands.role_settings import POSSIBLE_OWNERS, ROLE_SETTINGS, SettingSpec
 from clusters.domain.commands.setting_values import Names, Nodes, Text
 from clusters.domain.editing.dependencies import main_resources
 from clusters.domain.items import Resource, Role, key_of
@@ -17,23 +17,23 @@ from clusters.domain.unread import has_unread_services, is_windows_machine
 from clusters.domain.values.traits import Trait
 from vms.domain.hardware import BootDevice
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.setting_rows import ROWS, BootOrder, Known, MachineRow
+from vms.domain.setting_specs import SPECS, BootOrder, Known, MachineSettingSpec
 from vms.domain.vlans import VLAN_NUMBER
 from vms.domain.windows.windows_settings import is_real_windows
 
-SWITCH = SettingRow("switch", Text(255))
-VLAN = SettingRow("vlan", VLAN_NUMBER)
+SWITCH = SettingSpec("switch", Text(255))
+VLAN = SettingSpec("vlan", VLAN_NUMBER)
 """These two belong to the only network adapter of a machine."""
 
-OF_MACHINES: Mapping[str, SettingRow] = {
-    **{row.name: row for row in ROWS if row.in_bulk and row.name not in ROLE_SETTINGS},
-    **{row.name: row for row in (SWITCH, VLAN)},
+OF_MACHINES: Mapping[str, SettingSpec] = {
+    **{spec.name: spec for spec in SPECS if spec.in_bulk and spec.name not in ROLE_SETTINGS},
+    **{spec.name: spec for spec in (SWITCH, VLAN)},
 }
-SHARED: Mapping[str, SettingRow] = {**OF_MACHINES, **ROLE_SETTINGS}
-READABLE: Mapping[str, SettingRow] = {**{row.name: row for row in ROWS}, **SHARED}
+SHARED: Mapping[str, SettingSpec] = {**OF_MACHINES, **ROLE_SETTINGS}
+READABLE: Mapping[str, SettingSpec] = {**{spec.name: spec for spec in SPECS}, **SHARED}
 """Also the settings that only one machine can get."""
 OF_ONE_CLUSTER = frozenset(
-    {"dvd", "protected_network", SWITCH.name, *(name for name, row in SHARED.items() if isinstance(row.kind, Nodes))}
+    {"dvd", "protected_network", SWITCH.name, *(name for name, spec in SHARED.items() if isinstance(spec.kind, Nodes))}
 )
 """Their values name objects of a cluster."""
 
@@ -69,10 +69,10 @@ class PresentValues:
         return ",".join(node.id for node in self.state.nodes())
 
     def _reader(self, setting: str) -> Reader:
-        row = READABLE[setting]
-        if isinstance(row, MachineRow):
-            return self._of_machine(row)
-        if row in (SWITCH, VLAN):
+        spec = READABLE[setting]
+        if isinstance(spec, MachineSettingSpec):
+            return self._of_machine(spec)
+        if spec in (SWITCH, VLAN):
             return lambda role: self._of_adapter(role, setting)
         if setting == POSSIBLE_OWNERS:
             return lambda role: self.owners_of(self.resources.get(role))
@@ -83,13 +83,13 @@ class PresentValues:
         read = attrgetter(setting)
         return lambda role: setting_text(read(found)) if (found := self.role(role)) else NOT_OFFERED
 
-    def _of_machine(self, row: MachineRow) -> Reader:
-        name = row.name
-        lacks_it = Trait.MACHINE_FILES in self.state.cluster.traits and not row.in_libvirt
+    def _of_machine(self, spec: MachineSettingSpec) -> Reader:
+        name = spec.name
+        lacks_it = Trait.MACHINE_FILES in self.state.cluster.traits and not spec.in_libvirt
         if lacks_it or (name == "monitored_services" and has_unread_services(self.state)):
             return lambda role: NOT_OFFERED
-        needs_hardware = row.known is Known.WITH_HARDWARE or name in ("tags", "notes")
-        without_value = NOT_OFFERED if row.known is Known.ON_HYPERV and not self._is_hyperv else NOT_READ
+        needs_hardware = spec.known is Known.WITH_HARDWARE or name in ("tags", "notes")
+        without_value = NOT_OFFERED if spec.known is Known.ON_HYPERV and not self._is_hyperv else NOT_READ
 
         def read(role: str) -> Present:
             if (machine := self.machine(role)) is None:

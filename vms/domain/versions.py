@@ -12,7 +12,7 @@ from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.commands import CreateMachine, MoveStorage, SetMachine
 from vms.domain.hardware import Firmware, SecureBoot
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.setting_rows import MACHINE_SETTINGS, MAX_CPUS, MAX_MEMORY_GB
+from vms.domain.setting_specs import MACHINE_SETTINGS, MAX_CPUS, MAX_MEMORY_GB
 
 GENERATION_1 = 64, 1024
 LARGEST = {
@@ -58,7 +58,7 @@ def _settings_refusals(
 
 
 def _size_refusals(profile: Profile, machine: VirtualMachine | None, wanted: Mapping[str, str]) -> Iterator[Message]:
-    """Values beyond the limits of their row get the reason of that row instead."""
+    """Values beyond the limits of their spec get the reason of that spec instead."""
     texts = {name: wanted[name] for name in ("memory_mb", "cpus") if name in wanted}
     numbers = {name: int(text) for name, text in texts.items() if not MACHINE_SETTINGS[name].kind.refusal(text)}
     changed = {name: number for name, number in numbers.items() if number != getattr(machine, name, None)}

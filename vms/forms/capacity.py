@@ -11,7 +11,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from vms.domain import capacity
 from vms.domain.capacity import CapacityOutlook
-from vms.domain.setting_rows import MAX_MEMORY_GB, MIN_MEMORY_MB
+from vms.domain.setting_specs import MAX_MEMORY_GB, MIN_MEMORY_MB
 from vms.forms.fields import GigabytesField
 
 MAX_MACHINES = 1000

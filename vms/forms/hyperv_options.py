@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.commands import Values, setting_text
 from vms.domain.hardware import Firmware
 from vms.domain.items import VirtualMachine
-from vms.domain.setting_rows import MACHINE_SETTINGS
+from vms.domain.setting_specs import MACHINE_SETTINGS
 from vms.domain.windows.windows_settings import mac_digits
 from vms.forms.fields import NumberField
 

@@ -26,7 +26,7 @@ from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
-from vms.domain.setting_rows import MAX_CPUS, MAX_MEMORY_GB, MIN_MEMORY_MB
+from vms.domain.setting_specs import MAX_CPUS, MAX_MEMORY_GB, MIN_MEMORY_MB
 from vms.domain.windows import windows_machines, windows_paths
 from vms.forms.fields import GigabytesField
 from vms.forms.windows_setup import PASSWORD, SETUP_TEXTS, WindowsSetupForm

@@ -23,7 +23,7 @@ from clusters.presenters.words.values import gigabytes
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.setting_rows import MACHINE_SETTINGS
+from vms.domain.setting_specs import MACHINE_SETTINGS
 from vms.domain.settings import refusal
 from vms.domain.versions import secure_boot_choices
 from vms.domain.vlans import VLAN_NUMBER, can_have_vlan

@@ -1,4 +1,4 @@
-"""Joins the row of each setting of a virtual machine with its texts."""
+"""Joins the spec of each setting of a virtual machine with its texts."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from clusters.domain.commands import setting_text
 from clusters.domain.items import Role
 from vms.domain.hardware import BootDevice
 from vms.domain.items import VirtualMachine
-from vms.domain.setting_rows import MACHINE_SETTINGS, ROWS, Known
+from vms.domain.setting_specs import MACHINE_SETTINGS, SPECS, Known
 from vms.words.settings import FIELDS, OF_SCENARIOS, SettingText
 
 
@@ -38,9 +38,9 @@ def _settings() -> Iterator[MachineSetting]:
         for field, text in (FIELDS | OF_SCENARIOS).items()
         if isinstance(text, SettingText)
     }
-    for row in ROWS:
-        field, text = texts[row.name]
-        yield MachineSetting(field, row.name, text.alone if isinstance(text.alone, Promise) else text.label, text.show)
+    for spec in SPECS:
+        field, text = texts[spec.name]
+        yield MachineSetting(field, spec.name, text.alone if isinstance(text.alone, Promise) else text.label, text.show)
 
 
 BY_NAME = {setting.name: setting for setting in _settings()}

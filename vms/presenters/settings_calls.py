@@ -11,7 +11,7 @@ from clusters.presenters.as_command.texts import Call
 from vms.domain.actions.settings import MONITORING, SETTINGS, TEXTS, values
 from vms.domain.commands import SetMachine
 from vms.domain.items import OfflineAction
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 from vms.domain.windows.windows_settings import is_real_windows
 
 QUESTIONS = {"set-machine": SETTINGS, "set-monitoring": MONITORING, "configure-machine": TEXTS}

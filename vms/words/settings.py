@@ -1,4 +1,4 @@
-"""The sections and fields of the dialog "Settings". A setting has all its texts in the row of its field."""
+"""The sections and fields of the dialog "Settings". A setting has all its texts in the entry of its field."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -45,9 +45,9 @@ class FieldText:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SettingText(FieldText):
-    """The field of a row in `vms.domain.setting_rows`."""
+    """The field of a spec in `vms.domain.setting_specs`."""
 
-    name: str = ""  # of that row, if the field has another one
+    name: str = ""  # of that spec, if the field has another one
     alone: Promise | str = ""  # the label outside its section, if that is another one
     word: Promise | str = ""  # in sentences and in the history, unless the core has one
     show: Callable[[str], str] = str  # returns the text of a value that a command contains

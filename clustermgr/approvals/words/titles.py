@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain import codec
 from clusters.domain.actions.nodes import OTHER_MACHINES
 from clusters.domain.actions.origins import action_of
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.requests.approvals import ApprovalLevel, Outcome, Topic
 from clusters.domain.state import State
 from clusters.models import Approval
@@ -78,7 +78,7 @@ def _label(stored: dict[str, Any]) -> str:
     """Return the name of the operation, or that of its action if opposite actions share the command."""
     with suppress(codec.Unreadable):  # of another version
         command = codec.decode(stored)
-        action = action_of(command, State()) if row_of(command).chooses_action else None
+        action = action_of(command, State()) if spec_of(command).chooses_action else None
         if action and action.questions in ((), (OTHER_MACHINES,)):
             return action_label(action.name)
     return operation_label(stored["$"].partition(".")[2], stored)

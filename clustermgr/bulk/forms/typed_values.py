@@ -14,7 +14,7 @@ from clusters.domain.commands.role_settings import POSSIBLE_OWNERS
 from clusters.domain.commands.setting_values import Flag, Nodes, WrongValue
 from clusters.domain.messages import say
 from clusters.domain.text.name_lists import split_names
-from vms.domain.setting_rows import BootOrder
+from vms.domain.setting_specs import BootOrder
 from vms.domain.shared_settings import SHARED
 from vms.words.hardware import BOOT_DEVICES
 

@@ -13,7 +13,7 @@ from clustermgr.bulk.presenters.parts import short
 from clusters.domain.commands.setting_values import Names, Nodes
 from clusters.domain.text.name_lists import split_names
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import Applied, applied
+from vms.domain.setting_specs import Applied, applied
 from vms.domain.shared_settings import NOT_READ, SHARED, PresentValues
 from vms.domain.windows.windows_settings import is_real_windows, needs_off
 from vms.words.settings import MEMORY

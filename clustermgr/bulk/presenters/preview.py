@@ -19,7 +19,7 @@ from clusters.domain.text.name_lists import split_names
 from clusters.presenters.words import values
 from vms.domain.items import VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import Applied, applied
+from vms.domain.setting_specs import Applied, applied
 from vms.domain.shared_settings import SHARED
 
 REASON_ABOVE = 5

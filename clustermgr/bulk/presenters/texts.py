@@ -18,7 +18,7 @@ from clusters.presenters.words import property_headings
 from clusters.presenters.words.property_headings import Heading
 from clusters.presenters.words.questions import question_label
 from vms.domain.hardware import BootDevice
-from vms.domain.setting_rows import BootOrder
+from vms.domain.setting_specs import BootOrder
 from vms.domain.shared_settings import SHARED, SWITCH, VLAN
 from vms.presenters.machine_settings import BY_NAME
 from vms.words.settings import ADAPTERS, FIELDS, flag_text

@@ -157,7 +157,7 @@ def _with_goals(moment: LatestMoment, action: Action, steps: Sequence[Step]) -> 
             return step
         applies = action.applies(state, step.key)
         subject = step.command.subject
-        if (applies or isinstance(step.command, SWITCHES)) and registry.row_of(step.command).is_reached(
+        if (applies or isinstance(step.command, SWITCHES)) and registry.spec_of(step.command).is_reached(
             state, step.command
         ):
             doubt = outdated or (services.Busy(users[subject], subject).message if subject in users else NOTHING)

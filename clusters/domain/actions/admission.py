@@ -16,22 +16,27 @@ def refusal(command: Command, context: ActionContext) -> Message:
     """Return why no action allows the command now, or NOTHING."""
     if reason := against_protections(context.state, command):
         return reason
-    rows = actions_sending(command.name)
+    actions = actions_sending(command.name)
     # Some actions exist for roles and for virtual machines. The object no longer exists if neither is found.
-    objects = [key for key in _objects_of(command) if any(key.kind in row.kinds for row in rows)]
+    objects = [key for key in _objects_of(command) if any(key.kind in action.kinds for action in actions)]
     # What a command creates is no object yet. The action belongs to the cluster.
-    if not objects and rows and CLUSTER in context.state and all(row.kinds == {CLUSTER.kind} for row in rows):
+    if (
+        not objects
+        and actions
+        and CLUSTER in context.state
+        and all(action.kinds == {CLUSTER.kind} for action in actions)
+    ):
         objects = [CLUSTER]
     if objects and not any(key in context.state for key in objects):
         return GONE
-    in_console = any(row.in_console(command) for row in rows if row.in_console)
+    in_console = any(action.in_console(command) for action in actions if action.in_console)
     reasons = [
-        context.refusals.reason(row.command, key, in_console=in_console)
-        or context.guard(row.command, key)
-        or row.check(context, key)
-        for row in rows
+        context.refusals.reason(action.command, key, in_console=in_console)
+        or context.guard(action.command, key)
+        or action.check(context, key)
+        for action in actions
         for key in objects
-        if key in context.state and key.kind in row.kinds and row.applies(context.state, key)
+        if key in context.state and key.kind in action.kinds and action.applies(context.state, key)
     ]
     # A new fault is not an object yet, so only the limits of the cluster can refuse it.
     if not reasons:
@@ -40,7 +45,7 @@ def refusal(command: Command, context: ActionContext) -> Message:
         return reasons[0]
     if reason := not_in_version(context.state, command):
         return reason
-    return next(filter(None, (row.refuses(context.state, command) for row in rows)), NOTHING)
+    return next(filter(None, (action.refuses(context.state, command) for action in actions)), NOTHING)
 
 
 def _objects_of(command: Command) -> tuple[Key, ...]:

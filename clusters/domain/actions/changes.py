@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from clusters.domain.actions.definition import Action
 from clusters.domain.actions.questions import Unanswered
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.commands import (
     Command,
     WithValues,
@@ -29,7 +29,7 @@ def merge(changes: Iterable[Command]) -> tuple[Command, ...]:
     for command in changes:
         place = type(command), command.subject
         earlier = merged.get(place)
-        if isinstance(earlier, WithValues) and row_of(command).merges:
+        if isinstance(earlier, WithValues) and spec_of(command).merges:
             command = replace(earlier, values=(*earlier.values, *values_in(command)))
         merged[place] = command
     return tuple(merged.values())

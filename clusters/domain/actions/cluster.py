@@ -8,7 +8,7 @@ from clusters.domain.actions import goals
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -80,7 +80,7 @@ def add_node(key: Key, answers: Mapping[str, str]) -> Command:
 
 
 # Any property but those of the load balancing counts as interrupting.
-SET_CLUSTER = CommandRow(
+SET_CLUSTER = CommandSpec(
     commands.SetCluster,
     side_effects=covered("values"),
     interrupts=None,
@@ -102,7 +102,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="server",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.AddNode,
             side_effects=covered("server cpus memory_mb hardware site version without_networks has_storage"),
             interrupts=None,
@@ -126,7 +126,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="scale",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SetWitness,
             side_effects=covered("type disk share account voters dynamic disk_only"),
             interrupts=None,
@@ -194,7 +194,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="player-play",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.StartCluster,
             side_effects=covered(),
             interrupts=of_nodes.cluster_started,
@@ -215,7 +215,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="power",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.StopCluster,
             side_effects=covered(),
             interrupts=of_nodes.any_role,
@@ -237,7 +237,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="clock",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SetClock,
             side_effects=covered("speed"),
             interrupts=None,
@@ -257,7 +257,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="heartbeat",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SetLife,
             side_effects=covered("on"),
             interrupts=None,

@@ -3,7 +3,7 @@
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -43,7 +43,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="file-text",
-        sends=CommandRow(
+        sends=CommandSpec(
             RenameCluster,
             side_effects=covered("new_name"),
             interrupts=None,
@@ -66,7 +66,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="arrow-right",
-        sends=CommandRow(
+        sends=CommandSpec(
             MoveCore,
             side_effects=covered("target"),
             interrupts=None,

@@ -123,7 +123,7 @@ class Assessment:
     @property
     def meetings(self) -> tuple[Message, ...]:
         """The roles that belong apart, and that moves to a chosen node bring together."""
-        moves = (command for command in self.commands if registry.row_of(command).moves_role)
+        moves = (command for command in self.commands if registry.spec_of(command).moves_role)
         return apart.meetings(self.state, {move.subject.id: target_in(move) for move in moves if target_in(move)})
 
     def effects_beyond(self, risk: int, immediate: int) -> tuple[Message, ...]:
@@ -149,7 +149,7 @@ class Assessment:
 
     def _interruptions(self) -> Iterator[RoleInterruption]:
         for command in self.commands:
-            if find := registry.row_of(command).interrupts:
+            if find := registry.spec_of(command).interrupts:
                 yield from find(command, self.state)
         for effect in self.side_effects:
             if effect.down:
@@ -193,13 +193,13 @@ def risk_of(command: Command, state: State) -> Risk:
 
 def highest_risk(command: Command) -> Risk:
     """Return a risk that no command of this class exceeds."""
-    return Risk.DESTROYS if any(registry.row_of(command).side_effects.values()) else _risk_of_class(command)
+    return Risk.DESTROYS if any(registry.spec_of(command).side_effects.values()) else _risk_of_class(command)
 
 
 def _side_effects(command: Command, state: State) -> Iterator[CommandEffect]:
     """The effect of a setting counts only if the command changes the setting."""
     named = {*fields_in(command), *dict(values_in(command))}
-    finders = registry.row_of(command).side_effects.items()
+    finders = registry.spec_of(command).side_effects.items()
     for find in dict.fromkeys(find for name, find in finders if name in named):
         yield from find(command, state) if find else ()
 
@@ -209,14 +209,14 @@ def _declared_risk(command: Command, action: Action | None) -> Risk:
     if action:
         return action.risk
     changed = dict(values_in(command)).keys()
-    rows = registry.actions_sending(command.name)
-    risks = [row.risk for row in rows if changed & {question.name for question in row.questions}]
+    actions = registry.actions_sending(command.name)
+    risks = [row.risk for row in actions if changed & {question.name for question in row.questions}]
     return max(risks, default=_risk_of_class(command))
 
 
 def _risk_of_class(command: Command) -> Risk:
     """Patching a node has no action."""
-    return max((row.risk for row in registry.actions_sending(command.name)), default=Risk.INTERRUPTS)
+    return max((action.risk for action in registry.actions_sending(command.name)), default=Risk.INTERRUPTS)
 
 
 def joined_effects(effects: Iterable[CommandEffect]) -> tuple[Message, ...]:

@@ -1,6 +1,6 @@
-"""The class Action: a row with everything that pages, menus and the administration need to know about one action.
+"""The class Action: everything that pages, menus and the administration need to know about one action.
 
-The modules beside this one contain the rows, `registry` finds them. Presenters have the texts, by the action's name.
+The modules beside this one define actions, `registry` finds them. Presenters have the texts, by the action's name.
 A field that decides about harm has no default, so that it cannot be forgotten.
 """
 
@@ -178,8 +178,8 @@ def is_own_undo(state: State, command: Command) -> bool:
 
 
 @dataclass(frozen=True, slots=True)
-class CommandRow(Generic[C]):
-    """What the console knows about a class of commands. Actions that send the same class share its row.
+class CommandSpec(Generic[C]):
+    """What the console knows about a class of commands. Actions that send the same class share its spec.
 
     `side_effects`: what each field, and each setting in `values`, can do beyond the risk of the action.
     `interrupts`: returns the roles that it interrupts, and how. None states that it never interrupts one.
@@ -224,7 +224,7 @@ class Action:
     right_set: RightSet
     since: Release  # tokens and limited rights of older versions lack it
     icon: str
-    sends: CommandRow[Any]
+    sends: CommandSpec[Any]
     make: Make
     check: Check = always
     effects: Effects = no_effects

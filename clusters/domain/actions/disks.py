@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import (
     Action,
     ActionContext,
     Check,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -88,7 +88,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="player-play",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.BringDiskOnline,
             side_effects=covered("disk"),
             interrupts=None,
@@ -108,7 +108,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="player-stop",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.TakeDiskOffline,
             side_effects=covered(disk=role_interruptions.offline_with_disk),
             interrupts=of_roles.disk_stopped,
@@ -128,7 +128,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="stethoscope",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.RepairDisk,
             side_effects=covered("disk replacement"),
             interrupts=None,
@@ -150,7 +150,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="transfer",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.AssignDisk,
             side_effects=covered("disk", assigned_role=role_interruptions.disk_taken_away),
             interrupts=of_roles.by_side_effects,
@@ -172,7 +172,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="x",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.RemoveDisk,
             side_effects=covered("disk"),
             interrupts=None,
@@ -192,7 +192,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="database",
-        sends=CommandRow(commands.AddDisk, side_effects=covered("unclustered"), interrupts=None, deletes=None),
+        sends=CommandSpec(commands.AddDisk, side_effects=covered("unclustered"), interrupts=None, deletes=None),
         make=lambda key, answers: commands.AddDisk(answers["unclustered"]),
         check=when.has_quorum,
         questions=(Question("unclustered", AnswerKind.OBJECT),),

@@ -8,7 +8,7 @@ from clusters.domain.actions.definition import (
     Action,
     ActionContext,
     Check,
-    CommandRow,
+    CommandSpec,
     Effects,
     Group,
     RightSet,
@@ -99,7 +99,7 @@ def fault(definition: FaultDefinition, key: Key, answers: Mapping[str, str]) -> 
 
 
 # A fault stands for an event that nobody requests or approves.
-INJECT_FAULT = CommandRow(
+INJECT_FAULT = CommandSpec(
     InjectFault,
     side_effects=covered("fault"),
     interrupts=of_nodes.by_fault,
@@ -168,7 +168,7 @@ def _any_fault(context: ActionContext, key: Key) -> Message:
     return NOTHING if context.state.all(ActiveFault) else say("no-active-faults")
 
 
-CLEAR_FAULT = CommandRow(
+CLEAR_FAULT = CommandSpec(
     ClearFault,
     side_effects=covered("type target"),
     interrupts=None,

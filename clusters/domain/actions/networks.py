@@ -2,7 +2,7 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import role_interruptions
-from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, kinds
+from clusters.domain.actions.definition import Action, CommandSpec, Group, RightSet, Risk, covered, kinds
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import PROPERTIES
 from clusters.domain.commands import SetMigrationNetworks, SetNetwork
@@ -25,7 +25,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="settings",
-        sends=CommandRow(
+        sends=CommandSpec(
             SetNetwork,
             side_effects=covered("network name metric", use=role_interruptions.addresses_lost),
             interrupts=of_roles.by_side_effects,
@@ -47,7 +47,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="arrows-right-left",
-        sends=CommandRow(SetMigrationNetworks, side_effects=covered("networks"), interrupts=None, deletes=None),
+        sends=CommandSpec(SetMigrationNetworks, side_effects=covered("networks"), interrupts=None, deletes=None),
         make=lambda key, answers: SetMigrationNetworks(tuple(filter(None, answers["networks"].split(",")))),
         check=when.has_quorum,
         questions=(Question("networks", AnswerKind.TEXT, with_commas=True),),

@@ -9,7 +9,7 @@ from clusters.domain.actions import goals, node_effects, node_stops, risks, role
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -63,7 +63,7 @@ def _shutdown(key: Key, answers: Mapping[str, str], *, restart: bool) -> command
     return commands.ShutDownNode(key.id, restart=restart, stop_other_machines=answers.get(OTHER_MACHINES.name) == "on")
 
 
-PAUSE_NODE = CommandRow(
+PAUSE_NODE = CommandSpec(
     commands.PauseNode,
     side_effects=covered("node target before_updates not_after needs_proof", drain=role_interruptions.drained_anyway),
     interrupts=of_nodes.paused,
@@ -71,7 +71,7 @@ PAUSE_NODE = CommandRow(
     goal=goals.of_object(Node, goals.is_paused),
     chooses_action=("drain",),
 )
-RESUME_NODE = CommandRow(
+RESUME_NODE = CommandSpec(
     commands.ResumeNode,
     side_effects=covered("node", failback=role_interruptions.failed_back),
     interrupts=of_nodes.resumed,
@@ -79,7 +79,7 @@ RESUME_NODE = CommandRow(
     goal=goals.of_object(Node, goals.is_resumed),
     chooses_action=("failback",),
 )
-START_NODE = CommandRow(
+START_NODE = CommandSpec(
     commands.StartNode,
     side_effects=covered("node force_quorum prevent_quorum clear_quarantine"),
     interrupts=of_nodes.started,
@@ -87,14 +87,14 @@ START_NODE = CommandRow(
     goal=goals.of_object(Node, lambda node, command: node.state in IN_SERVICE),
     chooses_action=("force_quorum", "prevent_quorum", "clear_quarantine"),
 )
-SET_STORAGE_MAINTENANCE = CommandRow(
+SET_STORAGE_MAINTENANCE = CommandSpec(
     commands.SetStorageMaintenance,
     side_effects=covered("node on"),
     interrupts=None,
     deletes=None,
     chooses_action=("on",),
 )
-SHUT_DOWN_NODE = CommandRow(
+SHUT_DOWN_NODE = CommandSpec(
     commands.ShutDownNode,
     side_effects=covered(
         "node restart not_after needs_proof",
@@ -209,7 +209,7 @@ ACTIONS = (
         right_set=RightSet.NODES,
         since=Release.V1_2,
         icon="player-stop",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.StopNode,
             side_effects=covered(
                 "needs_proof", node=role_interruptions.offline_with_node, stops_cluster=node_stops.stopped_cluster
@@ -269,7 +269,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="scale",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SetNode,
             side_effects=covered("node assigned_vote"),
             interrupts=None,
@@ -363,7 +363,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.EvictNode,
             side_effects=covered("node needs_proof"),
             interrupts=of_nodes.left,

@@ -1,7 +1,7 @@
 """Finds the action that makes a command. Operations store only the command, and several actions may share its class."""
 
 from clusters.domain.actions.definition import Action
-from clusters.domain.actions.registry import ACTIONS, actions_sending, row_of
+from clusters.domain.actions.registry import ACTIONS, actions_sending, spec_of
 from clusters.domain.commands import ClearFault, Command, InjectFault, fields_in, setting_text, values_in
 from clusters.domain.commands.proof import without_conditions
 from clusters.domain.state import State
@@ -13,27 +13,27 @@ def action_of(command: Command, state: State) -> Action | None:
         return ACTIONS[f"break-{command.fault.type}"]
     if isinstance(command, ClearFault):
         return ACTIONS["heal" if command.type else "heal-all"]
-    rows = actions_sending(command.name)
-    if len(rows) == 1:
-        return rows[0]
+    actions = actions_sending(command.name)
+    if len(actions) == 1:
+        return actions[0]
     plain = without_conditions(command)
     answers = _answers(plain)
-    matching = [row for row in rows if _makes(row, plain, answers)]
+    matching = [action for action in actions if _makes(action, plain, answers)]
     # Roles and virtual machines have different actions for the same command.
-    applying = [row for row in matching if row.applies(state, command.subject)]
-    return next(iter(applying or matching or [row for row in rows if row.is_form]), None)
+    applying = [action for action in matching if action.applies(state, command.subject)]
+    return next(iter(applying or matching or [action for action in actions if action.is_form]), None)
 
 
 def destroys(command: Command, state: State) -> bool:
     """Return whether the command belongs to an action that destroys something, or may belong to one."""
     action = action_of(command, state)
-    return any(row.wants_name for row in ((action,) if action else actions_sending(command.name)))
+    return any(one.wants_name for one in ((action,) if action else actions_sending(command.name)))
 
 
 def _answers(command: Command) -> dict[str, str]:
     texts = {name: setting_text(value) for name, value in fields_in(command).items()}
     answers = {name: text for name, text in texts.items() if text} | dict(values_in(command))
-    asked_as = row_of(command).asked_as
+    asked_as = spec_of(command).asked_as
     return answers | {asked_as[name]: text for name, text in answers.items() if name in asked_as}
 
 

@@ -7,7 +7,7 @@ from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.cluster import CLUSTER
 from clusters.domain.actions.definition import (
     Action,
-    CommandRow,
+    CommandSpec,
     Group,
     Make,
     RightSet,
@@ -70,7 +70,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="world",
-        sends=CommandRow(
+        sends=CommandSpec(
             SetSite,
             side_effects=covered("node", site=role_interruptions.moved_by_site),
             interrupts=of_roles.by_side_effects,
@@ -92,7 +92,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="affiliate",
-        sends=CommandRow(
+        sends=CommandSpec(
             AddAffinityRule,
             side_effects=RULE_EFFECTS,
             interrupts=of_roles.by_side_effects,
@@ -116,7 +116,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="affiliate",
-        sends=CommandRow(
+        sends=CommandSpec(
             SetAffinityRule,
             side_effects=RULE_EFFECTS,
             interrupts=of_roles.by_side_effects,
@@ -139,7 +139,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(RemoveAffinityRule, side_effects=covered("rule"), interrupts=None, deletes=None),
+        sends=CommandSpec(RemoveAffinityRule, side_effects=covered("rule"), interrupts=None, deletes=None),
         make=lambda key, answers: RemoveAffinityRule(key.id),
         check=when.has_quorum,
         effects=lambda state, key: (say("roles-stay-without-rule"),),

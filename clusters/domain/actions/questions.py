@@ -35,7 +35,7 @@ LISTS = frozenset({AnswerKind.NODES, AnswerKind.RESOURCES})
 
 
 class Unanswered(ValueError):
-    """The answer to the question `name` is missing or invalid. For a setting, `why` is the reason of its row."""
+    """The answer to the question `name` is missing or invalid. For a setting, `why` is the reason of its spec."""
 
     def __init__(self, name: str, action: str = "", why: Message = NOTHING) -> None:
         super().__init__(f"{action} needs a valid answer for {name}")
@@ -69,12 +69,12 @@ class Question:
 
     @classmethod
     def of_number(cls, name: str, kind: ValueKind) -> "Question":
-        """Return the question for a setting, with the limits of its row."""
+        """Return the question for a setting, with the limits of its spec."""
         assert isinstance(kind, Number)
         return cls(name, AnswerKind.NUMBER, clears=kind.may_be_empty, least=kind.least, most=kind.most, kind=kind)
 
     def refusal(self, text: str) -> Message:
-        """Return which limit of its row an answer exceeds, or NOTHING."""
+        """Return which limit of its spec an answer exceeds, or NOTHING."""
         text = self.read(text)
         if isinstance(self.kind, Number):
             return self.kind.against(int(text)) if text.isdecimal() and len(text) < MAX_DIGITS else NOTHING

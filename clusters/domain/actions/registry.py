@@ -27,7 +27,7 @@ from clusters.domain.actions import (
     upkeep,
 )
 from clusters.domain.actions.conditions import GONE
-from clusters.domain.actions.definition import Action, ActionContext, CommandRow, Group, covered
+from clusters.domain.actions.definition import Action, ActionContext, CommandSpec, Group, covered
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.questions import Unanswered
 from clusters.domain.commands import Command, PatchNode
@@ -41,12 +41,12 @@ from clusters.domain.values.registries import Registration, Registry
 from clusters.domain.versions.features import missing_feature
 
 
-def by_name(*rows: Action) -> dict[str, Action]:
+def by_name(*actions: Action) -> dict[str, Action]:
     """Return these actions as entries of `ACTIONS`. Raises ValueError if two have the same name."""
     named: dict[str, Action] = {}
-    for row in rows:
-        if named.setdefault(row.name, row) is not row:
-            raise ValueError(f"two actions are called {row.name}")
+    for action in actions:
+        if named.setdefault(action.name, action) is not action:
+            raise ValueError(f"two actions are called {action.name}")
     return named
 
 
@@ -58,46 +58,46 @@ ACTIONS = Registry(by_name(
 """All actions by name."""
 
 
-PATCH_NODE = CommandRow(
+PATCH_NODE = CommandSpec(
     PatchNode, side_effects=covered("node return_minutes not_after"), interrupts=of_nodes.left, deletes=None
 )
 """The only command without an action. Patching runs request it."""
 
 
-def register_actions(*rows: Action) -> tuple[Registration, ...]:
+def register_actions(*actions: Action) -> tuple[Registration, ...]:
     """Return the registration of these actions."""
-    return ACTIONS.register_unique(by_name(*rows)), Registration(actions_sending.cache_clear)
+    return ACTIONS.register_unique(by_name(*actions)), Registration(actions_sending.cache_clear)
 
 
 @cache
 def actions_sending(command: str) -> tuple[Action, ...]:
     """Return the actions that send the command with this name."""
-    return tuple(row for row in ACTIONS.values() if row.command.name == command)
+    return tuple(action for action in ACTIONS.values() if action.command.name == command)
 
 
-def row_named(command: str) -> CommandRow[Any] | None:
-    """Return the row for the name that an operation has stored. Not every operation has a command."""
+def spec_named(command: str) -> CommandSpec[Any] | None:
+    """Return the spec for the name that an operation has stored. Not every operation has a command."""
     if actions := actions_sending(command):
         return actions[0].sends
     return PATCH_NODE if command == PatchNode.name else None
 
 
-def row_of(command: Command | type[Command]) -> CommandRow[Any]:
-    """Return the row of the command. Raises LookupError if no action sends it."""
-    if row := row_named(command.name):
-        return row
+def spec_of(command: Command | type[Command]) -> CommandSpec[Any]:
+    """Return the spec of the command. Raises LookupError if no action sends it."""
+    if spec := spec_named(command.name):
+        return spec
     raise LookupError(f"no action sends {command.name}")
 
 
 def commands() -> tuple[tuple[type, str], ...]:
     """Return the classes of all commands that the console requests, each with the kind of object."""
-    of_actions = ((row.command, kind) for row in ACTIONS.values() for kind in sorted(row.kinds))
+    of_actions = ((action.command, kind) for action in ACTIONS.values() for kind in sorted(action.kinds))
     return tuple(dict.fromkeys((*of_actions, (PatchNode, "node"))))
 
 
 def against_protections(state: State, command: Command) -> Message:
     """Return which protection forbids the command, or NOTHING."""
-    if not protections.has_protections(state) or (deletes := row_of(command).deletes) is None:
+    if not protections.has_protections(state) or (deletes := spec_of(command).deletes) is None:
         return NOTHING
     return protections.refusal(state, command.subject, deletes(state, command))
 
@@ -128,8 +128,8 @@ def check_action(action: Action, state: State, keys: Sequence[Key], rights: Righ
 def menu(state: State, keys: Sequence[Key], rights: Rights) -> tuple[OfferedAction, ...]:
     """Return the menu of the selected objects, in FCM's order. Impossible actions keep their place, with a reason."""
     context = ActionContext(state)
-    rows = [row for row in shared_actions(state, keys) if row.group is not Group.BREAK]
-    return tuple(_entry(row, context, keys, rights) for row in rows)
+    actions = [action for action in shared_actions(state, keys) if action.group is not Group.BREAK]
+    return tuple(_entry(action, context, keys, rights) for action in actions)
 
 
 def menu_of_some(state: State, keys: Sequence[Key], rights: Rights) -> tuple[OfferedAction, ...]:
@@ -137,11 +137,11 @@ def menu_of_some(state: State, keys: Sequence[Key], rights: Rights) -> tuple[Off
     context = ActionContext(state)
     kinds = {key.kind for key in keys}
     entries = []
-    for row in sorted(ACTIONS.values(), key=lambda row: (row.group, row.place)):
-        if len(keys) > 1 and kinds <= row.kinds and row.group is not Group.BREAK:
-            some = applicable(row, state, keys)
+    for action in sorted(ACTIONS.values(), key=lambda action: (action.group, action.place)):
+        if len(keys) > 1 and kinds <= action.kinds and action.group is not Group.BREAK:
+            some = applicable(action, state, keys)
             if 0 < len(some) < len(keys):
-                entries.append(_entry(row, context, some, rights))
+                entries.append(_entry(action, context, some, rights))
     return tuple(entries)
 
 
@@ -153,8 +153,8 @@ def applicable(action: Action, state: State, keys: Sequence[Key]) -> list[Key]:
 def break_panel(state: State, keys: Sequence[Key], rights: Rights) -> tuple[OfferedAction, ...]:
     """Return the faults that can be simulated on these objects."""
     context = ActionContext(state)
-    rows = [row for row in shared_actions(state, keys) if row.group is Group.BREAK]
-    return tuple(_entry(row, context, keys, rights) for row in rows)
+    actions = [action for action in shared_actions(state, keys) if action.group is Group.BREAK]
+    return tuple(_entry(action, context, keys, rights) for action in actions)
 
 
 def consequences(action: Action, state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
@@ -215,9 +215,9 @@ def shared_actions(state: State, keys: Sequence[Key]) -> list[Action]:
     """Return the actions that all these objects have, possible or not, in FCM's order."""
     kinds = {key.kind for key in keys}
     # Filter by kind first: `applies` looks up each selected object, and there may be thousands.
-    rows = [row for row in ACTIONS.values() if keys and kinds <= row.kinds]
-    shared = [row for row in rows if all(row.applies(state, key) for key in keys)]
-    return sorted(shared, key=lambda row: (row.group, row.place))
+    actions = [action for action in ACTIONS.values() if keys and kinds <= action.kinds]
+    shared = [action for action in actions if all(action.applies(state, key) for key in keys)]
+    return sorted(shared, key=lambda action: (action.group, action.place))
 
 
 def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> Message:

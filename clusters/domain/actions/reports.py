@@ -1,7 +1,7 @@
 """The action that creates Windows' own validation report."""
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, kinds
+from clusters.domain.actions.definition import Action, CommandSpec, Group, RightSet, Risk, covered, kinds
 from clusters.domain.actions.submenus import IN_TABS
 from clusters.domain.commands import CreateWindowsReport
 from clusters.domain.messages import say
@@ -17,7 +17,7 @@ WINDOWS_REPORT = Action(
     right_set=RightSet.WHOLE_CLUSTER,
     since=Release.V1_2,
     icon="file-text",
-    sends=CommandRow(CreateWindowsReport, side_effects=covered(), interrupts=None, deletes=None),
+    sends=CommandSpec(CreateWindowsReport, side_effects=covered(), interrupts=None, deletes=None),
     make=lambda key, answers: CreateWindowsReport(),
     check=when.has_quorum,
     effects=lambda state, key: (say("report-interrupts-nothing"), say("report-is-on-validation-page")),

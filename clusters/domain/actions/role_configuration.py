@@ -11,7 +11,7 @@ from clusters.domain.actions.definition import (
     REMOVED,
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -122,7 +122,7 @@ def share_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 CHECK = first(when.has_quorum, when.role_not_moving)
 
-ADD_RESOURCE = CommandRow(
+ADD_RESOURCE = CommandSpec(
     commands.AddResource,
     side_effects=covered("role resource_type runs address"),
     interrupts=None,
@@ -142,7 +142,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="box",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.CreateRole,
             side_effects=covered("new_role role_type runs access_name address disk node priority"),
             interrupts=None,
@@ -190,7 +190,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="folder",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.AddShare,
             side_effects=covered("role share disk folder"),
             interrupts=None,
@@ -218,7 +218,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="unlink",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.RemoveShare,
             side_effects=covered("role share"),
             interrupts=None,
@@ -282,7 +282,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.RemoveRole,
             side_effects=covered("role"),
             interrupts=of_roles.stopped,
@@ -306,7 +306,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="route",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SetDependencies,
             side_effects=covered("resource depends_on depends_on_any"),
             interrupts=None,
@@ -331,7 +331,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.RemoveResource,
             side_effects=covered("resource"),
             interrupts=of_roles.resource_stopped,

@@ -7,7 +7,7 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.actions import goals, risks, role_interruptions
 from clusters.domain.actions.definition import (
     Action,
-    CommandRow,
+    CommandSpec,
     Group,
     Make,
     RightSet,
@@ -91,14 +91,14 @@ def anti_affinity_effects(state: State, key: Key) -> tuple[Message, ...]:
     return say("anti-affinity-preferred"), say("roles-separated-immediately")
 
 
-STOP_ROLE = CommandRow(
+STOP_ROLE = CommandSpec(
     commands.StopRole,
     side_effects=covered(role=role_interruptions.taken_offline),
     interrupts=of_roles.stopped,
     deletes=None,
     goal=goals.of_object(Role, lambda role, command: role.state is RoleState.OFFLINE),
 )
-MOVE_ROLE = CommandRow(
+MOVE_ROLE = CommandSpec(
     commands.MoveRole,
     side_effects=covered("target", role=role_interruptions.taken_offline),
     interrupts=of_roles.moved,
@@ -106,7 +106,7 @@ MOVE_ROLE = CommandRow(
     goal=goals.of_object(Role, goals.is_on_target),
     moves_role=True,
 )
-SET_ROLE = CommandRow(
+SET_ROLE = CommandSpec(
     commands.SetRole,
     side_effects=covered(
         "role name priority failover_threshold failover_period_h retry_period_s failback failback_from_h "
@@ -120,7 +120,7 @@ SET_ROLE = CommandRow(
     merges=True,
     asked_as={"name": "role_name", "failover_threshold": "leaves_after", "retry_period_s": "forgets_after_s"},
 )
-SET_RESOURCE = CommandRow(
+SET_RESOURCE = CommandSpec(
     commands.SetResource,
     side_effects=covered(" ".join(("resource", *POLICIES)), possible_owners=role_interruptions.owner_excluded),
     interrupts=of_roles.by_side_effects,
@@ -141,7 +141,7 @@ ACTIONS = (
         right_set=RightSet.USE,
         since=Release.V1_2,
         icon="player-play",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.StartRole,
             side_effects=covered(role=role_interruptions.brought_online),
             interrupts=None,
@@ -290,7 +290,7 @@ ACTIONS = (
         right_set=RightSet.RESOURCES,
         since=Release.V1_2,
         icon="player-play",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.BringOnline,
             side_effects=covered(resource=role_interruptions.brought_online),
             interrupts=None,
@@ -310,7 +310,7 @@ ACTIONS = (
         right_set=RightSet.RESOURCES,
         since=Release.V1_2,
         icon="player-stop",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.TakeOffline,
             side_effects=covered(resource=role_interruptions.machine_taken_offline),
             interrupts=of_roles.resource_stopped,
@@ -369,7 +369,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="bug",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SimulateFailure,
             side_effects=covered(resource=role_interruptions.failed_machine),
             interrupts=of_roles.resource_failed,

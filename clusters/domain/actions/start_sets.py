@@ -3,7 +3,7 @@
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import goals
 from clusters.domain.actions.cluster import CLUSTER
-from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, kinds
+from clusters.domain.actions.definition import Action, CommandSpec, Group, RightSet, Risk, covered, kinds
 from clusters.domain.actions.placement import create
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.roles import given
@@ -33,7 +33,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="list-details",
-        sends=CommandRow(
+        sends=CommandSpec(
             AddStartSet,
             side_effects=covered("start_set members providers trigger startup_delay_s"),
             interrupts=None,
@@ -56,7 +56,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="list-details",
-        sends=CommandRow(
+        sends=CommandSpec(
             ChangeStartSet,
             side_effects=covered("start_set members providers trigger startup_delay_s"),
             interrupts=None,
@@ -78,7 +78,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(RemoveStartSet, side_effects=covered("start_set"), interrupts=None, deletes=None),
+        sends=CommandSpec(RemoveStartSet, side_effects=covered("start_set"), interrupts=None, deletes=None),
         make=lambda key, answers: RemoveStartSet(key.id),
         check=when.has_quorum,
         effects=lambda state, key: (say("roles-start-by-priority-only"),),

@@ -6,7 +6,7 @@ from clusters.domain.actions import goals, risks, role_interruptions
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     Make,
     RightSet,
@@ -60,7 +60,7 @@ def move_effects(state: State, key: Key) -> tuple[Message, ...]:
     return (say("coordinator-moves" if is_shared(state, key) else "disk-changes-owner"),)
 
 
-SET_DISK = CommandRow(
+SET_DISK = CommandSpec(
     SetDisk,
     side_effects=covered("disk shared redirected", maintenance=role_interruptions.offline_with_disk),
     interrupts=of_roles.disk_stopped,
@@ -68,7 +68,7 @@ SET_DISK = CommandRow(
     goal=goals.has_modes,
     chooses_action=("values",),
 )
-MOVE_DISK = CommandRow(
+MOVE_DISK = CommandSpec(
     MoveDisk,
     side_effects=covered("target", disk=role_interruptions.moved_with_disk),
     interrupts=of_roles.by_side_effects,

@@ -4,7 +4,7 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -46,7 +46,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="refresh",
-        sends=CommandRow(StartUpdating, side_effects=covered(), interrupts=of_nodes.any_role, deletes=None),
+        sends=CommandSpec(StartUpdating, side_effects=covered(), interrupts=of_nodes.any_role, deletes=None),
         make=lambda key, answers: StartUpdating(),
         check=first(when.has_quorum, is_not_running),
         effects=effects,

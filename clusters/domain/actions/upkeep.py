@@ -6,7 +6,7 @@ from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.cluster import CLUSTER
 from clusters.domain.actions.definition import (
     Action,
-    CommandRow,
+    CommandSpec,
     Group,
     Make,
     RightSet,
@@ -63,7 +63,7 @@ LIMITS = (
     Question("forgets_after_s", AnswerKind.NUMBER, clears=True),
 )
 
-MAINTAIN_NODE = CommandRow(
+MAINTAIN_NODE = CommandSpec(
     commands.MaintainNode,
     side_effects=covered("node", on=role_interruptions.node_managed_again),
     interrupts=of_roles.by_side_effects,
@@ -71,7 +71,7 @@ MAINTAIN_NODE = CommandRow(
     goal=goals.of_mode(when.is_maintained),
     chooses_action=("on",),
 )
-MAINTAIN_CLUSTER = CommandRow(
+MAINTAIN_CLUSTER = CommandSpec(
     commands.MaintainCluster,
     side_effects=covered(on=role_interruptions.cluster_managed_again),
     interrupts=of_roles.by_side_effects,
@@ -79,7 +79,7 @@ MAINTAIN_CLUSTER = CommandRow(
     goal=goals.of_mode(when.is_cluster_maintained),
     chooses_action=("on",),
 )
-MANAGE_ROLE = CommandRow(
+MANAGE_ROLE = CommandSpec(
     commands.ManageRole,
     side_effects=covered("role", on=role_interruptions.role_managed_again),
     interrupts=of_roles.by_side_effects,
@@ -196,7 +196,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="plug-connected-x",
-        sends=CommandRow(commands.FenceNode, side_effects=covered("node"), interrupts=of_nodes.fenced, deletes=None),
+        sends=CommandSpec(commands.FenceNode, side_effects=covered("node"), interrupts=of_nodes.fenced, deletes=None),
         make=lambda key, answers: commands.FenceNode(key.id),
         check=when.another_member_up,
         effects=fence_effects,
@@ -212,7 +212,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="power",
-        sends=CommandRow(commands.ConfirmNodeOff, side_effects=covered("node"), interrupts=None, deletes=None),
+        sends=CommandSpec(commands.ConfirmNodeOff, side_effects=covered("node"), interrupts=None, deletes=None),
         make=lambda key, answers: commands.ConfirmNodeOff(key.id),
         check=when.another_member_up,
         effects=lambda state, key: (say("roles-run-twice-unless-off"), say("roles-start-elsewhere")),
@@ -228,7 +228,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="refresh",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.CleanUp,
             side_effects=covered(role=role_interruptions.tried_again),
             interrupts=of_roles.by_side_effects,

@@ -1,4 +1,4 @@
-"""One row for each setting that roles of every type have. `vms.domain.setting_rows` has those of virtual machines."""
+"""One spec for each setting that roles of every type have. `vms.domain.setting_specs` has those of virtual machines."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ CLASS_NAMES = Names(max_characters=10_000, longest=10_000)
 
 
 @dataclass(frozen=True, slots=True)
-class SettingRow:
+class SettingSpec:
     """`name` is that of the field, and of the value in commands."""
 
     name: str
@@ -24,7 +24,7 @@ class SettingRow:
 
 
 @dataclass(frozen=True, slots=True)
-class RoleSetting(SettingRow):
+class RoleSettingSpec(SettingSpec):
     """`actions` ask for it. A cluster has the setting if one of them applies."""
 
     actions: tuple[str, ...]
@@ -36,30 +36,30 @@ POSSIBLE_OWNERS = "possible_owners"
 """It is stored in the role's main resource."""
 
 ROLE_SETTINGS = {
-    row.name: row
-    for row in (
-        RoleSetting("priority", PRIORITY, ("set-priority",), is_history=True),
-        RoleSetting("preferred_owners", Nodes(is_ordered=True), ("set-preferred-owners",)),
-        RoleSetting(POSSIBLE_OWNERS, Nodes(), ("set-possible-owners",)),
-        RoleSetting("anti_affinity", CLASS_NAMES, ("set-anti-affinity",)),
-        RoleSetting("apart_always", CLASS_NAMES, ("set-apart-always",)),
-        RoleSetting("failover_threshold", Number(0, MAX_INT, may_be_empty=True), ("set-failover", "set-failures")),
-        RoleSetting("failover_period_h", Number(0, MAX_FAILOVER_PERIOD_H, "h"), ("set-failover",)),
-        RoleSetting("retry_period_s", Number(0, MAX_INT, "s", may_be_empty=True), ("set-failures",)),
-        RoleSetting("failback", Flag(), ("set-failover",)),
-        RoleSetting("failback_from_h", HOUR, ("set-failover",)),
-        RoleSetting("failback_to_h", HOUR, ("set-failover",)),
+    spec.name: spec
+    for spec in (
+        RoleSettingSpec("priority", PRIORITY, ("set-priority",), is_history=True),
+        RoleSettingSpec("preferred_owners", Nodes(is_ordered=True), ("set-preferred-owners",)),
+        RoleSettingSpec(POSSIBLE_OWNERS, Nodes(), ("set-possible-owners",)),
+        RoleSettingSpec("anti_affinity", CLASS_NAMES, ("set-anti-affinity",)),
+        RoleSettingSpec("apart_always", CLASS_NAMES, ("set-apart-always",)),
+        RoleSettingSpec("failover_threshold", Number(0, MAX_INT, may_be_empty=True), ("set-failover", "set-failures")),
+        RoleSettingSpec("failover_period_h", Number(0, MAX_FAILOVER_PERIOD_H, "h"), ("set-failover",)),
+        RoleSettingSpec("retry_period_s", Number(0, MAX_INT, "s", may_be_empty=True), ("set-failures",)),
+        RoleSettingSpec("failback", Flag(), ("set-failover",)),
+        RoleSettingSpec("failback_from_h", HOUR, ("set-failover",)),
+        RoleSettingSpec("failback_to_h", HOUR, ("set-failover",)),
     )
 }
 
 OF_THE_ROLE = tuple(name for name in ROLE_SETTINGS if name != POSSIBLE_OWNERS)
-RECORDED = tuple(name for name, row in ROLE_SETTINGS.items() if row.is_history)
+RECORDED = tuple(name for name, spec in ROLE_SETTINGS.items() if spec.is_history)
 
 
-def against_values(rows: Mapping[str, SettingRow], values: Iterable[tuple[str, str]]) -> Message:
-    """Return why the first wrong one of these values is wrong, or NOTHING. Names without a row are not checked."""
+def against_values(specs: Mapping[str, SettingSpec], values: Iterable[tuple[str, str]]) -> Message:
+    """Return why the first wrong one of these values is wrong, or NOTHING. Names without a spec are not checked."""
     for name, text in values:
-        if name in rows and (why := rows[name].kind.refusal(text)):
+        if name in specs and (why := specs[name].kind.refusal(text)):
             return why if why.code == "not-a-value" else wrong_setting(name, why)
     return NOTHING
 

@@ -1,4 +1,4 @@
-"""Finds the roles that a command for a node or the whole cluster interrupts: the `interrupts` of their rows."""
+"""Finds the roles that a command for a node or the whole cluster interrupts: the `interrupts` of their specs."""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Finds the roles that a command for a role, a resource or a disk interrupts: the `interrupts` of their rows."""
+"""Finds the roles that a command for a role, a resource or a disk interrupts: the `interrupts` of their specs."""
 
 from collections.abc import Iterator
 

@@ -6,7 +6,7 @@ A drain and the move of one of its virtual machines claim the same role, so the 
 from collections.abc import Iterator
 
 from clusters.domain import commands
-from clusters.domain.actions.registry import row_named
+from clusters.domain.actions.registry import spec_named
 from clusters.domain.commands import Command
 from clusters.domain.faults import FaultType
 from clusters.domain.items import Disk, Resource, Role
@@ -26,8 +26,8 @@ RESOURCE_COMMANDS = (
 
 def is_setting(command: str) -> bool:
     """Return whether commands with this name change settings. One request may have several for the same object."""
-    row = row_named(command)
-    return row is not None and row.is_setting
+    spec = spec_named(command)
+    return spec is not None and spec.is_setting
 
 
 def drained_node(command: Command) -> str:

@@ -10,7 +10,7 @@ from django.db.models import Max, Q, QuerySet
 
 from clusters.domain import codec
 from clusters.domain.actions.definition import ADDED, REMOVED
-from clusters.domain.actions.registry import row_named
+from clusters.domain.actions.registry import spec_named
 from clusters.domain.events.narration import MANUAL_FIELDS, RECORDED_FIELDS
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -198,7 +198,7 @@ def _operation_of(difference: FieldDifference, commit: Commit, candidates: Itera
 
 def _is_effect(operation: Operation, difference: FieldDifference) -> bool:
     field = difference.field if difference.field != EXISTENCE else ADDED if difference.after else REMOVED
-    row = row_named(operation.action)
+    row = spec_named(operation.action)
     needed = row.also_changes.get(field) if row else None
     return needed is not None and (not needed or any(map(operation.command.get, needed)))
 

@@ -59,7 +59,7 @@ def _field_lines(command: Command, state: State, names: Names) -> Iterator[Line]
 
 def _is_in_title(command: Command, field: str) -> bool:
     is_object = field == command.subject.kind and not isinstance(command, commands.InjectFault)
-    return is_object or field in ("role", "start_set") or field in registry.row_of(command).chooses_action
+    return is_object or field in ("role", "start_set") or field in registry.spec_of(command).chooses_action
 
 
 def _field_line(
@@ -134,6 +134,6 @@ def _actions(command: Command, state: State) -> list[Action]:
 
 def _question(command: Command, field: str, rows: list[Action]) -> tuple[Action, Question]:
     """Return the question for a field. A setting that no dialog has is shown as text, by its name."""
-    wanted = (field, registry.row_of(command).asked_as.get(field))
+    wanted = (field, registry.spec_of(command).asked_as.get(field))
     asked = ((row, question) for row in rows for question in row.questions if question.name in wanted)
     return next(asked, (rows[0], Question(field, AnswerKind.TEXT)))

@@ -13,7 +13,7 @@ from django.utils.translation import pgettext_lazy
 
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.commands import Command, WithTarget
 from clusters.domain.forecast import ASSUMPTION, NOTHING_TO_PLAN, Forecast, ForecastOutcome, NodeMemory, RoleEffect
 from clusters.domain.messages import Message
@@ -189,7 +189,7 @@ def _without_planned_moves(forecast: Forecast, commands: Sequence[Command], stat
 
 def _without_obvious(forecast: Forecast, commands: Sequence[Command], state: State) -> Forecast:
     """The dialog of a move or a stop already says that its own roles move or stop, and whether that interrupts them."""
-    asked = {one.subject.id: RoleEffect.MOVES for one in commands if row_of(one).moves_role}
+    asked = {one.subject.id: RoleEffect.MOVES for one in commands if spec_of(one).moves_role}
     asked |= {one.subject.id: RoleEffect.STOPS for one in commands if one.name in STOPS}
     if not asked or any(asked.get(one.role) is not one.effect for one in forecast.outcomes):
         return forecast

@@ -32,7 +32,7 @@ from vms.domain import commands as machines
 from vms.domain.commands import WindowsSetup
 from vms.domain.hardware import Firmware, GuestSystem, NetworkAdapter, NewDisk
 from vms.domain.items import OfflineAction
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 ALL = (*commands.COMMANDS, *machines.COMMANDS)
 NODE = "ams-hv06"

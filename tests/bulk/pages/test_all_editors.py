@@ -7,7 +7,7 @@ from django.db import transaction
 
 from clustermgr.bulk.presenters.settings_sheet import columns
 from clustermgr.bulk.worker import BulkWorker
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.commands.role_settings import OF_THE_ROLE
 from clusters.domain.events.narration import RECORDED_FIELDS
 from clusters.domain.times.comparison.fields import COMPARED
@@ -16,7 +16,7 @@ from tests.bulk.office import Office
 from vms.api.tasks.settings_body import ChangedSettings
 from vms.api.tasks.settings_values import MachineSettings
 from vms.domain.commands import SetMachine
-from vms.domain.setting_rows import ROWS
+from vms.domain.setting_specs import SPECS
 from vms.domain.shared_settings import SHARED, is_same
 from vms.presenters.machine_settings import BY_NAME
 from vms.words import settings as dialog
@@ -144,12 +144,12 @@ def test_a_wrong_stored_value_can_be_corrected(db, monkeypatch):
     assert editors.requested("memory_mb") == {"4096"}
 
 
-@pytest.mark.parametrize("row", [row for row in ROWS if row.topic], ids=lambda row: row.name)
+@pytest.mark.parametrize("row", [row for row in SPECS if row.topic], ids=lambda row: row.name)
 def test_no_editor_and_no_history_lacks_a_setting(row):
     name = row.name
     assert name in RECORDED_FIELDS["vm"]
     assert name in COMPARED["vm"]
-    assert name in row_of(SetMachine).side_effects
+    assert name in spec_of(SetMachine).side_effects
     assert BY_NAME[name].field in dialog.FIELDS
     assert name in MachineSettings.__annotations__
     assert name in ChangedSettings.model_fields or name == "firmware"  # fixed when the machine is created

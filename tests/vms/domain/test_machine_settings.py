@@ -14,7 +14,7 @@ from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import FileType, HostOffer, Power, StoredFile, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 from vms.domain.settings import pending_after, refusal
 
 VOLUME = Disk("vol1", "vol1", use=DiskUse.SHARED_VOLUME, capacity_mb=100_000, used_mb=40_000)

@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.actions import admission
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.commands import BringOnline, MoveRole, StartRole
 from clusters.domain.items import Disk, Resource
 from clusters.domain.protections import Protection
@@ -50,7 +50,7 @@ def test_the_state_decides_which_commands_are_accepted(role, possible):
 def test_an_unread_test_is_not_a_stopped_one():
     roles = side(), side(interval_s=None), side(state="unknown"), side(test=TEST)
     reached = [
-        row_of(commands.StopTestFailover).is_reached(having(role), commands.StopTestFailover("web")) for role in roles
+        spec_of(commands.StopTestFailover).is_reached(having(role), commands.StopTestFailover("web")) for role in roles
     ]
     assert reached == [True, False, False, False]
 

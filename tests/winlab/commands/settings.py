@@ -14,7 +14,7 @@ from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, Firmware, SecureBoot
 from vms.domain.items import HostOffer, Power, StartAction, StopAction, UnclusteredMachine, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 MB = 1024 * 1024
 START_ACTIONS = {"Nothing": StartAction.NOTHING, "StartIfRunning": StartAction.IF_IT_RAN, "Start": StartAction.ALWAYS}

@@ -27,7 +27,7 @@ from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.domain.verdicts.votes import Votes, witness_nodes
 from clusters.presenters.words.names import names_of
 from vms.domain import capacity
-from vms.domain.setting_rows import MAX_MEMORY_GB
+from vms.domain.setting_specs import MAX_MEMORY_GB
 from vms.forms.capacity import DEFAULT_MEMORY_MB, MAX_MACHINES
 
 

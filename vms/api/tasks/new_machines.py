@@ -24,7 +24,7 @@ from clusters.operations import services
 from vms.api.tasks.choices import OFFLINE_ACTIONS, OfflineActionName, amount_text, file_id, spelled_as
 from vms.domain import sizing
 from vms.domain.commands import CreateMachine, DiskSource
-from vms.domain.setting_rows import MAX_CPUS, MAX_MEMORY_GB
+from vms.domain.setting_specs import MAX_CPUS, MAX_MEMORY_GB
 from vms.forms.machine_summary import present_new_machine
 from vms.forms.new_machine import MAX_DISK_GB, NewMachineForm, choices_of, defaults
 from vms.forms.windows_setup import SETUP_TEXTS

@@ -12,7 +12,7 @@ from clusters.presenters.words.sentences import sentence
 from vms.api.tasks.choices import OfflineActionName
 from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import StartAction, StopAction
-from vms.domain.setting_rows import MACHINE_SETTINGS, MAX_CPUS, MAX_DELAY_SECONDS, MAX_MEMORY_GB
+from vms.domain.setting_specs import MACHINE_SETTINGS, MAX_CPUS, MAX_DELAY_SECONDS, MAX_MEMORY_GB
 from vms.domain.vlans import MAX_VLAN, VLAN_NUMBER
 from vms.forms.new_machine import MAX_DISK_GB
 

@@ -12,7 +12,7 @@ from clusters.domain.unread import has_unread_services
 from vms.api.tasks.choices import OFFLINE_ACTIONS, OfflineActionName
 from vms.domain.hardware import BootDevice, NetworkAdapter, SecureBoot, VirtualDisk
 from vms.domain.items import Power, StartAction, StopAction, VirtualMachine
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 from vms.domain.settings import unknown_settings
 from vms.domain.windows.windows_settings import is_real_windows
 

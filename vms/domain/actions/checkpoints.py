@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.definition import Action, ActionContext, CommandSpec, Group, RightSet, Risk, covered, first
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
@@ -41,7 +41,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="history",
-        sends=CommandRow(
+        sends=CommandSpec(
             CreateCheckpoint,
             side_effects=covered("role label memory"),
             interrupts=interruptions.checkpointed,
@@ -70,7 +70,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="arrow-back-up",
-        sends=CommandRow(
+        sends=CommandSpec(
             ApplyCheckpoint,
             side_effects=covered(
                 "role", checkpoint=machine_losses.checkpoint_needed, keep_as=machine_losses.present_state_lost
@@ -96,7 +96,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="file-text",
-        sends=CommandRow(
+        sends=CommandSpec(
             RenameCheckpoint,
             side_effects=covered("role checkpoint label"),
             interrupts=None,
@@ -119,7 +119,7 @@ ACTIONS = (
         right_set=RightSet.IRREVERSIBLE,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             DeleteCheckpoint,
             side_effects=covered(
                 "role", checkpoint=machine_losses.checkpoint_lost, with_later=machine_losses.checkpoint_lost

@@ -10,7 +10,7 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import (
     Action,
     CommandEffect,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -97,7 +97,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_3,
         icon="copy",
-        sends=CommandRow(
+        sends=CommandSpec(
             CloneMachine,
             side_effects=covered("role machine volume node start", connect=address_used_twice),
             interrupts=None,

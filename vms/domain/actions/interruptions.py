@@ -20,7 +20,7 @@ from clusters.domain.values.traits import Trait
 from vms.domain import commands
 from vms.domain.actions.machine_losses import is_drained_live
 from vms.domain.items import OfflineAction, Power, VirtualMachine
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 BY_OFFLINE_ACTION = {
     OfflineAction.SAVE: Down.PAUSED,

@@ -17,7 +17,7 @@ from vms.domain.commands import ApplyCheckpoint, DeleteCheckpoint, LiveMigrate, 
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 DEFAULT_THRESHOLD = "2000"
 """Counts on Windows while `MoveTypeThreshold` is unread: a drain quick migrates below medium priority."""

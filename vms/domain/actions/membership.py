@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import (
     REMOVED,
     Action,
     ActionContext,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -98,7 +98,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="device-desktop",
-        sends=CommandRow(
+        sends=CommandSpec(
             CreateMachine,
             side_effects=covered(
                 "machine memory_mb cpus source image size_mb volume switch node offline_action priority start "
@@ -128,7 +128,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             DiscardMachine,
             side_effects=covered("machine volume"),
             interrupts=None,
@@ -151,7 +151,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="plus",
-        sends=CommandRow(AddMachine, side_effects=covered("config"), interrupts=None, deletes=None),
+        sends=CommandSpec(AddMachine, side_effects=covered("config"), interrupts=None, deletes=None),
         make=lambda key, answers: AddMachine(answers["config"].strip()),
         check=first(when.has_quorum, vm.any_outside_cluster),
         effects=addition_effects,
@@ -169,7 +169,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_3,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             RemoveAnswerFile, side_effects=covered("role"), interrupts=None, deletes=None, also_changes={"dvd": ()}
         ),
         make=lambda key, answers: RemoveAnswerFile(key.id),
@@ -187,7 +187,7 @@ ACTIONS = (
         right_set=RightSet.IRREVERSIBLE,
         since=Release.V1_2,
         icon="unlink",
-        sends=CommandRow(
+        sends=CommandSpec(
             RemoveMachine,
             side_effects=covered("role"),
             interrupts=None,
@@ -209,7 +209,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(
+        sends=CommandSpec(
             DeleteMachine,
             side_effects=covered("role"),
             interrupts=interruptions.turned_off,

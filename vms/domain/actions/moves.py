@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.definition import Action, CommandSpec, Group, RightSet, Risk, covered, first
 from clusters.domain.actions.goals import is_on_target, of_object
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.roles import MOVE_ROLE
@@ -46,7 +46,7 @@ def one_at_a_time(state: State, keys: Sequence[Key]) -> Message:
     return say("select-one-machine") if len(running) > 1 and refuses_excess(state.cluster) else NOTHING
 
 
-LIVE_MIGRATE = CommandRow(
+LIVE_MIGRATE = CommandSpec(
     LiveMigrate,
     side_effects=covered("target", role=machine_losses.dependents_moved),
     interrupts=interruptions.live_migrated,
@@ -54,7 +54,7 @@ LIVE_MIGRATE = CommandRow(
     goal=of_object(Role, is_on_target),
     moves_role=True,
 )
-QUICK_MIGRATE = CommandRow(
+QUICK_MIGRATE = CommandSpec(
     QuickMigrate,
     side_effects=covered("role target"),
     interrupts=interruptions.quick_migrated,
@@ -74,7 +74,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="x",
-        sends=CommandRow(CancelMigration, side_effects=covered("role"), interrupts=None, deletes=None),
+        sends=CommandSpec(CancelMigration, side_effects=covered("role"), interrupts=None, deletes=None),
         make=lambda key, answers: CancelMigration(key.id),
         check=vm.migrating,
         effects=lambda state, key: (say("stays-where-it-runs"),),

@@ -17,9 +17,9 @@ _values_of = for_last_state(PresentValues)
 
 def _of_role(command: SetRole | SetMachine, state: State) -> Iterator[Overwrite]:
     values = _values_of(state)
-    rows = READABLE if isinstance(command, SetMachine) else ROLE_SETTINGS
+    specs = READABLE if isinstance(command, SetMachine) else ROLE_SETTINGS
     for name, wanted in command.values:
-        if name in rows:
+        if name in specs:
             yield _overwrite(name, values.of(name, command.role), wanted)
         else:
             yield from (found for found in of_fields(command, state) if found.setting == name)

@@ -2,7 +2,7 @@
 
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import risks
-from clusters.domain.actions.definition import Action, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.definition import Action, CommandSpec, Group, RightSet, Risk, covered, first
 from clusters.domain.actions.goals import of_object
 from clusters.domain.actions.roles import STOP_ROLE
 from clusters.domain.actions.submenus import POWER
@@ -18,7 +18,7 @@ from vms.domain.offline import Occasion
 
 IDLE = first(when.has_quorum, when.role_not_moving)
 
-SHUT_DOWN_MACHINE = CommandRow(
+SHUT_DOWN_MACHINE = CommandSpec(
     commands.ShutDownMachine,
     side_effects=covered("role forced"),
     interrupts=interruptions.shut_down,
@@ -37,7 +37,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="device-floppy",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SaveMachine,
             side_effects=covered("role"),
             interrupts=interruptions.saved,
@@ -95,7 +95,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="plug-connected-x",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.TurnOffMachine,
             side_effects=covered("role"),
             interrupts=interruptions.turned_off,
@@ -136,7 +136,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="player-pause",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.PauseMachine,
             side_effects=covered("role"),
             interrupts=interruptions.paused,
@@ -158,7 +158,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="player-play",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.ResumeMachine,
             side_effects=covered(role=cloning.resumed_on_network),
             interrupts=None,
@@ -180,7 +180,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="rotate-clockwise",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.ResetMachine, side_effects=covered("role"), interrupts=interruptions.reset, deletes=None
         ),
         make=lambda key, answers: commands.ResetMachine(key.id),
@@ -198,7 +198,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="trash",
-        sends=CommandRow(commands.DeleteSavedState, side_effects=covered("role"), interrupts=None, deletes=None),
+        sends=CommandSpec(commands.DeleteSavedState, side_effects=covered("role"), interrupts=None, deletes=None),
         make=lambda key, answers: commands.DeleteSavedState(key.id),
         check=first(IDLE, vm.saved),
         effects=lambda state, key: (say("deletes-saved-memory"),),

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from clusters.domain.actions import conditions as when
-from clusters.domain.actions.definition import Action, ActionContext, CommandRow, Group, RightSet, Risk, covered, first
+from clusters.domain.actions.definition import Action, ActionContext, CommandSpec, Group, RightSet, Risk, covered, first
 from clusters.domain.actions.goals import of_object
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import REPLICATION
@@ -59,7 +59,7 @@ def _action(command: type[OfRole], place: int, icon: str, *effects: Message) -> 
         icon=icon,
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_3,
-        sends=CommandRow(
+        sends=CommandSpec(
             command, side_effects=covered("role"), interrupts=None, deletes=None, goal=of_object(Role, _has_replication)
         ),
         make=lambda key, answers: command(key.id),
@@ -83,7 +83,7 @@ ACTIONS = (
     replace(
         _action(commands.StopTestFailover, 150, "player-stop", say("test-machine-is-deleted")),
         risk=Risk.INTERRUPTS,
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.StopTestFailover,
             side_effects=covered("role result"),
             interrupts=None,

@@ -6,7 +6,7 @@ from clusters.domain.actions.definition import (
     Action,
     ActionContext,
     CommandEffect,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -30,7 +30,7 @@ from vms.domain.actions.effects import VM, is_machine
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.libvirt_rules import against_changing_definition, has_monitoring
 from vms.domain.replicas import guards
-from vms.domain.setting_rows import MACHINE_SETTINGS, OFFLINE_ACTION
+from vms.domain.setting_specs import MACHINE_SETTINGS, OFFLINE_ACTION
 
 SETTINGS = ("memory_mb", "cpus")
 MONITORING = ("monitor_heartbeat", "monitor_applications", "protected_network")
@@ -40,7 +40,7 @@ OF_ADAPTERS = ("new_adapters", "switches", "removed_adapters", "vlans", "macs")
 SIZES = tuple(
     Question(name, AnswerKind.NUMBER, optional=True, least=1, kind=MACHINE_SETTINGS[name].kind) for name in SETTINGS
 )
-"""These take the numbers of released versions. The command has the limits of the rows."""
+"""These take the numbers of released versions. The command has the limits of the specs."""
 
 
 def refresh_effects(state: State, key: Key) -> tuple[Message, ...]:
@@ -82,7 +82,7 @@ def set_offline_action(key: Key, answers: Mapping[str, str]) -> Command:
     return commands.SetOfflineAction(key.id, OfflineAction(int(answers["action"])))
 
 
-SET_MACHINE = CommandRow(
+SET_MACHINE = CommandSpec(
     commands.SetMachine,
     side_effects=covered(
         "role new_disks sizes_mb integration_services monitored name cpus memory_min_mb memory_max_mb "
@@ -142,7 +142,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="settings",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.SetOfflineAction,
             side_effects=covered("role", action=machine_losses.turned_off_later),
             interrupts=None,
@@ -202,7 +202,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="refresh",
-        sends=CommandRow(commands.RefreshConfiguration, side_effects=covered("role"), interrupts=None, deletes=None),
+        sends=CommandSpec(commands.RefreshConfiguration, side_effects=covered("role"), interrupts=None, deletes=None),
         make=lambda key, answers: commands.RefreshConfiguration(key.id),
         check=may_have_drift,
         effects=refresh_effects,
@@ -218,7 +218,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="adjustments",
-        sends=CommandRow(
+        sends=CommandSpec(
             commands.RepairMachine,
             side_effects=covered("role"),
             interrupts=None,
@@ -240,7 +240,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="stethoscope",
-        sends=CommandRow(commands.ResetMonitored, side_effects=covered("role"), interrupts=None, deletes=None),
+        sends=CommandSpec(commands.ResetMonitored, side_effects=covered("role"), interrupts=None, deletes=None),
         make=lambda key, answers: commands.ResetMonitored(key.id),
         check=vm.critical,
         effects=lambda state, key: (say("critical-mark-removed"),),
@@ -256,7 +256,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="external-link",
-        sends=CommandRow(commands.ChangeOutside, side_effects=covered("role values"), interrupts=None, deletes=None),
+        sends=CommandSpec(commands.ChangeOutside, side_effects=covered("role values"), interrupts=None, deletes=None),
         make=lambda key, answers: commands.ChangeOutside(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("changed-outside-cluster"),),

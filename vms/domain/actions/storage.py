@@ -3,7 +3,7 @@
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import (
     Action,
-    CommandRow,
+    CommandSpec,
     Group,
     RightSet,
     Risk,
@@ -59,7 +59,7 @@ ACTIONS = (
         right_set=RightSet.MACHINES,
         since=Release.V1_2,
         icon="database",
-        sends=CommandRow(
+        sends=CommandSpec(
             MoveStorage,
             side_effects=covered("role volume disks"),
             interrupts=None,
@@ -84,7 +84,7 @@ ACTIONS = (
         right_set=RightSet.WHOLE_CLUSTER,
         since=Release.V1_2,
         icon="database",
-        sends=CommandRow(
+        sends=CommandSpec(
             EvacuateVolume,
             side_effects=covered("disk target"),
             interrupts=None,

@@ -11,7 +11,7 @@ from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import Applied, applied
+from vms.domain.setting_specs import Applied, applied
 from vms.domain.windows.windows_paths import name_refusal, unmerged_disks
 
 MEMORY = ("memory_mb", "memory_min_mb", "memory_max_mb")

@@ -12,7 +12,7 @@ from clusters.ledger import ledger, snapshots
 from clusters.models import Operation
 from vms.domain.commands import SetMachine
 from vms.domain.identities import identity_of
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 from vms.models import KeptTags
 from vms.services.tags.overlay import TagsByMachine
 

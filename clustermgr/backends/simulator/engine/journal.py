@@ -11,7 +11,7 @@ from typing import TypeVar
 from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
 from clusters.domain.log import ChangeReason, Level, LogEntry, Transition, field_text
-from vms.domain.setting_rows import RECORDED
+from vms.domain.setting_specs import RECORDED
 
 T = TypeVar("T")
 

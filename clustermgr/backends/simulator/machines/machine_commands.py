@@ -19,7 +19,7 @@ from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.states import ResourceState
 from vms.domain import commands, offline
 from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 
 @handles(commands.LiveMigrate)

@@ -19,7 +19,7 @@ from vms.domain.drift import changes
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import StoredFile, VirtualMachine
 from vms.domain.live_changes import waits_for_start
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 from vms.domain.settings import pending_after
 
 

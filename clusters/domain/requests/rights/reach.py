@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from clusters.domain import commands
 from clusters.domain.actions.node_stops import is_cluster_stop
 from clusters.domain.actions.permits import name_of, role_of
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.affinity import TOGETHER, AffinityRule
 from clusters.domain.commands import CLUSTER, Command, values_in
 from clusters.domain.items import GroupSet, Role
@@ -63,7 +63,7 @@ def _kept_together(command: Command, state: State) -> Iterator[Need]:
     """The other members of a rule follow a role that moves, or cannot start where they are."""
     values = dict(values_in(command))
     role = role_of(state, command.subject)
-    if role and (row_of(command).moves_role or values.keys() & {"preferred_owners", "possible_owners"}):
+    if role and (spec_of(command).moves_role or values.keys() & {"preferred_owners", "possible_owners"}):
         rules = (rule for rule in state.all(AffinityRule) if rule.rule_type in TOGETHER and role.id in rule.members)
         yield from affected(state, (member for rule in rules for member in rule.members))
 

@@ -15,7 +15,7 @@ from clusters.domain.actions.registry import (
     command,
     consequences,
     menu,
-    row_of,
+    spec_of,
 )
 from clusters.domain.commands import COMMANDS, ClearFault, PatchNode, PauseNode, SetResource, SetRole, SetWitness
 from clusters.domain.faults import FaultType
@@ -46,7 +46,7 @@ def test_every_fault_is_in_the_break_panel() -> None:
 
 
 def test_actions_that_send_the_same_command_share_its_row() -> None:
-    assert not [action.name for action in ACTIONS.values() if action.sends is not row_of(action.command)]
+    assert not [action.name for action in ACTIONS.values() if action.sends is not spec_of(action.command)]
 
 
 def test_two_actions_cannot_have_the_same_name() -> None:

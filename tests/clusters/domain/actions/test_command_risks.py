@@ -8,7 +8,7 @@ from clusters.domain import commands
 from clusters.domain.actions.command_risks import Assessment, highest_risk, risk_of
 from clusters.domain.actions.definition import Risk
 from clusters.domain.actions.permits import Limit, LimitKind
-from clusters.domain.actions.registry import ACTIONS, row_of
+from clusters.domain.actions.registry import ACTIONS, spec_of
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import Disk, Limits, Network, Resource
 from clusters.domain.keys import Key
@@ -21,7 +21,7 @@ from tests.support.small_cluster import FILES, N1, N2, VM, WEB, cluster
 from vms.domain import commands as machines
 from vms.domain.hardware import NetworkAdapter, NewDisk, VirtualDisk
 from vms.domain.items import OfflineAction, Power
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 ALL = (*commands.COMMANDS, *machines.COMMANDS)
 REVERSIBLE, INTERRUPTS, DESTROYS = Risk.REVERSIBLE, Risk.INTERRUPTS, Risk.DESTROYS
@@ -78,7 +78,7 @@ def settings_in_values(command):
 
 @pytest.mark.parametrize("command", ALL, ids=lambda command: command.name)
 def test_each_field_of_a_command_has_a_declared_effect(command):
-    declared, names = row_of(command).side_effects.keys(), {field.name for field in fields(command)}
+    declared, names = spec_of(command).side_effects.keys(), {field.name for field in fields(command)}
     if "values" in names and command not in (commands.SetCluster, machines.ChangeOutside):  # any name has their risk
         names = names - {"values"} | settings_in_values(command)
     assert declared == names

@@ -7,7 +7,7 @@ import pytest
 
 from clusters.domain import commands
 from clusters.domain.actions.origins import action_of, destroys
-from clusters.domain.actions.registry import row_of
+from clusters.domain.actions.registry import spec_of
 from clusters.domain.items import Disk, Resource
 from clusters.domain.states import DiskState, DrainState, NodeState, RoleState
 from tests.support.small_cluster import VM, WEB, cluster, node
@@ -40,9 +40,9 @@ CASES = [
 
 @pytest.mark.parametrize(("command", "reached", "not_reached"), CASES)
 def test_a_goal_is_reached_only_in_its_state(command, reached, not_reached):
-    assert row_of(command).is_reached(cluster(*reached), command)
-    assert not row_of(command).is_reached(cluster(*not_reached), command)
-    assert not row_of(command).is_reached(cluster(*reached, has_quorum=None), command)
+    assert spec_of(command).is_reached(cluster(*reached), command)
+    assert not spec_of(command).is_reached(cluster(*not_reached), command)
+    assert not spec_of(command).is_reached(cluster(*reached, has_quorum=None), command)
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ def test_a_goal_is_reached_only_in_its_state(command, reached, not_reached):
     [machines.LiveMigrate("web"), commands.ShutDownNode("N1", restart=True), machines.CreateCheckpoint("web")],
 )
 def test_some_commands_always_change_something(command):
-    assert not row_of(command).is_reached(cluster(), command)
+    assert not spec_of(command).is_reached(cluster(), command)
 
 
 def test_the_action_of_a_command_depends_on_its_values():

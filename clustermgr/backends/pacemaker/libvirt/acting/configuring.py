@@ -46,7 +46,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
 from vms.domain.libvirt_rules import IN_CLUSTER, against_settings
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 from vms.domain.vlans import OPEN_VSWITCH
 
 LIVE = frozenset({"notes", "tags", "dvd", "memory_min_mb"})

@@ -20,7 +20,7 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.states import DiskUse, RoleType
 from vms.domain import commands
 from vms.domain.items import GuestService, Power, VirtualMachine
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 SHORT = {
     "memory": "memory_mb",

@@ -30,7 +30,7 @@ from clusters.domain.versions.features import not_in_version
 from vms.domain import settings
 from vms.domain.commands import SetMachine
 from vms.domain.items import VirtualMachine
-from vms.domain.setting_rows import READERS
+from vms.domain.setting_specs import READERS
 
 TABLES = ("machines", "drives", "adapters", "checkpoints", "dvds", "services", "options", "boot")
 OF_ROLE = frozenset({"priority", "offline_action", "monitor_heartbeat", "monitor_applications", "tags"})

@@ -1,11 +1,11 @@
-"""One row for each setting of a virtual machine. Commands, editors, the history and the comparison are made from it."""
+"""One spec for each setting of a virtual machine. Commands, editors, the history and the comparison are made from it."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from enum import Enum, StrEnum, auto
 from typing import Any
 
-from clusters.domain.commands.role_settings import MAX_INT, PRIORITY, SettingRow
+from clusters.domain.commands.role_settings import MAX_INT, PRIORITY, SettingSpec
 from clusters.domain.commands.setting_values import GB, Choice, Flag, Megabytes, Names, Number, Text
 from clusters.domain.times.comparison.fields import Topic
 from vms.domain.hardware import BootDevice, Firmware, SecureBoot
@@ -36,7 +36,7 @@ class Known(Enum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class MachineRow(SettingRow):
+class MachineSettingSpec(SettingSpec):
     """Without a `topic`, a change is no part of the history. Machines cannot share what is not `in_bulk`."""
 
     applied: Applied = Applied.IMMEDIATELY
@@ -64,18 +64,18 @@ MEMORY_LIMIT = Megabytes(MIN_MEMORY_MB, MAX_MEMORY_GB * GB, may_be_zero=True)
 OFFLINE_ACTION = Choice(lambda text: OfflineAction(int(text)), ("1", "2", "3", "0"))  # in the order of FCM's tab
 HARDWARE = Topic.HARDWARE
 
-ROWS = (
-    MachineRow("name", Text(100), in_bulk=False),
-    MachineRow(
+SPECS = (
+    MachineSettingSpec("name", Text(100), in_bulk=False),
+    MachineSettingSpec(
         "memory_mb", MEMORY, applied=Applied.BY_VERSION, known=Known.UNLESS_NONE, topic=HARDWARE, in_libvirt=True
     ),
     *(
-        MachineRow(
+        MachineSettingSpec(
             name, MEMORY_LIMIT, applied=Applied.BY_VERSION, known=Known.WITH_HARDWARE, topic=HARDWARE, in_libvirt=True
         )
         for name in ("memory_min_mb", "memory_max_mb")
     ),
-    MachineRow(
+    MachineSettingSpec(
         "cpus",
         Number(1, MAX_CPUS),
         applied=Applied.AT_NEXT_START,
@@ -83,14 +83,14 @@ ROWS = (
         topic=HARDWARE,
         in_libvirt=True,
     ),
-    MachineRow(
+    MachineSettingSpec(
         "processor_compatibility", Flag(), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.ON_HYPERV, topic=HARDWARE
     ),
-    MachineRow(
+    MachineSettingSpec(
         "firmware", _one_of(Firmware), applied=Applied.AT_NEXT_START, topic=HARDWARE, in_libvirt=True, in_bulk=False
     ),
-    MachineRow("dvd", Text(1024), known=Known.UNLESS_NONE, topic=HARDWARE, in_libvirt=True),
-    MachineRow(
+    MachineSettingSpec("dvd", Text(1024), known=Known.UNLESS_NONE, topic=HARDWARE, in_libvirt=True),
+    MachineSettingSpec(
         "boot_order",
         BootOrder(),
         applied=Applied.AT_NEXT_START,
@@ -99,38 +99,40 @@ ROWS = (
         in_libvirt=True,
     ),
     # Not in bulk: the certificates of each new TPM must be copied to all nodes.
-    MachineRow(
+    MachineSettingSpec(
         "has_tpm", Flag(), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.ON_HYPERV, topic=HARDWARE, in_bulk=False
     ),
-    MachineRow("protected_network", Text(255), known=Known.WITH_HARDWARE),
-    MachineRow("monitor_heartbeat", Flag()),
-    MachineRow("monitor_applications", Flag()),
-    MachineRow("monitored_services", Names(max_characters=2000, longest=2000)),
+    MachineSettingSpec("protected_network", Text(255), known=Known.WITH_HARDWARE),
+    MachineSettingSpec("monitor_heartbeat", Flag()),
+    MachineSettingSpec("monitor_applications", Flag()),
+    MachineSettingSpec("monitored_services", Names(max_characters=2000, longest=2000)),
     # A field of the role, which has its history.
-    MachineRow("priority", Choice(Number(0, MAX_INT).read, PRIORITY.offered), topic=None, in_libvirt=True),
-    MachineRow("offline_action", OFFLINE_ACTION, in_libvirt=True),
-    MachineRow("start_action", _one_of(StartAction), known=Known.UNLESS_NONE),
-    MachineRow("start_delay_s", Number(0, MAX_DELAY_SECONDS, "s"), known=Known.ON_HYPERV),
-    MachineRow("stop_action", _one_of(StopAction), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.UNLESS_NONE),
-    MachineRow(
+    MachineSettingSpec("priority", Choice(Number(0, MAX_INT).read, PRIORITY.offered), topic=None, in_libvirt=True),
+    MachineSettingSpec("offline_action", OFFLINE_ACTION, in_libvirt=True),
+    MachineSettingSpec("start_action", _one_of(StartAction), known=Known.UNLESS_NONE),
+    MachineSettingSpec("start_delay_s", Number(0, MAX_DELAY_SECONDS, "s"), known=Known.ON_HYPERV),
+    MachineSettingSpec(
+        "stop_action", _one_of(StopAction), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.UNLESS_NONE
+    ),
+    MachineSettingSpec(
         "secure_boot", _one_of(SecureBoot), applied=Applied.AT_NEXT_START, known=Known.UNLESS_NONE, topic=HARDWARE
     ),
-    MachineRow("tags", Names(max_characters=1000, longest=50, ignores_case=True), in_libvirt=True),
-    MachineRow("notes", Text(10_000, has_lines=True), in_libvirt=True),
+    MachineSettingSpec("tags", Names(max_characters=1000, longest=50, ignores_case=True), in_libvirt=True),
+    MachineSettingSpec("notes", Text(10_000, has_lines=True), in_libvirt=True),
     # Only scenarios change these.
-    MachineRow("guest_shutdown", Flag(), topic=None, in_bulk=False),
-    MachineRow("dirty_mb_s", Number(0, MAX_INT), topic=None, in_bulk=False),
+    MachineSettingSpec("guest_shutdown", Flag(), topic=None, in_bulk=False),
+    MachineSettingSpec("dirty_mb_s", Number(0, MAX_INT), topic=None, in_bulk=False),
 )
 
-MACHINE_SETTINGS: Mapping[str, MachineRow] = {row.name: row for row in ROWS}
+MACHINE_SETTINGS: Mapping[str, MachineSettingSpec] = {spec.name: spec for spec in SPECS}
 """Every setting that `SetMachine.values` may contain."""
 
-READERS: Mapping[str, Callable[[str], Any]] = {row.name: row.kind.read for row in ROWS}
-TOPICS = {row.name: row.topic for row in ROWS if row.topic}
+READERS: Mapping[str, Callable[[str], Any]] = {spec.name: spec.kind.read for spec in SPECS}
+TOPICS = {spec.name: spec.topic for spec in SPECS if spec.topic}
 RECORDED = (*TOPICS, "disks", "adapters", "checkpoints", "pending")
 """The fields whose former and new values the history shows, with the operation that changed them."""
 
 
 def applied(name: str) -> Applied:
-    """Return when a running machine gets this setting. Disks and adapters have no row."""
+    """Return when a running machine gets this setting. Disks and adapters have no spec."""
     return MACHINE_SETTINGS[name].applied if name in MACHINE_SETTINGS else Applied.IMMEDIATELY
