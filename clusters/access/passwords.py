@@ -9,7 +9,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clusters.access import company_accounts, failed_logins, signin, throttle
 from clusters.access.company_accounts import SourceUnavailable
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.access.throttle import MustWait, SignInAttempt
 
 SESSION_BACKEND = "django.contrib.auth.backends.ModelBackend"  # checks local passwords, and reads users of sessions
@@ -20,7 +20,7 @@ class WrongPassword(Exception):
 
 
 @sensitive_variables()
-def identify(request: HttpRequest, attempt: SignInAttempt, password: str) -> tuple[User, SignInWay]:
+def identify(request: HttpRequest, attempt: SignInAttempt, password: str) -> tuple[User, SignInMethod]:
     """Return the user with this name and password.
 
     Raises WrongPassword, MustWait, SourceUnavailable, and ValidationError if a directory refuses a right password.
@@ -50,7 +50,7 @@ def confirm(request: HttpRequest, password: str) -> None:
 
 
 @sensitive_variables()
-def _authenticate(request: HttpRequest, attempt: SignInAttempt, password: str) -> tuple[User, SignInWay]:
+def _authenticate(request: HttpRequest, attempt: SignInAttempt, password: str) -> tuple[User, SignInMethod]:
     try:
         user = authenticate(request, username=attempt.name, password=password)
     except SourceUnavailable:
@@ -64,7 +64,7 @@ def _authenticate(request: HttpRequest, attempt: SignInAttempt, password: str) -
     except ValidationError:
         throttle.take_back(attempt)
         raise
-    way = SignInWay.PASSWORD if getattr(user, "backend", "") == SESSION_BACKEND else SignInWay.DIRECTORY
-    if not isinstance(user, User) or not signin.may_sign_in(user, way):
+    method = SignInMethod.PASSWORD if getattr(user, "backend", "") == SESSION_BACKEND else SignInMethod.DIRECTORY
+    if not isinstance(user, User) or not signin.may_sign_in(user, method):
         raise WrongPassword
-    return user, way
+    return user, method

@@ -22,7 +22,7 @@ from clusters.models import CompanyAccount
 
 PROVED_AT = "proved_at"  # seconds of the epoch
 SEEN_AT = "seen_at"  # the same, of the last request that was recorded
-WAY = "way"  # a SignInWay
+METHOD = "way"  # a SignInMethod
 FACTOR = "factor"  # what gave the second factor: "code", "passkey" or the way itself; "" if there was none
 REPLACED = "replaced"  # marks a session that has a successor with a new key, and ends in some seconds
 
@@ -33,7 +33,7 @@ ALARMS: ListRegistry[Callable[[str, Callable[[], tuple[str, str]], str, datetime
 """Functions that report a sign-in to everybody. They get the event, a function for subject and text, and a page."""
 
 
-class SignInWay(StrEnum):
+class SignInMethod(StrEnum):
     """How a person was identified. The values are stored in sessions."""
 
     PASSWORD = "password"  # noqa: S105 (the name of a way)
@@ -43,22 +43,22 @@ class SignInWay(StrEnum):
     PROXY = "proxy"
 
 
-LOCAL_WAYS = frozenset({SignInWay.PASSWORD, SignInWay.PASSKEY})
+LOCAL_WAYS = frozenset({SignInMethod.PASSWORD, SignInMethod.PASSKEY})
 
 
-def way_of(request: HttpRequest) -> SignInWay:
+def way_of(request: HttpRequest) -> SignInMethod:
     """Return how the user signed in. Sessions without a way began with a password."""
-    return SignInWay(request.session.get(WAY, SignInWay.PASSWORD))
+    return SignInMethod(request.session.get(METHOD, SignInMethod.PASSWORD))
 
 
-def may_sign_in(user: User, way: SignInWay) -> bool:
+def may_sign_in(user: User, method: SignInMethod) -> bool:
     """Whether the account is open to this way. Company accounts never sign in without their source."""
     if not user.is_active or programs.is_program(user):
         return False
     account = CompanyAccount.objects.filter(user=user).first()
     if account is None:
-        return way in LOCAL_WAYS
-    return account.removed_at is None and account.source.partition("-")[0] == way
+        return method in LOCAL_WAYS
+    return account.removed_at is None and account.source.partition("-")[0] == method
 
 
 def remember_confirmation(request: HttpRequest) -> None:

@@ -16,7 +16,7 @@ from django.urls import reverse
 
 from clustermgr.accounts.domain.proxy_sign_in import Flaw, ProxyPerson
 from clustermgr.accounts.services.proxy import accounts, headers
-from clusters.access.signin import WAY, SignInWay
+from clusters.access.signin import METHOD, SignInMethod
 
 log = logging.getLogger(__name__)
 
@@ -48,7 +48,7 @@ def _without_name(request: HttpRequest, flaw: Flaw, respond: Respond) -> HttpRes
 
 def _for_person(request: HttpRequest, person: ProxyPerson, respond: Respond) -> HttpResponseBase:
     is_signed_in = request.user.is_authenticated
-    is_of_proxy = is_signed_in and request.session.get(WAY) == SignInWay.PROXY
+    is_of_proxy = is_signed_in and request.session.get(METHOD) == SignInMethod.PROXY
     if is_of_proxy and not accounts.follow_changes(request, person):
         _end_session(request)
         return accounts.refusal(request, person)

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.debug import sensitive_variables
 
-from clustermgr.accounts.services import ways
+from clustermgr.accounts.services import sso_methods
 from clustermgr.accounts.services.factors import checks
 from clusters.access import passwords, signin
 from clusters.access.company_accounts import SourceUnavailable
@@ -25,7 +25,7 @@ def confirmation_error(request: HttpRequest) -> str:
         if factor:
             signin.remember_confirmation(request)
         return error
-    if other := ways.confirmation_of(signin.way_of(request)):
+    if other := sso_methods.confirmation_of(signin.way_of(request)):
         return other.error(request)
     if not (password := request.POST.get("password", "")):
         has_choice = bool(request.session.get(signin.FACTOR))

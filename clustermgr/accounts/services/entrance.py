@@ -13,12 +13,12 @@ from clustermgr.accounts.services.account_adapter import welcome
 from clustermgr.accounts.services.factors import stage, stored
 from clusters.access import signin
 from clusters.access.passwords import SESSION_BACKEND
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.audit.refusals import record_refused_sign_in
 
 
 def sign_in(
-    request: HttpRequest, user: User, way: SignInWay, has_second_factor: bool = False, next_url: str = ""
+    request: HttpRequest, user: User, method: SignInMethod, has_second_factor: bool = False, next_url: str = ""
 ) -> HttpResponse:
     """Return the redirect to `next_url`, to the second factor, or for a refused account to the sign-in page.
 
@@ -28,15 +28,15 @@ def sign_in(
         logout(request)
     elif SESSION_KEY in request.session:  # of a disabled or deleted user: Django would empty it during the sign-in
         request.session.flush()
-    if not signin.may_sign_in(user, way):
-        record_refused_sign_in(user.username, f"the account is closed to the way {way}")
+    if not signin.may_sign_in(user, method):
+        record_refused_sign_in(user.username, f"the account is closed to the way {method}")
         return redirect(f"{reverse('login')}?closed=1")
     needs_factor = stored.must_be_asked(user, has_second_factor)
     if needs_factor and stage.allauth_difference():
         return _refuse_without_factor(user)
     request.session.cycle_key()
-    request.session[signin.WAY] = way.value
-    request.session[signin.FACTOR] = way.value if has_second_factor else ""
+    request.session[signin.METHOD] = method.value
+    request.session[signin.FACTOR] = method.value if has_second_factor else ""
     vars(user)["backend"] = SESSION_BACKEND
     if stage.allauth_difference():
         login(request, user)

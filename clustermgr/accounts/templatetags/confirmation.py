@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from clustermgr.accounts.domain.factor_rule import Deadline
 from clustermgr.accounts.models import OpenIdProvider
-from clustermgr.accounts.services import ways
+from clustermgr.accounts.services import sso_methods
 from clustermgr.accounts.services.factors import checks, passkeys, requirement, stored
 from clustermgr.accounts.services.openid import sign_in_time
 from clusters.access import signin
@@ -21,7 +21,7 @@ def confirm_identity(context: template.Context) -> dict[str, Any]:
     request = context["request"]
     factor = request.session.get(signin.FACTOR)
     kinds = stored.kinds_of(request.user)
-    if other := ways.confirmation_of(signin.way_of(request)):
+    if other := sso_methods.confirmation_of(signin.way_of(request)):
         own = {"has_app": stored.APP in kinds, "has_passkey": stored.PASSKEY in kinds}
         return {"request": request, "template": other.template, **own}
     if factor == checks.PASSKEY and stored.PASSKEY in kinds:

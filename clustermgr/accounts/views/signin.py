@@ -23,14 +23,14 @@ from django.utils.translation import gettext_lazy as lazy
 from django.views.decorators.http import require_safe
 
 from clustermgr.accounts.domain.directories import DirectoryKind
-from clustermgr.accounts.services import entrance, ways
+from clustermgr.accounts.services import entrance, sso_methods
 from clustermgr.accounts.services.confirmation import wait_message
 from clustermgr.accounts.services.directory import configuration
 from clustermgr.accounts.services.directory.backend import record_unidentified
 from clustermgr.accounts.services.factors import passkeys
 from clusters.access import company_accounts, passwords, signin, token_lists, tokens
 from clusters.access.company_accounts import SourceUnavailable
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.access.throttle import MustWait, SignInAttempt
 from clusters.models import ApiToken
 from clusters.views.content_policy import allow_also
@@ -48,7 +48,7 @@ MAX_NAME_LENGTH = 150  # the longest name that an account can have
 class SignInForm(AuthenticationForm):
     """Name and password. After too many attempts, the form says how long to wait and ignores the password."""
 
-    way: SignInWay
+    way: SignInMethod
     # The same text for both, so that it does not reveal which accounts are disabled.
     error_messages = dict.fromkeys(
         ("invalid_login", "inactive"), lazy("Wrong user name or password, or this account is disabled.")
@@ -88,11 +88,11 @@ class SignIn(LoginView):
 
     def render_to_response(self, context: dict[str, Any], **options: Any) -> HttpResponse:
         """Add the other ways. Browsers follow the redirect to a provider only if this page allows it."""
-        company = ways.configured()
-        buttons = [button for way in company.values() for button in way.buttons()]
+        company = sso_methods.configured()
+        buttons = [button for method in company.values() for button in method.buttons()]
         context |= {
             "buttons": buttons,
-            "has_directory": SignInWay.DIRECTORY in company,
+            "has_directory": SignInMethod.DIRECTORY in company,
             "names_restrictions": _names_restrictions(context["form"]),
             "offers_passkey": passkeys.any_for_sign_in(),
             "asks_password": not buttons or context["form"].is_bound or "local" in self.request.GET,

@@ -14,11 +14,11 @@ from django.urls import get_resolver
 from django.utils import timezone
 
 from clustermgr.accounts.domain.factor_rule import RequiredFor
-from clustermgr.accounts.services import entrance, ways
+from clustermgr.accounts.services import entrance, sso_methods
 from clustermgr.accounts.services.factors import requirement
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clusters.access import sessions
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.models import AuditEntry, CompanyAccount, Grant, RefusedSignIn
 from tests.accounts.factors.conftest import Directory
 from tests.accounts.factors.steps import (
@@ -40,11 +40,13 @@ LOGIN = "/accounts/login/"
 
 @pytest.fixture
 def provider(monkeypatch: pytest.MonkeyPatch) -> None:
-    way = ways.CompanyWay(lambda: True, lambda: [ways.Button("<Example>", "/start/", ("https://id.example",))])
-    monkeypatch.setattr(ways, "configured", lambda: {SignInWay.OPENID: way})
+    way = sso_methods.SsoMethod(
+        lambda: True, lambda: [sso_methods.Button("<Example>", "/start/", ("https://id.example",))]
+    )
+    monkeypatch.setattr(sso_methods, "configured", lambda: {SignInMethod.OPENID: way})
 
 
-def finish(user: User, way: SignInWay, **options: Any) -> tuple[str, SessionStore]:
+def finish(user: User, way: SignInMethod, **options: Any) -> tuple[str, SessionStore]:
     request = RequestFactory().get("/")
     request.user, request.session = AnonymousUser(), SessionStore()
     with request_context(request):
@@ -61,12 +63,12 @@ def test_the_page_offers_the_company_account_then_a_passkey_then_the_password(er
 
 @pytest.mark.parametrize("wanted", ["https://elsewhere.example/", "//elsewhere.example", "/\\elsewhere.example", "x"])
 def test_next_leads_only_to_own_paths(erin: User, wanted: str) -> None:
-    assert finish(erin, SignInWay.PASSWORD, next_url=wanted)[0] == "/"
+    assert finish(erin, SignInMethod.PASSWORD, next_url=wanted)[0] == "/"
 
 
 def test_an_account_is_open_to_its_own_way_only(erin: User, anna: User) -> None:
     def open_ways(user: User) -> set[str]:
-        return {way for way in SignInWay if "_auth_user_id" in finish(user, way)[1]}
+        return {way for way in SignInMethod if "_auth_user_id" in finish(user, way)[1]}
 
     assert (open_ways(erin), open_ways(anna)) == ({"password", "passkey"}, {"directory"})
     CompanyAccount.objects.update(removed_at=timezone.now())
@@ -77,11 +79,11 @@ def test_the_factor_is_not_asked_when_the_provider_already_did(anna: User, root:
     CompanyAccount.objects.update(source="openid-1")
     grant(anna, Grant.Tier.OPERATOR)
     requirement.set_rule(RequiredFor.OPERATORS, root)
-    assert finish(anna, SignInWay.OPENID, has_second_factor=True)[0] == "/"
-    assert finish(anna, SignInWay.OPENID)[0].startswith("/accounts/factors/")
+    assert finish(anna, SignInMethod.OPENID, has_second_factor=True)[0] == "/"
+    assert finish(anna, SignInMethod.OPENID)[0].startswith("/accounts/factors/")
     give_app(anna)
-    assert finish(anna, SignInWay.OPENID, has_second_factor=True)[0] == "/"
-    assert finish(anna, SignInWay.OPENID)[0] == "/accounts/factor/"
+    assert finish(anna, SignInMethod.OPENID, has_second_factor=True)[0] == "/"
+    assert finish(anna, SignInMethod.OPENID)[0] == "/accounts/factor/"
 
 
 def test_no_page_of_allauth_has_an_address(db: None) -> None:

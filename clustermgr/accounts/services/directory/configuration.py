@@ -9,7 +9,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.models import Directory
 from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
-from clustermgr.accounts.services.ways import CompanyWay
+from clustermgr.accounts.services.sso_methods import SsoMethod
 from clusters.access import company_accounts
 from clusters.audit.recording import record
 from clusters.credentials import keyring, stored_secrets
@@ -72,4 +72,4 @@ def remove(directory: Directory, by: AbstractBaseUser | None, now: datetime) -> 
     directory.delete()
 
 
-WAY = CompanyWay(is_configured=lambda: current() is not None)
+METHOD = SsoMethod(is_configured=lambda: current() is not None)

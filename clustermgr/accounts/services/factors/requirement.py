@@ -11,7 +11,7 @@ from clustermgr.accounts.domain.factor_rule import Deadline, RequiredFor
 from clustermgr.accounts.models import FactorNotice, FactorRule
 from clustermgr.accounts.services.factors import stored
 from clusters.access import permissions, signin
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.ledger.database.faults import stored_if_possible
@@ -48,7 +48,7 @@ def covers(required_for: RequiredFor, user: User) -> bool:
 
 def applies(user: User, session: SessionBase) -> bool:
     """Whether the user needs a factor of the console. Not if the company sign-in has checked one."""
-    return session.get(signin.FACTOR) not in (SignInWay.OPENID, SignInWay.PROXY) and covers(rule(), user)
+    return session.get(signin.FACTOR) not in (SignInMethod.OPENID, SignInMethod.PROXY) and covers(rule(), user)
 
 
 def deadline(user: User, session: SessionBase, now: datetime) -> Deadline | None:

@@ -14,7 +14,7 @@ from clustermgr.accounts.services import entrance
 from clustermgr.accounts.services.factors import stored
 from clustermgr.accounts.services.proxy.headers import NAME, proxy_settings
 from clusters.access import company_accounts, signin
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.audit.refusals import record_refused_sign_in
 
 SOURCE = "proxy"
@@ -26,7 +26,7 @@ def sign_in(request: HttpRequest, person: ProxyPerson, next_url: str) -> HttpRes
     user = _admitted(person)
     if user is None:
         return refusal(request, person)
-    response = entrance.sign_in(request, user, SignInWay.PROXY, proxy_settings().has_second_factor, next_url)
+    response = entrance.sign_in(request, user, SignInMethod.PROXY, proxy_settings().has_second_factor, next_url)
     request.session.update({NAME: person.name, DETAILS: _digest(person)})
     if SESSION_KEY in request.session and stored.factors_of(user).exists():
         entrance.remember_earlier_proof(request, None)  # otherwise, signing out and in again would replace the factor
@@ -57,7 +57,7 @@ def _admitted(person: ProxyPerson) -> User | None:
     except company_accounts.NoMappedGroup:
         record_refused_sign_in(person.name, "none of the groups from the proxy is mapped")
         return None
-    if not signin.may_sign_in(user, SignInWay.PROXY):
+    if not signin.may_sign_in(user, SignInMethod.PROXY):
         record_refused_sign_in(user.username, "the account is disabled")
         return None
     return user

@@ -9,7 +9,7 @@ from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest
 
 from clustermgr.accounts.domain.proxy_sign_in import Flaw, Headers, ProxyPerson, ProxySettings, read_person
-from clusters.access.signin import WAY, SignInWay
+from clusters.access.signin import METHOD, SignInMethod
 
 log = logging.getLogger(__name__)
 
@@ -40,7 +40,7 @@ def named_in_scope(scope: Mapping[str, Any]) -> Named:
 
 def fits(session: SessionBase, named: Named) -> bool:
     """Return whether the session may be used for this request. One that the proxy began needs the proxy."""
-    is_of_proxy = session.get(WAY) == SignInWay.PROXY
+    is_of_proxy = session.get(METHOD) == SignInMethod.PROXY
     if not isinstance(named, ProxyPerson):
         return named is None and not is_of_proxy
     return bool(session.get(NAME, None if is_of_proxy else named.name) == named.name)

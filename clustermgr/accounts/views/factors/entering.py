@@ -13,7 +13,7 @@ from clustermgr.accounts.services import entrance
 from clustermgr.accounts.services.confirmation import check_code
 from clustermgr.accounts.services.factors import checks, passkeys, stage, stored
 from clusters.access import signin
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.audit.refusals import record_refused_sign_in
 from clusters.views.frame import UserRequest
 from clusters.views.login_required import signed_in
@@ -59,10 +59,10 @@ def sign_in_by_passkey(request: HttpRequest) -> HttpResponse:
     checked = _check_passkey(request, None)
     if not isinstance(checked, User):
         return checked
-    if not signin.may_sign_in(checked, SignInWay.PASSKEY):
+    if not signin.may_sign_in(checked, SignInMethod.PASSKEY):
         record_refused_sign_in(checked.username, "the account cannot sign in with a passkey alone")
         return refuse(_("This account is disabled, or it has to use the company sign-in first."))
-    return _follow(entrance.sign_in(request, checked, SignInWay.PASSKEY, True, request.POST.get("next", "")))
+    return _follow(entrance.sign_in(request, checked, SignInMethod.PASSKEY, True, request.POST.get("next", "")))
 
 
 @signed_in

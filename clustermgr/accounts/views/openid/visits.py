@@ -19,7 +19,7 @@ from clustermgr.accounts.services.openid.client import Tokens
 from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clustermgr.accounts.views.openid import providers
 from clusters.access import signin
-from clusters.access.signin import SignInWay
+from clusters.access.signin import SignInMethod
 from clusters.audit.refusals import record_refused_sign_in
 from clusters.models import CompanyAccount
 from clusters.views.frame import UserRequest
@@ -98,7 +98,7 @@ def _finish_sign_in(
     now = timezone.now()
     try:
         user = admission.admit(provider, client.completed(provider, tokens, identity), now)
-        if not signin.may_sign_in(user, SignInWay.OPENID):
+        if not signin.may_sign_in(user, SignInMethod.OPENID):
             raise NotConfirmed(Problem.DISABLED)
     except NotConfirmed as refusal:
         subject = text_of(identity, "sub")
@@ -108,7 +108,7 @@ def _finish_sign_in(
         record_refused_sign_in(account.user.username if account else "", reason)
         return _refusal(request, provider, refusal, Purpose.SIGN_IN, attempt.next_url)
     admission.keep_renewing(provider, user, tokens.refresh, now)
-    response = entrance.sign_in(request, user, SignInWay.OPENID, has_second_factor(identity), attempt.next_url)
+    response = entrance.sign_in(request, user, SignInMethod.OPENID, has_second_factor(identity), attempt.next_url)
     sign_out.remember(request, provider, identity)
     sign_in_time.remember(request, provider, identity, now)
     request.session.clear_expired()

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clustermgr.accounts.models import OpenIdProvider
-from clustermgr.accounts.services.ways import Button, CompanyWay, Confirmation
+from clustermgr.accounts.services.sso_methods import Button, Confirmation, SsoMethod
 from clusters.access import signin
 
 
@@ -22,4 +22,4 @@ def _error(request: HttpRequest) -> str:
     return _("Confirm that it is you first.") if signin.is_password_entry_old(request) else ""
 
 
-WAY = CompanyWay(_is_configured, _buttons, Confirmation("accounts/openid/confirm_field.html", _error))
+METHOD = SsoMethod(_is_configured, _buttons, Confirmation("accounts/openid/confirm_field.html", _error))

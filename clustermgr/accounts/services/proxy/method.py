@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from clustermgr.accounts.services.factors import stored
 from clustermgr.accounts.services.proxy.headers import proxy_settings
-from clustermgr.accounts.services.ways import Button, CompanyWay, Confirmation
+from clustermgr.accounts.services.sso_methods import Button, Confirmation, SsoMethod
 from clusters.access import signin
 
 
@@ -25,7 +25,7 @@ def _confirmation_error(request: HttpRequest) -> str:
     return ""
 
 
-WAY = CompanyWay(
+METHOD = SsoMethod(
     lambda: bool(proxy_settings().networks),
     lambda: [Button(_("your company account"), reverse("proxy-sign-in"))],
     Confirmation("accounts/confirm/proxy.html", _confirmation_error),
