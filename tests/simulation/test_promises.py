@@ -73,7 +73,7 @@ class Promises:
 
     def __init__(self, engine, browser, api, suffer=suffer):
         self.engine, self.state, self.browser, self.api = engine, engine.state(), browser, api
-        self.nodes, self.suffer = nodes_in_service(engine), suffer
+        self.nodes, self.apply_outage = nodes_in_service(engine), suffer
         self.manners = [manner for manner in Manner if engine.profile.drain or manner is not Manner.DRAIN]
         self.ends = {(node, how): suffer(engine, Outage((node,), how)) for node in self.nodes for how in self.manners}
         self.survives_any = all(self.is_safe(node, Manner.FAIL) for node in self.nodes)
@@ -83,7 +83,7 @@ class Promises:
 
     def can_be_patched(self, node):
         drained, is_stuck = self.ends[node, Manner.DRAIN]
-        return not is_stuck and not self.suffer(drained, Outage((node,), Manner.RESTART))[1]
+        return not is_stuck and not self.apply_outage(drained, Outage((node,), Manner.RESTART))[1]
 
     def headline(self):
         shown = text(self.browser.get("/"))

@@ -4,7 +4,7 @@ from itertools import combinations
 
 import pytest
 
-from clusters.domain.verdicts.loses import Judge, loses
+from clusters.domain.verdicts.loses import OutageAnalysis, loses
 from clusters.domain.verdicts.margin import margin
 from clusters.domain.verdicts.outage import Manner, Outage, failure
 from clusters.domain.verdicts.verdict import VerdictAnswer
@@ -43,20 +43,24 @@ def test_the_failures_that_end_the_margin_cost_something_and_the_earlier_ones_no
 def test_the_margin_is_that_of_trying_every_choice(seed, at_once):
     engine = weak_cluster(seed)
     nodes = nodes_in_service(engine)
-    judge = Judge(engine.state())
+    analysis = OutageAnalysis(engine.state())
     found = margin(engine.state(), at_once)
-    tried = _at_once(judge, nodes) if at_once else _in_turn(judge, nodes)
+    tried = _at_once(analysis, nodes) if at_once else _in_turn(analysis, nodes)
     assert found.nodes == tried if found.is_exact else found.nodes <= tried
 
 
-def _at_once(judge, nodes):
+def _at_once(analysis, nodes):
     choices = (chosen for count in range(1, len(nodes) + 1) for chosen in combinations(nodes, count))
-    return next(len(chosen) - 1 for chosen in choices if judge.copy().suffer(failure(*chosen)).reasons)
+    return next(len(chosen) - 1 for chosen in choices if analysis.copy().apply_outage(failure(*chosen)).reasons)
 
 
-def _in_turn(judge, nodes):
+def _in_turn(analysis, nodes):
     def after(node):
-        later = judge.copy()
-        return 0 if later.suffer(failure(node)).reasons else 1 + _in_turn(later, [one for one in nodes if one != node])
+        later = analysis.copy()
+        return (
+            0
+            if later.apply_outage(failure(node)).reasons
+            else 1 + _in_turn(later, [one for one in nodes if one != node])
+        )
 
     return min(map(after, nodes))

@@ -13,7 +13,7 @@ from clusters.domain.quorum import QuorumResult
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.text.name_lists import listed
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.margin import NodeFailure, margin_of, single_failures
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
@@ -78,12 +78,12 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Cap
     outage = failure(*lost)
     counted = Votes.of(state).after(outage)
     votes = counted.result() if counted.with_witness else quorum.votes_without(state, lost)
-    judge = Judge(with_new, counts_votes=False)
-    placed = judge.suffer(outage)
+    analysis = OutageAnalysis(with_new, counts_votes=False)
+    placed = analysis.apply_outage(outage)
     reasons = placed.reasons
     roles = ((with_new.find(Role, identity), reason) for reason in reasons for identity in reason.roles)
     stopped = tuple(Stopped(role, reason.cause) for role, reason in roles if role)
-    after = judge.state_afterwards()
+    after = analysis.state_afterwards()
     now = memory_in_use(state)
     planned = memory_in_use(after)
     memory = tuple(
@@ -92,8 +92,8 @@ def plan(state: State, count: int, memory_mb: int, lost: Collection[str]) -> Cap
     )
     failures = list(single_failures(after)) if votes.quorum else []
     next_losses = sorted((loss for loss in failures if loss.stranded), key=lambda loss: -len(loss.stranded))
-    with_votes = Judge(with_new)
-    with_votes.suffer(outage)
+    with_votes = OutageAnalysis(with_new)
+    with_votes.apply_outage(outage)
     next_verdict = margin_of(with_votes).for_one_node if votes.quorum else YES
     verdict = join((at_present(state), counted.verdict(), no(Limit.MEMORY, refusal) if refusal else YES, placed))
     return CapacityOutlook(added, refusal, votes, stopped, memory, tuple(next_losses), verdict, next_verdict)

@@ -1,4 +1,4 @@
-"""The machines of all nodes, roles or not, in the forms that the gate and the judge need."""
+"""The machines of all nodes, roles or not, in the forms that the gate and the analysis need."""
 
 from collections.abc import Collection, Iterator, Sequence
 

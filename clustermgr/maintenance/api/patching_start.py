@@ -34,7 +34,7 @@ from clusters.domain.messages import say
 from clusters.domain.requests.out_of_service import against_start
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.ledger import clocks
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster
@@ -193,16 +193,16 @@ def _nodes(state: State, named: list[str] | None) -> list[str]:
 
 def _planned(cluster: Cluster, state: State, run: Run, now: datetime) -> list[PlannedNode]:
     names = names_of(state)
-    judge = Judge(state)
+    analysis = OutageAnalysis(state)
     verdicts = checks_for_programs.verdicts(cluster, state, (work.node for work in run.nodes), now)
     return [
         {
             "id": work.node,
             "name": names.get(work.node, work.node),
             "roles": len(state.roles_on(work.node)),
-            "refusal": message_or_null(plan_for_node(state, work.node, run.may_shut_down, judge=judge)[1], names),
+            "refusal": message_or_null(plan_for_node(state, work.node, run.may_shut_down, analysis=analysis)[1], names),
             "verdict": verdict_json(verdicts[work.node], names),
-            "cannot_leave": [names.get(role, role) for role in tied_machines(state, work.node, judge=judge)],
+            "cannot_leave": [names.get(role, role) for role in tied_machines(state, work.node, analysis=analysis)],
         }
         for work in run.nodes
     ]

@@ -10,11 +10,11 @@ from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.operations import OPEN
-from clusters.domain.requests.judged_forecasts import judge_after
+from clusters.domain.requests.judged_forecasts import analysis_after
 from clusters.domain.requests.open_commands import beyond_the_judge, possible_states
 from clusters.domain.requests.out_of_service import patching_verdict, reason_to_wait, refusal
 from clusters.domain.state import State
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.verdict import Verdict, join
 from clusters.ledger import clocks, notify
 from clusters.ledger.snapshots import Snapshot
@@ -43,15 +43,15 @@ def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime
     expected = expected_commands(cluster.pk, ())
 
     @cache
-    def judges_without(node: Key | None) -> list[Judge]:
+    def judges_without(node: Key | None) -> list[OutageAnalysis]:
         others = [command for command in expected if command.subject != node]
-        return [judge_after(possible, others) for possible in possible_states(state, others)]
+        return [analysis_after(possible, others) for possible in possible_states(state, others)]
 
     def verdict_on(node: str) -> Verdict:
         restart = ShutDownNode(node, restart=True)
         is_busy = any(command.subject == restart.subject for command in expected)
-        judges = judges_without(restart.subject if is_busy else None)
-        judged = (patching_verdict(judge.state, node, judge=judge) for judge in judges)
+        analyses = judges_without(restart.subject if is_busy else None)
+        judged = (patching_verdict(analysis.state, node, analysis=analysis) for analysis in analyses)
         return join((age, *judged, *beyond_the_judge(state, [restart], expected)))
 
     return {node: verdict_on(node) for node in nodes}

@@ -1,4 +1,4 @@
-"""What the judge says about each rehearsal. It looks at the cluster itself, and so knows more than a copy."""
+"""What the analysis says about each rehearsal. It looks at the cluster itself, and so knows more than a copy."""
 
 from collections.abc import Mapping
 
@@ -8,7 +8,7 @@ from clusters.domain.commands import InjectFault
 from clusters.domain.forecast import Forecast
 from clusters.domain.requests.out_of_service import patching_verdict
 from clusters.domain.verdicts.forecasts import with_plan
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.of_commands import together
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 
@@ -22,13 +22,13 @@ BY_CAUSE = {
 }
 
 
-def verdict_on_case(judge: Judge, case: Case, plans: Plans) -> Verdict:
-    """Return what the cluster loses in the rehearsal. The judge stays unchanged."""
-    state = judge.state
+def verdict_on_case(analysis: OutageAnalysis, case: Case, plans: Plans) -> Verdict:
+    """Return what the cluster loses in the rehearsal. The analysis stays unchanged."""
+    state = analysis.state
     if case.drill is RehearsalKind.PATCHING:
-        return join(patching_verdict(state, node.id, judge=judge) for node in serving_nodes(state))
+        return join(patching_verdict(state, node.id, analysis=analysis) for node in serving_nodes(state))
     faults = [InjectFault(fault) for fault in faults_of(case, state)]
-    verdict = join(map(judge.copy().suffer, together(faults, state)))
+    verdict = join(map(analysis.copy().apply_outage, together(faults, state)))
     plan = plan_of(case, plans)
     return with_plan(verdict, plan, state, faults) if plan else verdict
 

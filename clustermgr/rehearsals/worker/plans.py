@@ -18,7 +18,7 @@ POLL_SECONDS = 0.2
 
 
 async def plans_of(cluster: Cluster, state: State) -> dict[str, Forecast]:
-    """Return the plans by node, one after the other. After the first that fails, the judge alone answers."""
+    """Return the plans by node, one after the other. After the first that fails, the analysis alone answers."""
     plans: dict[str, Forecast] = {}
     for node in () if windows_version(state.cluster) else serving_nodes(state):
         failure = [InjectFault(Fault(FaultType.POWER, node.id))]

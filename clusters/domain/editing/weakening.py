@@ -1,4 +1,4 @@
-"""Does a change of settings let the cluster survive less? The judge is asked before and after it."""
+"""Does a change of settings let the cluster survive less? The analysis is asked before and after it."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -60,7 +60,7 @@ CHANGED_ITEMS: Registry[type, Callable[[Any, State], Iterable[Item]]] = Registry
     commands.AddAffinityRule: _rule,
     commands.SetAffinityRule: _rule,
 })  # fmt: skip
-"""By command: the items as it leaves them, if it changes something that the judge looks at. Other apps add theirs."""
+"""By command: the items as it leaves them, if it changes something that the analysis looks at. Other apps add theirs."""
 
 
 def changed_items(requested: Sequence[Command], state: State) -> list[Item]:

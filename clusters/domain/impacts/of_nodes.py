@@ -14,7 +14,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.impact import ANY_ROLE, Down, RoleInterruption
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.of_commands import together
 from clusters.domain.verdicts.verdict import Limit
 
@@ -99,13 +99,13 @@ def lost_with_nodes(requested: Sequence[commands.Command], state: State) -> Iter
     leaving = [command for command in requested if isinstance(command, Leaving)]
     if not leaving or any(_stops_everything(command, state) for command in leaving):
         return
-    judge = Judge(state, counts_votes=False)
+    analysis = OutageAnalysis(state, counts_votes=False)
     for outage in together(leaving, state):
-        for reason in judge.suffer(outage).reasons:
+        for reason in analysis.apply_outage(outage).reasons:
             treatment = Treatment.CUT_OFF if reason.limit is Limit.STORAGE else Treatment.TAKEN_OFFLINE
             yield from interrupted(state, map(state.finder(Role), reason.roles), treatment, is_lost=True)
-    for role in map(state.finder(Role), judge.failover.moved):
-        if role and role.owner not in judge.away:
+    for role in map(state.finder(Role), analysis.failover.moved):
+        if role and role.owner not in analysis.away:
             yield from interrupted(state, [role], Treatment.TAKEN_OFFLINE)
 
 

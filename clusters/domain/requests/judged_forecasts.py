@@ -1,4 +1,4 @@
-"""Lets the judge add to a forecast what the planner of the cluster does not see."""
+"""Lets the analysis add to a forecast what the planner of the cluster does not see."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -13,16 +13,16 @@ from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
 from clusters.domain.requests.open_commands import verdict_beside
 from clusters.domain.state import State
 from clusters.domain.verdicts.forecasts import joined, with_margins, with_plan
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.of_commands import together
 from clusters.domain.verdicts.verdict import Limit, Verdict, join
 
 
-def judge_after(state: State, commands: Sequence[Command]) -> Judge:
-    judge = Judge(state)
+def analysis_after(state: State, commands: Sequence[Command]) -> OutageAnalysis:
+    analysis = OutageAnalysis(state)
     for outage in together(commands, state):
-        judge.suffer(outage)
-    return judge
+        analysis.apply_outage(outage)
+    return analysis
 
 
 def next_loss_after(state: State, predicted: State, commands: Sequence[Command]) -> Message:
@@ -30,9 +30,9 @@ def next_loss_after(state: State, predicted: State, commands: Sequence[Command])
     nodes = remaining_nodes(predicted, commands) if predicted.cluster.has_quorum else ()
     if not nodes:
         return NOTHING
-    judge = judge_after(state, commands)
-    not_emptied = (node for node in state.nodes() if node.id in judge.drained and judge.failover.hosted[node.id])
-    return judged_next_loss(judge, (*nodes, *not_emptied))
+    analysis = analysis_after(state, commands)
+    not_emptied = (node for node in state.nodes() if node.id in analysis.drained and analysis.failover.hosted[node.id])
+    return judged_next_loss(analysis, (*nodes, *not_emptied))
 
 
 def planned_verdict(
@@ -64,4 +64,4 @@ def judged(
     if forecast.afterwards is None:
         return forecast
     node = next(filter(None, (drained_node(command) or switched_off_node(command) for command in commands)), "")
-    return with_margins(forecast, judge_after(state, commands), node)
+    return with_margins(forecast, analysis_after(state, commands), node)

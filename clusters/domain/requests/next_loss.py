@@ -1,6 +1,6 @@
 """The loss of one more node while a command keeps one node out of service.
 
-The judge answers immediately. The scheduler of a cluster needs a run for each node, so a forecast that waits for it is
+The analysis answers immediately. The scheduler of a cluster needs a run for each node, so a forecast that waits for it is
 stored first, with PENDING in the place of this finding.
 """
 
@@ -15,7 +15,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.pools import POOL_STOPS
 from clusters.domain.verdicts.verdict import Limit, Reason
@@ -47,10 +47,10 @@ def worst_next_loss(after: State, losses: Mapping[str, State]) -> Message:
     return say("forecast-next-failure", count=count, node=node) if count else FITS
 
 
-def judged_next_loss(judge: Judge, nodes: Sequence[Node]) -> Message:
-    """Return the effect of the worst loss of one of these nodes, after the outages that the judge has suffered."""
-    verdicts = {node.id: judge.copy().suffer(failure(node.id)) for node in nodes}
-    running = sum(map(len, judge.failover.hosted.values()))
+def judged_next_loss(analysis: OutageAnalysis, nodes: Sequence[Node]) -> Message:
+    """Return the effect of the worst loss of one of these nodes, after the outages that the analysis has applied."""
+    verdicts = {node.id: analysis.copy().apply_outage(failure(node.id)) for node in nodes}
+    running = sum(map(len, analysis.failover.hosted.values()))
     stopped = {
         node: running if any(map(_stops_all, verdict.reasons)) else len(verdict.lost_roles)
         for node, verdict in sorted(verdicts.items())
@@ -66,7 +66,7 @@ def _stops_all(reason: Reason) -> bool:
 
 
 def worse_next_loss(judged: Message, planned: Message) -> Message:
-    """Return the worse of the findings of the judge and of the scheduler."""
+    """Return the worse of the findings of the analysis and of the scheduler."""
     lost = [finding for finding in (judged, planned) if finding.code == "forecast-next-failure"]
     unharmed = planned if judged == FITS else judged
     return max(lost, key=lambda finding: int(dict(finding.params)["count"]), default=unharmed)

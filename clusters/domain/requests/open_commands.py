@@ -31,7 +31,7 @@ def possible_states(state: State, open_commands: Sequence[Command]) -> tuple[Sta
 
 
 def beyond_the_judge(state: State, requested: Sequence[Command], open_commands: Sequence[Command]) -> Iterator[Verdict]:
-    """Yield what speaks against the requested commands, and is no outage that the judge could try."""
+    """Yield what speaks against the requested commands, and is no outage that the analysis could try."""
     faults = (command for command in requested if isinstance(command, commands.InjectFault))
     if not all(outages_of(fault, state) for fault in faults):
         yield unknown(Limit.REQUEST, say("verdict-fault-not-judged"))

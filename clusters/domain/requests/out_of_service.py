@@ -15,7 +15,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.emptied_nodes import is_emptied
-from clusters.domain.verdicts.loses import Judge, loses
+from clusters.domain.verdicts.loses import OutageAnalysis, loses
 from clusters.domain.verdicts.outage import drain, restart, stop
 from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
@@ -25,29 +25,31 @@ NO_DRAIN = "drain-not-in-version"
 MUST_BE_KNOWN = frozenset({"verdict-witness-unknown", "volume-access-unknown", *UNREAD_POOL})
 
 
-def refusal(state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None) -> Message:
+def refusal(state: State, node: str, leaving: Collection[str] = (), analysis: OutageAnalysis | None = None) -> Message:
     """Return why the node cannot be taken out of service now, or NOTHING. The `leaving` nodes are counted as down,
-    because they may restart at any moment. A `judge` of the state makes the check of many nodes faster."""
+    because they may restart at any moment. A `analysis` of the state makes the check of many nodes faster."""
     if reason := ACTIONS["pause-drain"].check(ActionContext(_without(state, leaving)), Key("node", node)):
         # A node that was drained before the run is ready, if its restart costs nothing.
         member = state.find(Node, node)
         is_empty = reason.code == NO_DRAIN and member is not None and is_emptied(state, member)
         return against_restart(state, node, leaving) if is_empty or reason.code == "already-drained" else reason
-    return reason_to_wait(state, node, patching_verdict(state, node, leaving, judge))
+    return reason_to_wait(state, node, patching_verdict(state, node, leaving, analysis))
 
 
-def patching_verdict(state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None) -> Verdict:
+def patching_verdict(
+    state: State, node: str, leaving: Collection[str] = (), analysis: OutageAnalysis | None = None
+) -> Verdict:
     """Return whether the node can be drained, and then restarted, while the `leaving` ones are away."""
-    judge = judge or Judge(state)
-    if (question := (node, *leaving)) not in judge.patching:
-        judge.patching[question] = _drain_and_restart(judge.copy(), node, leaving)
-    return judge.patching[question]
+    analysis = analysis or OutageAnalysis(state)
+    if (question := (node, *leaving)) not in analysis.patching:
+        analysis.patching[question] = _drain_and_restart(analysis.copy(), node, leaving)
+    return analysis.patching[question]
 
 
-def _drain_and_restart(judge: Judge, node: str, leaving: Collection[str]) -> Verdict:
-    judge.suffer(restart(*leaving))
-    drained = judge.suffer(drain(node))
-    restarted = judge.suffer(restart(node))
+def _drain_and_restart(analysis: OutageAnalysis, node: str, leaving: Collection[str]) -> Verdict:
+    analysis.apply_outage(restart(*leaving))
+    drained = analysis.apply_outage(drain(node))
+    restarted = analysis.apply_outage(restart(node))
     # Roles that cannot leave keep the node from being restarted. What the restart would do to them does not matter.
     reasons = tuple(reason for reason in restarted.reasons if not (drained.reasons and _is_about_roles(reason)))
     return join((replace(restarted, reasons=reasons), drained))
@@ -116,9 +118,9 @@ def _without(state: State, nodes: Collection[str]) -> State:
 
 def stranded_roles(state: State, node: str) -> tuple[Role, ...]:
     """Return the running roles of the node that no other node takes, or only by taking other roles offline."""
-    judge = Judge(state, counts_votes=False)
-    running = {role.id for role in judge.failover.hosted.get(node, ())}
-    stopped = judge.copy().suffer(stop(node))
+    analysis = OutageAnalysis(state, counts_votes=False)
+    running = {role.id for role in analysis.failover.hosted.get(node, ())}
+    stopped = analysis.copy().apply_outage(stop(node))
     preempts = any(remark.code == "verdict-roles-preempted" for remark in stopped.remarks)
-    lost = judge.suffer(drain(node)).lost_roles + stopped.lost_roles if stopped.reasons or preempts else ()
+    lost = analysis.apply_outage(drain(node)).lost_roles + stopped.lost_roles if stopped.reasons or preempts else ()
     return tuple(role for role in state.roles_on(node) if role.id in lost and role.id in running)

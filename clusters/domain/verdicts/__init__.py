@@ -1,1 +1,1 @@
-"""The one judge of what is safe. Every promise of the console is a view of `can_run`, `loses` or `margin`."""
+"""The outage analysis decides what is safe. Every promise of the console is a view of `can_run`, `loses` or `margin`."""

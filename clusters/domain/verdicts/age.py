@@ -1,4 +1,4 @@
-"""Old data: a state that carries this mark gets no yes from the judge."""
+"""Old data: a state that carries this mark gets no yes from the analysis."""
 
 from dataclasses import replace
 

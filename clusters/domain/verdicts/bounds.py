@@ -21,7 +21,7 @@ from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import plan_of
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED
 from clusters.domain.verdicts.verdict import Limit, Reason
@@ -43,25 +43,25 @@ class Bounds:
     unproven: frozenset[str]
 
 
-def bounds(judge: Judge, at_once: bool) -> Bounds:
+def bounds(analysis: OutageAnalysis, at_once: bool) -> Bounds:
     """Return the bounds of a cluster after the outages that it has suffered."""
-    failover = judge.failover
+    failover = analysis.failover
     if failover.emptying:
         failover = failover.copy()
         failover.end_moves()
     roles = _RoleBounds(failover)
-    found = [roles.bounds(), _of_storage(judge), _of_clones(judge)]
-    found += [_of_mirror(judge, mirror) for mirror in judge.mirrors]
-    if judge.links.pairs:
-        found.append(_of_links(judge))
-    if judge.storage.pools:
-        found.append(_of_pools(judge))
-    if missing := judge.completeness.missing + judge.verdict_on_unsteered_starts().missing:
-        found.append(Bounds(len(judge.storage.serving), 0, missing, (), frozenset()))
-    if judge.counts_votes:
-        found.append(_of_votes(judge, at_once, min(one.hoped for one in found)))
+    found = [roles.bounds(), _of_storage(analysis), _of_clones(analysis)]
+    found += [_of_mirror(analysis, mirror) for mirror in analysis.mirrors]
+    if analysis.links.pairs:
+        found.append(_of_links(analysis))
+    if analysis.storage.pools:
+        found.append(_of_pools(analysis))
+    if missing := analysis.completeness.missing + analysis.verdict_on_unsteered_starts().missing:
+        found.append(Bounds(len(analysis.storage.serving), 0, missing, (), frozenset()))
+    if analysis.counts_votes:
+        found.append(_of_votes(analysis, at_once, min(one.hoped for one in found)))
     found.sort(key=lambda one: one.hoped)
-    hoped = min(found[0].hoped, max(len(judge.storage.serving - judge.away) - 1, 0))
+    hoped = min(found[0].hoped, max(len(analysis.storage.serving - analysis.away) - 1, 0))
     return Bounds(
         hoped,
         min(hoped, *(one.certain for one in found)),
@@ -75,21 +75,21 @@ def _exactly(count: int, order: tuple[str, ...], serving: frozenset[str]) -> Bou
     return Bounds(count, count, (), (order,), frozenset() if count else serving)
 
 
-def _of_votes(judge: Judge, at_once: bool, enough: int) -> Bounds:
-    votes, state = judge.votes, judge.state
-    serving = judge.storage.serving
+def _of_votes(analysis: OutageAnalysis, at_once: bool, enough: int) -> Bounds:
+    votes, state = analysis.votes, analysis.state
+    serving = analysis.storage.serving
     heaviest = sorted(state.nodes(), key=lambda node: (node.id not in votes.with_witness, -node.current_vote))
     count = votes.spare
     if count <= enough and not (at_once or votes.with_witness) and windows_version(state.cluster):
         count = max(count, quorum.survives_in_turn(quorum.ballot_of(state)))
     if votes.outages:
-        count = max(votes.spare - len(judge.away), 0)
+        count = max(votes.spare - len(analysis.away), 0)
     return _exactly(count, tuple(node.id for node in heaviest if node.id in serving), serving)
 
 
-def _of_storage(judge: Judge) -> Bounds:
-    storage = judge.storage
-    serving = storage.serving - judge.away
+def _of_storage(analysis: OutageAnalysis) -> Bounds:
+    storage = analysis.storage
+    serving = storage.serving - analysis.away
     paths = {volume: nodes & serving for volume, nodes in storage.paths.items()}
     maybe = {volume: nodes & serving for volume, nodes in storage.unread.items()}
     fewest = min((nodes | maybe[volume] for volume, nodes in paths.items()), key=len, default=serving)
@@ -100,14 +100,14 @@ def _of_storage(judge: Judge) -> Bounds:
     return replace(hoped, certain=max(min(certain, hoped.hoped), 0), missing=missing)
 
 
-def _of_pools(judge: Judge) -> Bounds:
+def _of_pools(analysis: OutageAnalysis) -> Bounds:
     """A pool has at most 16 nodes, and bears so few failures that all choices can be tried."""
-    serving = judge.storage.serving - judge.away
+    serving = analysis.storage.serving - analysis.away
     found = _exactly(0, tuple(sorted(serving)), serving)
     for count in range(1, MAX_NODES_AWAY + 1):
         missing = found.missing
         for nodes in combinations(sorted(serving), count):
-            verdict = judge.verdict_on_pools(failure(*nodes))
+            verdict = analysis.verdict_on_pools(failure(*nodes))
             if verdict.reasons:
                 return replace(found, suspects=(nodes,))
             missing = missing or verdict.missing[:1]
@@ -115,24 +115,26 @@ def _of_pools(judge: Judge) -> Bounds:
     return found
 
 
-def _of_mirror(judge: Judge, mirror: Mirror) -> Bounds:
-    current = mirror.nodes(CopyState.CURRENT) - judge.away - judge.drained
-    found = _exactly(max(len(current) - 1, 0), tuple(sorted(current)), judge.storage.serving - judge.away)
+def _of_mirror(analysis: OutageAnalysis, mirror: Mirror) -> Bounds:
+    current = mirror.nodes(CopyState.CURRENT) - analysis.away - analysis.drained
+    found = _exactly(max(len(current) - 1, 0), tuple(sorted(current)), analysis.storage.serving - analysis.away)
     if mirror.nodes(CopyState.DISCONNECTED, CopyState.UNREPORTED):
         return replace(found, missing=(Reason(Limit.STORAGE, mirror.why_unsettled),))
     return found
 
 
-def _of_links(judge: Judge) -> Bounds:
-    serving = judge.storage.serving - judge.away
-    weakest = min(judge.links.pairs, key=lambda pair: len(pair.bridges - judge.away))
-    certain = max(len(weakest.bridges - judge.away) - 1, 0)
+def _of_links(analysis: OutageAnalysis) -> Bounds:
+    serving = analysis.storage.serving - analysis.away
+    weakest = min(analysis.links.pairs, key=lambda pair: len(pair.bridges - analysis.away))
+    certain = max(len(weakest.bridges - analysis.away) - 1, 0)
     return Bounds(len(serving), certain, weakest.doubt.missing, (), frozenset())
 
 
-def _of_clones(judge: Judge) -> Bounds:
-    serving = judge.storage.serving - judge.away
-    fewest = min((nodes - judge.away - judge.drained for nodes in judge.clones.values()), key=len, default=serving)
+def _of_clones(analysis: OutageAnalysis) -> Bounds:
+    serving = analysis.storage.serving - analysis.away
+    fewest = min(
+        (nodes - analysis.away - analysis.drained for nodes in analysis.clones.values()), key=len, default=serving
+    )
     return _exactly(max(len(fewest) - 1, 0), tuple(sorted(fewest)), serving)
 
 

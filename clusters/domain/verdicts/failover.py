@@ -76,7 +76,7 @@ class Failover:
         self._begun: dict[str, Verdict] = {}
         for node in self.capacity.nodes:
             if node.state in GIVEN_UP_SOON and self.hosted[node.id]:
-                verdict = self.suffer(failure(node.id))
+                verdict = self.apply_outage(failure(node.id))
                 self._begun[node.id] = verdict
         self._book_wanted_roles({*started, *self.unmanaged})
 
@@ -94,7 +94,7 @@ class Failover:
             is_drained = self.capacity.by_id[node].drain is DrainState.DRAINING
             staying = [] if is_drained else [role for role in self.hosted[node] if not role.target]
             self.hosted[node] = [role for role in self.hosted[node] if is_drained or role.target]
-            doubts = self.suffer(drain(node)).missing
+            doubts = self.apply_outage(drain(node)).missing
             self._begun = self._begun | {node: Verdict(missing=doubts)}
             self.hosted[node] += staying
 
@@ -131,7 +131,7 @@ class Failover:
         other.hosted = {node: list(roles) for node, roles in self.hosted.items()}
         return other
 
-    def suffer(self, outage: Outage) -> Verdict:
+    def apply_outage(self, outage: Outage) -> Verdict:
         """Place the roles of the nodes. After a drain, those that could not leave are still there."""
         nodes = [node for node in dict.fromkeys(outage.nodes) if node in self.hosted]
         if nodes and self.emptying:

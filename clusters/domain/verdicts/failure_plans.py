@@ -1,4 +1,4 @@
-"""Where the judge cannot know what Pacemaker would do after a node's failure, the plan of its scheduler decides.
+"""Where the analysis cannot know what Pacemaker would do after a node's failure, the plan of its scheduler decides.
 
 The backend asks the scheduler, and notes the answer among the remarks of the node. The remark names the facts on
 which the answer rests, so it does not count for a state with other facts, such as one with a larger machine.

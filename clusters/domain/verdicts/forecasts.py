@@ -17,7 +17,7 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import limit_of
 from clusters.domain.verdicts.failure_plans import without_planned_doubts
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.margin import margin_of
 from clusters.domain.verdicts.of_commands import outages_of
 from clusters.domain.verdicts.outage import restart
@@ -97,23 +97,23 @@ def _as_parameter(reasons: Iterable[Reason]) -> str:
     return to_parameter([reason.message for reason in reasons][:MAX_REASONS])
 
 
-def with_margins(forecast: Forecast, judge: Judge, node: str) -> Forecast:
-    """Return the forecast with what the cluster can still lose. The judge has suffered the outage of the node."""
+def with_margins(forecast: Forecast, analysis: OutageAnalysis, node: str) -> Forecast:
+    """Return the forecast with what the cluster can still lose. The analysis includes the outage of the node."""
     if forecast.afterwards is None:
         return forecast
-    left = margin_of(judge)
+    left = margin_of(analysis)
     afterwards = replace(forecast.afterwards, survives=left.nodes, is_upper_limit=bool(left.missing))
-    return replace(forecast, afterwards=_during_restart(afterwards, judge.copy(), node))
+    return replace(forecast, afterwards=_during_restart(afterwards, analysis.copy(), node))
 
 
-def _during_restart(afterwards: RemainingCluster, judge: Judge, node: str) -> RemainingCluster:
+def _during_restart(afterwards: RemainingCluster, analysis: OutageAnalysis, node: str) -> RemainingCluster:
     if afterwards.gone:
         return replace(afterwards, away=afterwards.survives)
-    verdict = judge.suffer(restart(node))
+    verdict = analysis.apply_outage(restart(node))
     if any(reason.limit is Limit.QUORUM for reason in verdict.reasons):
         return replace(afterwards, away=None)
     if verdict.reasons:
         return replace(afterwards, away=0, restart_loses=verdict.reasons[0].message)
-    left = margin_of(judge)
+    left = margin_of(analysis)
     is_upper_limit = afterwards.is_upper_limit or bool(verdict.missing or left.missing)
     return replace(afterwards, away=left.nodes, is_upper_limit=is_upper_limit)

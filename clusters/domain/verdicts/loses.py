@@ -34,14 +34,14 @@ def loses(state: State, *outages: Outage, after: Iterable[Outage] = ()) -> Verdi
 
     Those in `after` count as done before, such as open operations. The age of the state is for the caller to add.
     """
-    judge = Judge(state)
+    analysis = OutageAnalysis(state)
     for earlier in after:
-        judge.suffer(earlier)
-    return join(map(judge.suffer, outages))
+        analysis.apply_outage(earlier)
+    return join(map(analysis.apply_outage, outages))
 
 
-class Judge:
-    """A cluster that suffers outages, one after the other. To ask many questions, make it once and `copy` it.
+class OutageAnalysis:
+    """Applies outages to a model of the cluster, one after the other. For many questions, `copy` one analysis.
 
     Without `counts_votes`, the cluster is taken to keep its quorum.
     """
@@ -67,12 +67,12 @@ class Judge:
         self._at_present = votes.at_present(state)
         self._unread_hosts = {node for find in UNREAD_HOSTS for node in find(state)}
 
-    def copy(self) -> "Judge":
+    def copy(self) -> "OutageAnalysis":
         other = copy(self)
         other.failover = self.failover.copy()
         return other
 
-    def suffer(self, outage: Outage) -> Verdict:
+    def apply_outage(self, outage: Outage) -> Verdict:
         """Return what this outage adds to the losses. The next one begins where it ends."""
         self.patching = {}
         of_pools = self.verdict_on_pools(outage)
@@ -123,7 +123,7 @@ class Judge:
         return join(unknown(Limit.RECOVERY, self._fencing_risks[node]) for node in sorted(nodes))
 
     def _of_roles(self, outage: Outage, is_first: bool) -> Verdict:
-        verdict = self.failover.suffer(outage)
+        verdict = self.failover.apply_outage(outage)
         is_planned = is_first and outage.manner is Manner.FAIL and len(outage.nodes) == 1
         node = self.failover.capacity.by_id.get(outage.nodes[0]) if is_planned else None
         return with_failure_plan(verdict, node, self._basis) if node else verdict

@@ -11,7 +11,7 @@ from clusters.domain.values.registries import SetRegistry
 from clusters.domain.verdicts import votes
 from clusters.domain.verdicts.any_order import ABOUT_ORDER
 from clusters.domain.verdicts.bounds import Bounds, bounds
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.recorded import INCOMPLETE
@@ -79,13 +79,13 @@ def margin(state: State, at_once: bool = False, counts_votes: bool = True) -> Ma
     """Return the margin for nodes that fail one after the other, or all `at_once`."""
     if counts_votes and not (now := votes.at_present(state)).is_yes:
         return Margin(0, verdict=now, missing=now.missing)
-    return margin_of(Judge(state, counts_votes), at_once)
+    return margin_of(OutageAnalysis(state, counts_votes), at_once)
 
 
-def margin_of(judge: Judge, at_once: bool = False) -> Margin:
+def margin_of(analysis: OutageAnalysis, at_once: bool = False) -> Margin:
     """Return the margin of a cluster after the outages that it has suffered."""
-    known = bounds(judge, at_once)
-    search = _Search(judge, known, at_once)
+    known = bounds(analysis, at_once)
+    search = _Search(analysis, known, at_once)
     found = search.margin()
     missing = tuple(search.missing) if search.is_complete(found.nodes) else known.missing
     if found.nodes <= search.certain or not missing:
@@ -95,20 +95,20 @@ def margin_of(judge: Judge, at_once: bool = False) -> Margin:
 
 def single_failures(state: State) -> Iterator[NodeFailure]:
     """Yield the nodes whose failure is not certain to cost nothing, without regard to votes. The fullest is first."""
-    judge = Judge(state, counts_votes=False)
-    known = bounds(judge, at_once=True)
-    for node in _fullest_first(judge):
+    analysis = OutageAnalysis(state, counts_votes=False)
+    known = bounds(analysis, at_once=True)
+    for node in _fullest_first(analysis):
         if known.certain or (node not in known.unproven and not known.missing):
             continue
-        verdict = judge.copy().suffer(failure(node))
+        verdict = analysis.copy().apply_outage(failure(node))
         if not verdict.is_yes:
             roles = (state.find(Role, role) for role in verdict.lost_roles)
-            yield NodeFailure(judge.failover.capacity.by_id[node], verdict, tuple(filter(None, roles)))
+            yield NodeFailure(analysis.failover.capacity.by_id[node], verdict, tuple(filter(None, roles)))
 
 
-def _fullest_first(judge: Judge) -> list[str]:
-    capacity = judge.failover.capacity
-    serving = judge.storage.serving - judge.away
+def _fullest_first(analysis: OutageAnalysis) -> list[str]:
+    capacity = analysis.failover.capacity
+    serving = analysis.storage.serving - analysis.away
     return sorted(serving, key=lambda node: (-capacity.bookings.memory_mb[node], capacity.by_id[node].name))
 
 
@@ -119,12 +119,12 @@ class _OutOfStepsError(Exception):
 class _Search:
     """Tries ever more failures, from the number that is known to cost nothing."""
 
-    def __init__(self, judge: Judge, known: Bounds, at_once: bool) -> None:
-        self._judge = judge
+    def __init__(self, analysis: OutageAnalysis, known: Bounds, at_once: bool) -> None:
+        self._judge = analysis
         self._known = known
         self._at_once = at_once
-        self._nodes = _fullest_first(judge)
-        roles = sum(map(len, judge.failover.hosted.values()))
+        self._nodes = _fullest_first(analysis)
+        roles = sum(map(len, analysis.failover.hosted.values()))
         self._steps_left = max(MAX_STEPS - roles // ROLES_FOR_A_STEP, FEW_STEPS)
         self.certain = known.certain
         self._tried_all: set[int] = set()
@@ -181,17 +181,17 @@ class _Search:
     def _try(self, nodes: Sequence[str]) -> Margin | None:
         if len(nodes) > 1 and _steps(self._judge, nodes) > self._steps_left:
             raise _OutOfStepsError
-        judge = self._judge.copy()
+        analysis = self._judge.copy()
         verdict = YES
         for together in [nodes] if self._at_once else [(node,) for node in nodes]:
-            verdict = self._suffer(judge, together, len(nodes))
+            verdict = self._suffer(analysis, together, len(nodes))
         return Margin(len(nodes) - 1, True, tuple(nodes), verdict) if verdict.reasons else None
 
-    def _loss_in_turn(self, judge: Judge, failed: tuple[str, ...], count: int) -> Margin | None:
+    def _loss_in_turn(self, analysis: OutageAnalysis, failed: tuple[str, ...], count: int) -> Margin | None:
         for node in self._nodes:
             if node in failed:
                 continue
-            later = judge.copy()
+            later = analysis.copy()
             verdict = self._suffer(later, (node,), count)
             if verdict.reasons:
                 return Margin(len(failed), True, (*failed, node), verdict)
@@ -199,18 +199,18 @@ class _Search:
                 return found
         return None
 
-    def _suffer(self, judge: Judge, nodes: Sequence[str], count: int) -> Verdict:
+    def _suffer(self, analysis: OutageAnalysis, nodes: Sequence[str], count: int) -> Verdict:
         if count > 1:  # single failures are always tried
-            self._steps_left -= _steps(judge, nodes)
+            self._steps_left -= _steps(analysis, nodes)
             if self._steps_left < 0:
                 raise _OutOfStepsError
-        verdict = judge.suffer(failure(*nodes))
+        verdict = analysis.apply_outage(failure(*nodes))
         self._missing_of_trials.update(dict.fromkeys(verdict.missing))
         return verdict
 
 
-def _steps(judge: Judge, nodes: Iterable[str]) -> int:
-    return sum(STEPS_FOR_A_NODE + len(judge.failover.hosted[node]) for node in nodes)
+def _steps(analysis: OutageAnalysis, nodes: Iterable[str]) -> int:
+    return sum(STEPS_FOR_A_NODE + len(analysis.failover.hosted[node]) for node in nodes)
 
 
 def _one_for_each_limit(reasons: Iterable[Reason]) -> Iterable[Reason]:

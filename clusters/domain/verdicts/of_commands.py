@@ -22,7 +22,7 @@ from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.failover import Failover
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
@@ -66,25 +66,25 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     outages = together(requested, state)
     moves = [command for command in requested if command.name in MOVES]
     starts = [command for command in requested if isinstance(command, commands.StartRole)]
-    others = join((_stopping_too(requested, state), *(judge(state, requested) for judge in FURTHER_VERDICTS)))
+    others = join((_stopping_too(requested, state), *(analysis(state, requested) for analysis in FURTHER_VERDICTS)))
     if not (outages or moves or starts):
         return others
     backed_up = [role for command in moves for role in backups.of_role(state, command.subject.id)]
-    judge = Judge(state, started={command.subject.id for command in starts})
+    analysis = OutageAnalysis(state, started={command.subject.id for command in starts})
     for earlier in together(open_commands, state):
-        judge.suffer(earlier)
+        analysis.apply_outage(earlier)
     if not outages:
         moved = filter(None, (state.find(Role, command.subject.id) for command in moves))
-        judge.failover.end_moves(but={role.owner for role in moved})
+        analysis.failover.end_moves(but={role.owner for role in moved})
     return join((
         others,
-        *map(judge.suffer, outages),
-        *(booked_move(command, state, judge.failover.capacity)[1] for command in moves),
+        *map(analysis.apply_outage, outages),
+        *(booked_move(command, state, analysis.failover.capacity)[1] for command in moves),
         _moving_too(moves, state),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
-        *(_start(command, state, judge.failover) for command in starts),
-        judge.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
-        Verdict(remarks=meetings(state, judge.failover.moved | _targets(moves))),
+        *(_start(command, state, analysis.failover) for command in starts),
+        analysis.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
+        Verdict(remarks=meetings(state, analysis.failover.moved | _targets(moves))),
     ))  # fmt: skip
 
 

@@ -1,4 +1,4 @@
-"""A copy from the recording of a real cluster. If its remarks say that facts are missing, the judge gives no yes."""
+"""A copy from the recording of a real cluster. If its remarks say that facts are missing, the analysis gives no yes."""
 
 from collections.abc import Iterable
 from dataclasses import replace

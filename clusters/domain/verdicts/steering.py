@@ -20,7 +20,7 @@ def drain_targets(state: State, nodes: Sequence[str]) -> dict[str, str]:
     machines = [role for role in hosted if role.type is RoleType.VIRTUAL_MACHINE]
     if not _has_wrong_choice(machines, nodes, failover.capacity):
         return {}
-    failover.suffer(drain(*nodes))
+    failover.apply_outage(drain(*nodes))
     return {role.id: target for role in machines if (target := failover.moved.get(role.id))}
 
 

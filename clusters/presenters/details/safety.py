@@ -110,7 +110,7 @@ def _moved_disks(subject: TabSubject, node: Node, drained: Operation | None) -> 
 
 
 def _outage(subject: TabSubject, node: Node, *, is_empty: bool) -> Iterator[Check]:
-    """Yield what the judge says about a restart. Unless the node is empty, its own checks have named the roles."""
+    """Yield what the analysis says about a restart. Unless the node is empty, its own checks have named the roles."""
     state = subject.state
     verdict = verdict_on_restart(subject.cluster, node.id)
     is_old = OLD_DATA.missing[0] in verdict.missing

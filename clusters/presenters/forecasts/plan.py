@@ -11,7 +11,7 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.state import State
 from clusters.domain.values.impact import Down
 from clusters.domain.verdicts.forecasts import joined, with_margins
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import drain
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -21,12 +21,12 @@ from clusters.presenters.lists.summary import shown_roles
 def estimate(cluster: Cluster, node: str) -> Forecast:
     """Return where each role of the node would move, the most important first."""
     state = state_of(cluster)
-    judge = Judge(state)
-    placing = Judge(state, counts_votes=False)  # also without quorum
+    analysis = OutageAnalysis(state)
+    placing = OutageAnalysis(state, counts_votes=False)  # also without quorum
     placing.failover.end_moves(but=[node])
     placing.failover.moved.clear()  # other drains take room, but are no effect of this one
-    placing.suffer(drain(node))
-    verdict = judge.suffer(drain(node))
+    placing.apply_outage(drain(node))
+    verdict = analysis.apply_outage(drain(node))
     after = placing.state_afterwards()
     roles = [role for role in shown_roles(state) if role.owner == node]
     # Roles that do not run only get another owner.
@@ -39,7 +39,7 @@ def estimate(cluster: Cluster, node: str) -> Forecast:
         (key_of(role), replace(role, owner=target, target="")) for role, target in idle if target
     )
     forecast = compare(state, after, {role.id: _method(state, role) for role in roles}, {node})
-    return with_margins(joined(forecast, verdict), judge, node)
+    return with_margins(joined(forecast, verdict), analysis, node)
 
 
 def _method(state: State, role: Role) -> Method:

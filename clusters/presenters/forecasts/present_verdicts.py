@@ -1,4 +1,4 @@
-"""What pages ask the judge: always with the age of the data, and with the operations that are open."""
+"""What pages ask the analysis: always with the age of the data, and with the operations that are open."""
 
 from clusters.domain.commands import ShutDownNode
 from clusters.domain.requests.open_commands import verdict_beside
@@ -12,7 +12,7 @@ from clusters.presenters.lists.summary import contact_of
 
 
 def state_with_age(cluster: Cluster) -> State:
-    """Return the state for a question to the judge. While the cluster does not respond, no answer is yes."""
+    """Return the state for a question to the analysis. While the cluster does not respond, no answer is yes."""
     state = state_of(cluster)
     return marked_as_old(state) if contact_of(cluster).old else state
 

@@ -15,7 +15,7 @@ from clustermgr.rehearsals.domain.judged import verdict_on_case
 from clustermgr.rehearsals.domain.results import Verdict
 from clustermgr.server.backend_table.setup_check import checked
 from clustermgr.server.backend_table.setups import engine_from_setup, write_setup
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.margin import margin
 from clusters.domain.verdicts.recorded import INCOMPLETE, RECORDED
 from clusters.models import Copy
@@ -61,7 +61,10 @@ def test_a_complete_recording_gets_the_verdicts_of_its_original():
     copy = copy_of(TEXT)
     assert copy.cluster.remarks == (RECORDED,)
     for case in cases_of(original):
-        assert verdict_on_case(Judge(copy), case, {}).answer == verdict_on_case(Judge(original), case, {}).answer
+        assert (
+            verdict_on_case(OutageAnalysis(copy), case, {}).answer
+            == verdict_on_case(OutageAnalysis(original), case, {}).answer
+        )
     assert {outcome.verdict for outcome in good_outcomes(copy)} == {Verdict.SURVIVES, Verdict.LOSES}
     assert margin(copy).certain
 

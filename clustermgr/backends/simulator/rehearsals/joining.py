@@ -60,7 +60,7 @@ def _with_losses(trial: Trial, verdict: Verdict, is_patching: bool) -> Trial:
     if outcome.case.drill is RehearsalKind.VOLUME:
         lost = max(outcome.lost, len(verdict.lost_roles))
         return replace(trial, outcome=replace(outcome, verdict=results.Verdict.LOSES, lost=lost))
-    # With too little memory, the copy may leave other roles offline than the judge, but as many.
+    # With too little memory, the copy may leave other roles offline than the analysis, but as many.
     is_explained = outcome.lost >= len(verdict.lost_roles) > 0
     further = [] if is_explained else [role for role in verdict.lost_roles if role not in trial.obstacles]
     unrecovered = [role for reason in verdict.reasons if reason.limit is Limit.RECOVERY for role in reason.roles]

@@ -25,7 +25,7 @@ from clusters.domain.placement.balancing import Mode
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind
 from clusters.domain.unread import has_unread_owners
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.versions.windows_versions import windows_version
 
 MAX_SECONDS = 540.0
@@ -60,12 +60,12 @@ def run_all(
     running = frozenset(role.id for role in start.facts.all(Role) if is_serving(role))
     subjects = Subjects(running, groups_of(start.facts, running))
     cases = cases_of(start.facts)
-    judge = Judge(state)
+    analysis = OutageAnalysis(state)
     trials = []
     for number, case in enumerate(cases):
         first = FAILURES_END * (number + 1) / len(cases)
         trial = _rehearse(start, case, subjects, partial(may_continue, first, PATCHING_END - FAILURES_END))
-        trials.append(joined_trial(trial, verdict_on_case(judge, case, plans), plan_of(case, plans), len(running)))
+        trials.append(joined_trial(trial, verdict_on_case(analysis, case, plans), plan_of(case, plans), len(running)))
     findings = Investigation(start, subjects, machines, partial(may_continue, PATCHING_END, 0)).findings(trials)
     return Report(
         outcomes=tuple(_rows([trial.outcome for trial in trials])),

@@ -17,7 +17,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.out_of_service import patching_verdict
 from clusters.domain.states import Priority
 from clusters.domain.text.name_lists import listed
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 
 WAIT_MS = 65_000
 """Longer than the timers that `rest` does not wait for: the failure of a volume, and the start of preempted roles."""
@@ -105,8 +105,8 @@ def _losses(start: Engine, engine: Engine, case: Case, interruptions: Interrupti
 
 
 def _obstacles(start: Engine, engine: Engine, case: Case, lost: Sequence[str]) -> dict[str, Obstacle]:
-    """Return why each of these roles has not started again. If memory is short, the judge may have picked others."""
-    judged = obstacles_in(verdict_on_case(Judge(start.facts), case, {})) if lost else {}
+    """Return why each of these roles has not started again. If memory is short, the analysis may have picked others."""
+    judged = obstacles_in(verdict_on_case(OutageAnalysis(start.facts), case, {})) if lost else {}
     otherwise = Obstacle.MEMORY if Obstacle.MEMORY in judged.values() else Obstacle.OTHER
     not_started = (role for role in lost if engine.facts.role(role).priority <= Priority.NO_AUTO_START)
     return {role: judged.get(role, otherwise) for role in lost} | dict.fromkeys(not_started, Obstacle.NO_AUTO_START)

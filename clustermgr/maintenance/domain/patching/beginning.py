@@ -26,7 +26,7 @@ from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
 from clusters.domain.verdicts.emptied_nodes import is_emptied
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 
 WITHOUT_RESULT = frozenset({"outcome-unknown", "deadline-passed"})
 """Messages of operations that have ended without a result."""
@@ -42,14 +42,16 @@ def begin_next(run: Run, state: State, now: datetime) -> Run:
     if any(work.waits_for_migrations for work in run.in_work):  # their target may be the next node
         return run
     in_work = sum(work.stage in IN_WORK or work.has_machines_under_way for work in run.nodes)
-    judge = None
+    analysis = None
     for work in run.nodes:
         if work.stage is not PatchingStage.WAITING or work.has_machines_under_way:
             continue
         if in_work >= (1 if has_direct_storage(state) else run.at_once):
             break
-        judge = judge or Judge(state)
-        machines, against = plan_for_node(state, work.node, _allowed(run), other_leaving(run, state, work.node), judge)
+        analysis = analysis or OutageAnalysis(state)
+        machines, against = plan_for_node(
+            state, work.node, _allowed(run), other_leaving(run, state, work.node), analysis
+        )
         if (
             reason := repairs.storage_wait(run, state, work.node, now)
             or against

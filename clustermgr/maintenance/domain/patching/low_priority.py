@@ -41,7 +41,7 @@ def live_targets(state: State, node: str, leaving: Collection[str]) -> dict[str,
     if not roles:
         return {}
     failover = Failover(state)
-    failover.suffer(drain(node, *leaving))
+    failover.apply_outage(drain(node, *leaving))
     targets = {}
     for role in roles:
         target = failover.moved.get(role.id, "")

@@ -17,19 +17,19 @@ from clusters.domain.states import RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.verdicts.failure_plans import without_planned_doubts
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.verdict import Limit
 from vms.domain import offline
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
 
 def tied_machines(
-    state: State, node: str, leaving: Collection[str] = (), judge: Judge | None = None
+    state: State, node: str, leaving: Collection[str] = (), analysis: OutageAnalysis | None = None
 ) -> dict[str, Message]:
     """Return why each of them cannot leave, or may be unable to, by role."""
     # A hypervisor that is down elsewhere is a reason to wait, not to shut a machine down.
     healthy = hypervisors.as_if_responding(state)
-    verdict = without_planned_doubts(patching_verdict(healthy, node, leaving, judge if healthy is state else None))
+    verdict = without_planned_doubts(patching_verdict(healthy, node, leaving, analysis if healthy is state else None))
     reasons = [one for one in verdict.reasons if one.message.code == "verdict-roles-cannot-leave"]
     reasons += [one for one in verdict.missing if one.limit in (Limit.OWNERS, Limit.STORAGE)]
     found = {role: one.cause for one in reversed(reasons) if one.limit is not Limit.RECOVERY for role in one.roles}
@@ -50,13 +50,13 @@ def plan_for_node(
     node: str,
     allowed: Collection[NamedMachine],
     leaving: Collection[str] = (),
-    judge: Judge | None = None,
+    analysis: OutageAnalysis | None = None,
 ) -> tuple[tuple[NamedMachine, ...], Message]:
     """Return the machines to shut down before the drain of the node, or why the node cannot be taken out of service."""
-    tied = tied_machines(state, node, leaving, judge) if allowed else {}
+    tied = tied_machines(state, node, leaving, analysis) if allowed else {}
     machines = tuple(machine for machine in allowed if machine.role in tied and is_same(state, machine))
     if not machines:
-        return (), refusal(state, node, leaving, judge)
+        return (), refusal(state, node, leaving, analysis)
     roles = {machine.role for machine in machines}
     after = state.with_changes((key_of(item), item) for item in _turned_off(state, roles))
     reason = _against_shutdowns(state, roles) or refusal(after, node, leaving) or _against_staying(after, node)

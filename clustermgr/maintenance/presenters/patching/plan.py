@@ -25,7 +25,7 @@ from clusters.domain.requests.out_of_service import against_command, against_sta
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.models import Cluster
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.names import Names, names_of
@@ -111,12 +111,12 @@ def present_plan(
     nodes = usual_order(state)
     if selected:
         nodes.sort(key=lambda node: node.id not in selected)
-    judge = Judge(state)
+    analysis = OutageAnalysis(state)
     why_no_command = against_command(state, [node.id for node in nodes])
     rows = PatchingRun.objects.filter(cluster=cluster)[:MAX_EARLIER]
     before = earlier_patching(cluster)
     planned = tuple(
-        _planned(node, names, judge, selected, may_shut_down, before.patched_at.get(node.id)) for node in nodes
+        _planned(node, names, analysis, selected, may_shut_down, before.patched_at.get(node.id)) for node in nodes
     )
     return Plan(
         planned,
@@ -134,7 +134,7 @@ def present_plan(
         tied=tuple(
             TiedMachine(role, names.get(role, role), node.name, sentence(why, names))
             for node in nodes
-            for role, why in tied_machines(state, node.id, judge=judge).items()
+            for role, why in tied_machines(state, node.id, analysis=analysis).items()
         ),
         answer=_answer(planned),
         usual=_("A node usually takes %(time)s.") % {"time": duration(before.usual)} if before.usual else "",
@@ -171,21 +171,21 @@ def _answer(nodes: tuple[PlannedNode, ...]) -> str:
 def _planned(
     node: Node,
     names: Names,
-    judge: Judge,
+    analysis: OutageAnalysis,
     selected: Collection[str],
     may_shut_down: Collection[NamedMachine],
     patched_at: datetime | None,
 ) -> PlannedNode:
-    state = judge.state
+    state = analysis.state
     is_selected = node.id in selected if selected else node.state in IN_SERVICE and not against_start(state, [node.id])
     roles = state.roles_on(node.id)
     count = len(roles)
     text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}
     if not node.is_memory_unknown and (used := sum(role.known_memory_mb for role in roles)):
         text = _("%(roles)s, %(memory)s") % {"roles": text, "memory": memory(used)}
-    machines, problem = plan_for_node(state, node.id, may_shut_down, judge=judge)
+    machines, problem = plan_for_node(state, node.id, may_shut_down, analysis=analysis)
     stopped = {machine.role for machine in machines}
     if not problem:
-        missing = patching_verdict(state, node.id, judge=judge).missing
+        missing = patching_verdict(state, node.id, analysis=analysis).missing
         problem = next((one.message for one in missing if not one.roles or set(one.roles) - stopped), NOTHING)
     return PlannedNode(node.id, node.name, node_mark(node), text, with_remedy(problem, names), is_selected, patched_at)

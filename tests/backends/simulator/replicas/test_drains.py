@@ -4,7 +4,7 @@ import pytest
 
 from clustermgr.backends.simulator.machines import membership
 from clustermgr.server.backend_table.setups import engine_from_setup
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage
 from tests.backends.simulator.replicas.test_two_engines import do
 from tests.backends.simulator.setups.comparing import text_of
@@ -35,7 +35,7 @@ def test_a_test_machine_that_is_no_role_prevents_the_drain(engine, is_copy):
     membership.take_out(engine, "web - Test")
     if is_copy:
         engine = engine_from_setup(text_of(engine.state(), engine.moment()))
-    verdict = Judge(engine.state()).suffer(Outage(nodes=("N1",), manner=Manner.DRAIN))
+    verdict = OutageAnalysis(engine.state()).apply_outage(Outage(nodes=("N1",), manner=Manner.DRAIN))
     assert [reason.message.code for reason in verdict.reasons] == ["test-machine-cannot-move"]
     assert do(engine, "pause N1 drain") == "test-machine-cannot-move"
     settle(engine)

@@ -13,7 +13,7 @@ from clusters.domain.requests import next_loss
 from clusters.domain.requests.judged_forecasts import judged, next_loss_after
 from clusters.domain.requests.next_loss import FITS, PENDING, UNKNOWN
 from clusters.domain.states import AccessState, RoleState, RoleType
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from tests.clusters.domain.pools.pool_cluster import changed, down, pool_cluster
 from tests.clusters.domain.verdicts.planned import outcome
 from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, access, cluster, node
@@ -28,7 +28,7 @@ def lost(count, on="N2"):
 
 
 def judged_loss(state):
-    return next_loss.judged_next_loss(Judge(state), [one for one in state.nodes() if one.state == "up"])
+    return next_loss.judged_next_loss(OutageAnalysis(state), [one for one in state.nodes() if one.state == "up"])
 
 
 def test_all_findings_about_the_next_loss_are_known_as_such():
@@ -38,7 +38,7 @@ def test_all_findings_about_the_next_loss_are_known_as_such():
 def test_it_fits_only_if_that_is_certain_for_every_node():
     assert judged_loss(cluster()) == FITS
     assert judged_loss(cluster(replace(WEB, memory_mb=None))) == UNKNOWN
-    assert next_loss.judged_next_loss(Judge(cluster()), []) == FITS
+    assert next_loss.judged_next_loss(OutageAnalysis(cluster()), []) == FITS
 
 
 def test_all_roles_stop_with_their_pool():
@@ -47,11 +47,11 @@ def test_all_roles_stop_with_their_pool():
 
 
 @pytest.mark.parametrize(
-    ("of_judge", "of_scheduler", "expected"),
+    ("of_analysis", "of_scheduler", "expected"),
     [(UNKNOWN, FITS, UNKNOWN), (FITS, UNKNOWN, UNKNOWN), (lost(1), lost(2), lost(2)), (UNKNOWN, lost(1), lost(1))],
 )
-def test_the_worse_of_judge_and_scheduler_counts(of_judge, of_scheduler, expected):
-    assert next_loss.worse_next_loss(of_judge, of_scheduler) == expected
+def test_the_worse_of_judge_and_scheduler_counts(of_analysis, of_scheduler, expected):
+    assert next_loss.worse_next_loss(of_analysis, of_scheduler) == expected
 
 
 def test_the_roles_of_the_cluster_itself_are_no_loss():

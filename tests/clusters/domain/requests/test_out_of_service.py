@@ -10,7 +10,7 @@ from clusters.domain.messages import say
 from clusters.domain.requests import out_of_service
 from clusters.domain.requests.out_of_service import against_restart_now, patching_verdict, refusal, stranded_roles
 from clusters.domain.states import NodeState, RoleState, RoleType
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.verdict import YES, Limit, no, unknown
 from tests.clusters.domain.pools.pool_cluster import pool_cluster
@@ -88,9 +88,9 @@ def test_a_role_that_cannot_leave_is_named_once_beside_the_other_reasons():
 
 
 def test_the_outages_of_a_given_judge_count():
-    judge = Judge(pool_cluster())
-    judge.suffer(failure("N2"))
-    assert not patching_verdict(pool_cluster(), "N1", judge=judge).is_yes
+    analysis = OutageAnalysis(pool_cluster())
+    analysis.apply_outage(failure("N2"))
+    assert not patching_verdict(pool_cluster(), "N1", analysis=analysis).is_yes
 
 
 @pytest.mark.parametrize(("nodes", "is_refused"), [([], False), (["N1"], True), (["N1", "N2"], False)])

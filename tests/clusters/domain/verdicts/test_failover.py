@@ -10,7 +10,7 @@ from clusters.domain.messages import say
 from clusters.domain.placement.role_needs import NEEDS_CAPACITY
 from clusters.domain.states import NetworkState, NodeState, RoleState
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import Judge, loses
+from clusters.domain.verdicts.loses import OutageAnalysis, loses
 from clusters.domain.verdicts.outage import drain, failure, stop
 from clusters.domain.verdicts.verdict import Limit
 from tests.clusters.domain.verdicts.small_cluster import GB, MACHINE, NODES, PACEMAKER, WEB, WINDOWS, cluster, node
@@ -32,10 +32,10 @@ def rule(kind, *members):
 
 
 def moved(items, *outages):
-    judge = Judge(cluster(*items), counts_votes=False)
+    analysis = OutageAnalysis(cluster(*items), counts_votes=False)
     for outage in outages:
-        judge.suffer(outage)
-    return judge.failover.moved
+        analysis.apply_outage(outage)
+    return analysis.failover.moved
 
 
 @pytest.mark.parametrize(
@@ -131,10 +131,10 @@ def test_a_role_is_in_doubt_if_it_may_get_a_node_without_room(items, is_certain)
 
 
 def test_the_state_afterwards_has_the_nodes_and_roles_as_the_outages_leave_them():
-    judge = Judge(cluster(role("large", "N2", 60), TINY), counts_votes=False)
-    judge.suffer(drain("N3"))
-    judge.suffer(failure("N1"))
-    after = judge.state_afterwards()
+    analysis = OutageAnalysis(cluster(role("large", "N2", 60), TINY), counts_votes=False)
+    analysis.apply_outage(drain("N3"))
+    analysis.apply_outage(failure("N1"))
+    after = analysis.state_afterwards()
     assert [one.state for one in after.nodes()] == [NodeState.DOWN, NodeState.UP, NodeState.PAUSED]
     assert (after.find(Role, "web").state, after.find(Role, "web").owner) == (RoleState.OFFLINE, "N1")
 

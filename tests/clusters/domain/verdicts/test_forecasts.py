@@ -12,7 +12,7 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.role_needs import LACKS_CAPACITY
 from clusters.domain.states import NodeState, RoleState
 from clusters.domain.verdicts.forecasts import QUORUM_LOST, joined, with_margins, with_plan
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import drain
 from clusters.domain.verdicts.overfilling import without_room
 from clusters.domain.verdicts.verdict import YES, Limit, join, no, unknown
@@ -137,13 +137,13 @@ def test_the_forecast_gets_a_finding_for_what_it_does_not_show(forecast, verdict
     ],
 )
 def test_the_forecast_says_what_can_be_lost_during_the_restart(items, given, expected):
-    judge = Judge(cluster(replace(WEB, state=RoleState.OFFLINE), *items))
-    judge.suffer(drain("N3"))
-    after = with_margins(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9, **given)), judge, "N3").afterwards
+    analysis = OutageAnalysis(cluster(replace(WEB, state=RoleState.OFFLINE), *items))
+    analysis.apply_outage(drain("N3"))
+    after = with_margins(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9, **given)), analysis, "N3").afterwards
     assert (after.away, after.is_upper_limit, after.restart_loses.code) == expected
-    assert with_margins(NOTHING_HAPPENS, judge, "N3") == NOTHING_HAPPENS
+    assert with_margins(NOTHING_HAPPENS, analysis, "N3") == NOTHING_HAPPENS
 
 
 def test_a_doubt_about_the_next_failure_makes_the_number_an_upper_limit():
-    judge = Judge(cluster(replace(WEB, memory_mb=None)))
-    assert with_margins(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9)), judge, "N3").afterwards.is_upper_limit
+    analysis = OutageAnalysis(cluster(replace(WEB, memory_mb=None)))
+    assert with_margins(Forecast((), afterwards=RemainingCluster(3, 2, 9, 9)), analysis, "N3").afterwards.is_upper_limit

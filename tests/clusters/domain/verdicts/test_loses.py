@@ -11,7 +11,7 @@ from clusters.domain.pools.items import StoragePool
 from clusters.domain.requests.judged_forecasts import next_loss_after
 from clusters.domain.states import AccessState, NodeState, Priority, RoleState, WitnessState
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import Judge, loses
+from clusters.domain.verdicts.loses import OutageAnalysis, loses
 from clusters.domain.verdicts.margin import margin
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.outage import Outage, drain, failure, restart, stop
@@ -108,7 +108,11 @@ def test_a_preempted_role_is_a_remark_if_it_restarts_and_a_loss_otherwise():
 
 
 def test_a_judge_that_counts_no_votes_places_the_roles_of_a_cluster_without_quorum():
-    assert Judge(cluster(replace(WINDOWS, has_quorum=False)), counts_votes=False).suffer(failure("N1")).is_yes
+    assert (
+        OutageAnalysis(cluster(replace(WINDOWS, has_quorum=False)), counts_votes=False)
+        .apply_outage(failure("N1"))
+        .is_yes
+    )
 
 
 def test_an_open_operation_counts_as_done():

@@ -13,7 +13,7 @@ from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskUse, NodeState, RoleState
 from clusters.domain.verdicts import margin as search
 from clusters.domain.verdicts.bounds import bounds
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.margin import Margin, margin, margin_of, single_failures
 from clusters.domain.verdicts.outage import drain, failure, stop
 from clusters.domain.verdicts.pools import UNREAD_POOL
@@ -165,13 +165,15 @@ WAYS = {
 """The outages before, whether the nodes fail together, and whether votes count."""
 
 
-def tried(judge, at_once):
+def tried(analysis, at_once):
     """Return how many nodes can fail if all missing facts turn out well, and how many for certain."""
-    nodes, certain = sorted(judge.storage.serving - judge.away), None
+    nodes, certain = sorted(analysis.storage.serving - analysis.away), None
     for count in range(1, len(nodes)):
         for chosen in (combinations if at_once else permutations)(nodes, count):
-            later = judge.copy()
-            verdicts = [later.suffer(failure(*some)) for some in ([chosen] if at_once else [[one] for one in chosen])]
+            later = analysis.copy()
+            verdicts = [
+                later.apply_outage(failure(*some)) for some in ([chosen] if at_once else [[one] for one in chosen])
+            ]
             if any(verdict.reasons for verdict in verdicts):
                 return count - 1, count - 1 if certain is None else certain
             if certain is None and not all(verdict.is_yes for verdict in verdicts):
@@ -181,11 +183,11 @@ def tried(judge, at_once):
 
 def check_margins(state):
     for before, (outages, at_once, counts_votes) in WAYS.items():
-        judge = Judge(state, counts_votes)
-        if any(judge.suffer(outage).reasons for outage in outages):
+        analysis = OutageAnalysis(state, counts_votes)
+        if any(analysis.apply_outage(outage).reasons for outage in outages):
             continue
-        hoped, certain = tried(judge, at_once)
-        known, found = bounds(judge, at_once), margin_of(judge, at_once)
+        hoped, certain = tried(analysis, at_once)
+        known, found = bounds(analysis, at_once), margin_of(analysis, at_once)
         if found.is_exact:
             assert found.nodes == hoped, before
         else:  # the order of the starts decides about one more node
@@ -196,8 +198,8 @@ def check_margins(state):
 
 
 def check_single_failures(state):
-    judge = Judge(state, counts_votes=False)
-    expected = {one for one in judge.storage.serving if not judge.copy().suffer(failure(one)).is_yes}
+    analysis = OutageAnalysis(state, counts_votes=False)
+    expected = {one for one in analysis.storage.serving if not analysis.copy().apply_outage(failure(one)).is_yes}
     assert {found.node.id for found in single_failures(state)} == expected
 
 
@@ -227,7 +229,7 @@ def test_the_margin_and_the_single_failures_are_right_where_several_limits_meet(
     ],
 )  # fmt: skip
 def test_the_bounds_alone_decide_simple_cases_so_that_large_clusters_need_no_search(name, hoped, certain):
-    found = bounds(Judge(STATES[name], counts_votes=False), at_once=False)
+    found = bounds(OutageAnalysis(STATES[name], counts_votes=False), at_once=False)
     assert (found.hoped, found.certain) == (hoped, certain)
 
 
@@ -235,7 +237,7 @@ def test_the_bounds_alone_decide_simple_cases_so_that_large_clusters_need_no_sea
 def test_the_bounds_know_the_most_machines_of_a_node_and_a_cluster(machines, hoped):
     roles = (role(f"{place}-{one}", f"N{place}", 0) for place, count in enumerate(machines, 1) for one in range(count))
     state = cluster(OLD, *roles, without=[WEB])
-    assert bounds(Judge(state, counts_votes=False), at_once=False).hoped <= hoped
+    assert bounds(OutageAnalysis(state, counts_votes=False), at_once=False).hoped <= hoped
 
 
 def test_a_search_that_would_take_too_long_says_at_least(monkeypatch):
@@ -270,7 +272,7 @@ def test_a_failed_read_makes_the_margin_unknown_and_a_fact_that_is_never_reporte
 def test_a_cluster_with_more_machines_than_its_version_allows_restarts_none():
     nodes = [node(f"N{place}") for place in range(1, 9)]
     roles = (role(f"r{one}", f"N{one % 8 + 1}", 0) for one in range(1_001))
-    assert bounds(Judge(State.of([OLD, *nodes, *roles]), counts_votes=False), at_once=False).hoped == 0
+    assert bounds(OutageAnalysis(State.of([OLD, *nodes, *roles]), counts_votes=False), at_once=False).hoped == 0
 
 
 def test_only_doubts_that_a_trial_has_met_are_missing():

@@ -11,7 +11,7 @@ from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.margin import single_failures
 from clusters.domain.verdicts.outage import failure
 
@@ -81,6 +81,6 @@ def test_the_fast_check_finds_every_role_without_a_node(
         for n, (owner, size, has_preference) in enumerate(roles)
     ]
     info = ClusterInfo("self", "C", profile, traits=(Trait.SIMULATED,) if profile else ())
-    judge = Judge(State.of([info, *items]), counts_votes=False)
-    tried = {one: list(judge.copy().suffer(failure(one)).lost_roles) for one in judge.storage.serving}
+    analysis = OutageAnalysis(State.of([info, *items]), counts_votes=False)
+    tried = {one: list(analysis.copy().apply_outage(failure(one)).lost_roles) for one in analysis.storage.serving}
     assert stranded(info, *items) == {one: lost for one, lost in tried.items() if lost}

@@ -24,7 +24,7 @@ from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.failure_plans import as_remark, basis_of, needs_plan
 from clusters.domain.verdicts.forecasts import with_plan, wrong_targets
-from clusters.domain.verdicts.loses import Judge
+from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.outage import failure
 from clusters.domain.verdicts.overfilling import MEMORY_IGNORED
@@ -80,6 +80,8 @@ class Plans:
 
 
 def _doubtful_failures(state: State) -> dict[str, Verdict]:
-    judge = Judge(state)
-    verdicts = {node.id: judge.copy().suffer(failure(node.id)) for node in state.nodes() if node.state in IN_SERVICE}
+    analysis = OutageAnalysis(state)
+    verdicts = {
+        node.id: analysis.copy().apply_outage(failure(node.id)) for node in state.nodes() if node.state in IN_SERVICE
+    }
     return {node: verdict for node, verdict in verdicts.items() if needs_plan(verdict)}
