@@ -37,9 +37,9 @@ from clusters.views.acting.form_commands import (
     cluster_form_command,
     incomplete,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, refusal
 from clusters.views.login_required import signed_in
-from clusters.views.visit import Visit
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,7 +117,7 @@ def decide(request: UserRequest, key: str, decision: str) -> HttpResponse:
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit, key: str, decision: str) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess, key: str, decision: str) -> list[Call]:
     if decision not in DECISIONS_OF_API:
         raise Http404
     fields = filled(reason=request.POST.get("reason", "").strip())

@@ -18,10 +18,10 @@ from clusters.views.acting.form_commands import (
     cluster_form_command,
     valid_values,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_view, context_of_all_clusters, refusal
 from clusters.views.login_required import signed_in
 from clusters.views.sheets import sheet_response
-from clusters.views.visit import Visit
 
 
 @signed_in
@@ -43,18 +43,18 @@ def sheet(request: UserRequest) -> HttpResponseBase:
 
 @require_safe
 @cluster_view
-def details(request: UserRequest, visit: Visit, finding: str) -> HttpResponse:
+def details(request: UserRequest, access: ClusterAccess, finding: str) -> HttpResponse:
     """Return the content of the details pane."""
-    found = finding_for(visit.user, visit.cluster.slug, finding)
-    context = {"finding": present_finding(found, visit.audience) if found else None}
+    found = finding_for(access.user, access.cluster.slug, finding)
+    context = {"finding": present_finding(found, access.audience) if found else None}
     return render(request, "housekeeping/details.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_view
-def keep(request: UserRequest, visit: Visit, finding: str) -> HttpResponse:
+def keep(request: UserRequest, access: ClusterAccess, finding: str) -> HttpResponse:
     """Show the dialog (GET). Keep the finding, or list it again (POST)."""
-    found = keeping.find_to_change(visit.user, visit.cluster, finding)
+    found = keeping.find_to_change(access.user, access.cluster, finding)
     if found is None:
         return refusal(request, say("housekeeping-finding-gone"), status=404)
     stored = {"reason": found.kept.reason, "until": found.kept.until} if found.kept else {}
@@ -62,15 +62,15 @@ def keep(request: UserRequest, visit: Visit, finding: str) -> HttpResponse:
     if "list-again" in request.POST:
         keeping.list_again(found)
     elif form.is_valid():
-        keeping.keep(found, visit.user, **form.cleaned_data)
+        keeping.keep(found, access.user, **form.cleaned_data)
     else:
-        context = {"form": form, "finding": present_finding(found, visit.audience)}
+        context = {"form": form, "finding": present_finding(found, access.audience)}
         return render(request, "housekeeping/keep.html", context, status=422 if form.is_bound else 200)
     return HttpResponseClientRefresh() if request.htmx else redirect("housekeeping")
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit, finding: str) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess, finding: str) -> list[Call]:
     entered = valid_values(KeepForm(request.POST))
     fields = filled(reason=entered["reason"], until=entered["until"].isoformat())
     return [Call(f"housekeeping/{finding}/keep", "housekeeping keep", "", fields, (finding,), waits=False)]

@@ -24,9 +24,9 @@ from clusters.presenters.details.usage import PERIODS
 from clusters.presenters.pages.all_clusters import MAX_DETAILED, MAX_WITH_BARS
 from clusters.presenters.pages.attention import situation_stamp
 from clusters.presenters.person_zone import person_zone
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
 from clusters.views.login_required import signed_in
-from clusters.views.visit import Visit
 
 KEPT = Span(timedelta(seconds=10), 1, 0)
 PROCESSORS = "clusters/dashboard/processors.html"
@@ -36,15 +36,15 @@ _answers = RecentHtml[tuple[str, str]](characters=2_000_000, length_of=lambda an
 
 @require_safe
 @cluster_view
-def processors(request: UserRequest, visit: Visit) -> HttpResponse:
-    cluster = load_state_once(visit.cluster)
+def processors(request: UserRequest, access: ClusterAccess) -> HttpResponse:
+    cluster = load_state_once(access.cluster)
     return _shared(request, [cluster], PROCESSORS, partial(present_use, cluster))
 
 
 @require_safe
 @cluster_view
-def load(request: UserRequest, visit: Visit) -> HttpResponse:
-    return _load(request, [load_state_once(visit.cluster)])
+def load(request: UserRequest, access: ClusterAccess) -> HttpResponse:
+    return _load(request, [load_state_once(access.cluster)])
 
 
 @signed_in

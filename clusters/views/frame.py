@@ -31,9 +31,9 @@ from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 from clusters.views import looking_back
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.login_required import DIALOG, signed_in
 from clusters.views.navigation import navigation_of, tree_of
-from clusters.views.visit import Visit
 
 
 class UserRequest(HttpRequest):
@@ -68,10 +68,10 @@ def cluster_view(view: ClusterView) -> Callable[..., HttpResponseBase]:
         except Cluster.DoesNotExist:
             return no_access(request, slug)
         try:
-            visit = Visit(cluster, request.user, audience)
+            access = ClusterAccess(cluster, request.user, audience)
             if looking_back.is_looking_back(request):
-                return looking_back.answer(request, visit, lambda earlier: view(request, earlier, **kwargs))
-            return view(request, visit, **kwargs)
+                return looking_back.answer(request, access, lambda earlier: view(request, earlier, **kwargs))
+            return view(request, access, **kwargs)
         except Denied as denied:
             return refusal(request, denied.message, status=403)
 
@@ -87,22 +87,22 @@ def cluster_page(view: ClusterView) -> Callable[..., HttpResponseBase]:
 
     @cluster_view
     @wraps(view)
-    def page(request: UserRequest, visit: Visit, **kwargs: Any) -> HttpResponseBase:
+    def page(request: UserRequest, access: ClusterAccess, **kwargs: Any) -> HttpResponseBase:
         if request.htmx and request.htmx.target == DIALOG:
             return HttpResponseClientRedirect(request.get_full_path())
-        if visit.moment:  # without a position, a page has no websocket
-            return view(request, visit, **kwargs)
-        visit = replace(visit, position=read_position(request, visit.audience))
+        if access.moment:  # without a position, a page has no websocket
+            return view(request, access, **kwargs)
+        access = replace(access, position=read_position(request, access.audience))
         if request.method != "POST":  # so that the page can use what was computed since the last change
-            load_state_once(visit.cluster)
-        return view(request, visit, **kwargs)
+            load_state_once(access.cluster)
+        return view(request, access, **kwargs)
 
     return page
 
 
 def render_page(
     request: UserRequest,
-    visit: Visit,
+    access: ClusterAccess,
     template: str,
     crumbs: Sequence[Crumb],
     content: Mapping[str, Any],
@@ -110,23 +110,23 @@ def render_page(
     rows: Sequence[str] = (),
 ) -> HttpResponse:
     """Render a page of a cluster: the content, and what surrounds it. `rows` are the keys of the rows in its list."""
-    context = {**_frame_context(request, visit, crumbs), "at": render_position(visit.position, rows), **content}
+    context = {**_frame_context(request, access, crumbs), "at": render_position(access.position, rows), **content}
     return render(request, template, context, status=status)
 
 
-def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) -> dict[str, Any]:
+def _frame_context(request: UserRequest, access: ClusterAccess, crumbs: Sequence[Crumb]) -> dict[str, Any]:
     """Return the context for everything around the content of a page."""
-    cluster = visit.cluster
-    readable = load_states_once(selectors.clusters(visit.audience).order_by("name", "pk"))
+    cluster = access.cluster
+    readable = load_states_once(selectors.clusters(access.audience).order_by("name", "pk"))
     clusters = all_clusters(readable, cluster)
     own = Crumb(cluster.name, reverse("cluster", args=[cluster.slug]))
     loaded = next((other for other in clusters if other.pk == cluster.pk), cluster)
-    if visit.moment:
-        tree = tree_of(request, clusters_then(clusters, cluster, visit.moment.at))
+    if access.moment:
+        tree = tree_of(request, clusters_then(clusters, cluster, access.moment.at))
         shown: dict[str, Any] = {
             "strip": present_strip(cluster),
             "tree": tree,
-            "band": present_band(loaded, visit.moment),
+            "band": present_band(loaded, access.moment),
             "notices_by_cluster": (),
         }
     else:
@@ -139,18 +139,18 @@ def _frame_context(request: UserRequest, visit: Visit, crumbs: Sequence[Crumb]) 
         "crumbs": (own, *crumbs),
         "navigation": navigation_of(request, loaded),
         "themes": themes(),
-        "tier_word": _tier_word(visit),
-        "reader": visit.tier < Tier.OPERATOR,
-        "is_limited": visit.tier < Tier.OPERATOR and visit.has_actions,
+        "tier_word": _tier_word(access),
+        "reader": access.tier < Tier.OPERATOR,
+        "is_limited": access.tier < Tier.OPERATOR and access.has_actions,
     }
 
 
-def _tier_word(visit: Visit) -> str:
-    if visit.user.is_superuser:
+def _tier_word(access: ClusterAccess) -> str:
+    if access.user.is_superuser:
         return _("Administrator")
-    if visit.tier == Tier.OPERATOR:
+    if access.tier == Tier.OPERATOR:
         return _("Operator")
-    return _("Limited permissions") if visit.has_actions else _("Reader")
+    return _("Limited permissions") if access.has_actions else _("Reader")
 
 
 def context_of_all_clusters(request: UserRequest) -> tuple[list[Cluster], dict[str, Any]]:

@@ -20,10 +20,10 @@ from clusters.presenters.words.moments import moment_text
 from clusters.views.acting.form_commands import (
     cluster_form_command,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
 from clusters.views.looking_back import NotThen
-from clusters.views.visit import Visit
 
 
 @signed_in
@@ -46,44 +46,44 @@ def listing(request: UserRequest) -> HttpResponse:
 
 @require_safe
 @cluster_page
-def incident(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def incident(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Show one incident."""
-    stored = get_object_or_404(Incident, cluster=visit.cluster, pk=number)
-    row = incident_then(visit.cluster, stored)
+    stored = get_object_or_404(Incident, cluster=access.cluster, pk=number)
+    row = incident_then(access.cluster, stored)
     if row is None:
-        words = {"number": number, "moment": moment_text(stored.began_at, shown_zone(visit.cluster))}
+        words = {"number": number, "moment": moment_text(stored.began_at, shown_zone(access.cluster))}
         link = _("Show that moment"), with_moment(request.path, stored.began_at)
         raise NotThen(_("Incident %(number)s began on %(moment)s") % words, "", link)
-    details = present_incident(visit.cluster, row)
-    listed = reverse("incidents") + (f"?cluster={visit.cluster.slug}" if visit.cluster.is_copy else "")
+    details = present_incident(access.cluster, row)
+    listed = reverse("incidents") + (f"?cluster={access.cluster.slug}" if access.cluster.is_copy else "")
     crumbs = Crumb(_("Incidents"), listed), Crumb(_("Incident %(number)s") % {"number": number})
     context = {
         "incident": details,
-        "earlier_href": earlier_incidents_href(visit.cluster, details.subject),
-        "may_acknowledge": not acknowledging.refusal(row, visit.audience),
+        "earlier_href": earlier_incidents_href(access.cluster, details.subject),
+        "may_acknowledge": not acknowledging.refusal(row, access.audience),
         "max_note": acknowledging.MAX_NOTE,
     }
-    return render_page(request, visit, "clusters/incidents/incident.html", crumbs, context)
+    return render_page(request, access, "clusters/incidents/incident.html", crumbs, context)
 
 
 @require_POST
 @cluster_view
-def acknowledge(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def acknowledge(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Store who has seen the incident and takes care of it."""
-    row = get_object_or_404(Incident, cluster=visit.cluster, pk=number)
-    acknowledging.acknowledge(row, visit.user, request.POST.get("note", ""), timezone.now())
-    return HttpResponse(status=204) if request.htmx else redirect("incident", visit.cluster.slug, number)
+    row = get_object_or_404(Incident, cluster=access.cluster, pk=number)
+    acknowledging.acknowledge(row, access.user, request.POST.get("note", ""), timezone.now())
+    return HttpResponse(status=204) if request.htmx else redirect("incident", access.cluster.slug, number)
 
 
 @require_POST
 @cluster_view
-def acknowledge_all(request: UserRequest, visit: Visit) -> HttpResponse:
+def acknowledge_all(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Store who has seen all open incidents of the cluster."""
-    acknowledging.acknowledge_all(visit.cluster, visit.user, timezone.now())
+    acknowledging.acknowledge_all(access.cluster, access.user, timezone.now())
     return HttpResponse(status=204)
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit, number: int) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess, number: int) -> list[Call]:
     fields = {"note": request.POST.get("note", "").strip()}
     return [Call(f"incidents/{number}/acknowledge", "incidents acknowledge", "", fields, (str(number),), waits=False)]

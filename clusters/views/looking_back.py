@@ -17,6 +17,7 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import at_moment
 from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.moments import moment_text
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.moment_addresses import (
     OF_READINGS,
     OWN_MOMENT,
@@ -26,9 +27,8 @@ from clusters.views.moment_addresses import (
     is_earlier_page,
     keep_moment,
 )
-from clusters.views.visit import Visit
 
-View = Callable[[Visit], HttpResponseBase]
+View = Callable[[ClusterAccess], HttpResponseBase]
 
 
 class NotThen(Exception):
@@ -53,7 +53,7 @@ def is_looking_back(request: HttpRequest) -> bool:
     return not is_page and is_earlier_page(request.headers.get("HX-Current-URL", ""))
 
 
-def answer(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
+def answer(request: HttpRequest, access: ClusterAccess, view: View) -> HttpResponseBase:
     """Return the answer of the view for the moment of the request. Nothing can be changed from there."""
     name = _name(request)
     is_part = "HX-Request" in request.headers
@@ -63,15 +63,15 @@ def answer(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
     if name in READINGS - {"node-roles"}:
         return render(request, "clusters/past/noreadings.html", {"is_shown": name in ("readings", "usage")})
     try:
-        return _show(request, visit, view)
+        return _show(request, access, view)
     except NotThen as reason:
         now = with_moment(request.get_full_path(), None)
         return render(request, "clusters/past/notthen.html", {"reason": reason, "now": now}, status=reason.status)
 
 
-def _show(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
+def _show(request: HttpRequest, access: ClusterAccess, view: View) -> HttpResponseBase:
     name = _name(request)
-    cluster = visit.cluster
+    cluster = access.cluster
     at = _requested(request, cluster)
     if name not in PAGES | PARTS | READINGS:
         link = _("Show the cluster at that moment"), with_moment(reverse("cluster", args=[cluster.slug]), at)
@@ -84,7 +84,7 @@ def _show(request: HttpRequest, visit: Visit, view: View) -> HttpResponseBase:
     if moment is None:
         raise _before_history(request, cluster)
     vars(request)["moment"] = moment
-    response = view(replace(visit, cluster=at_moment(cluster, moment), moment=moment))
+    response = view(replace(access, cluster=at_moment(cluster, moment), moment=moment))
     if isinstance(response, HttpResponse) and response.get("Content-Type", "").startswith("text/html"):
         response.content = keep_moment(response.content.decode(), at, request.path)
     return response

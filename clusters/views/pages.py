@@ -25,10 +25,10 @@ from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.tree import cluster_item
 from clusters.views.acting.action_menus import actions_of, selected_ids
 from clusters.views.acting.board import board_instead_of_list
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
 from clusters.views.opened_details import opened_details
-from clusters.views.visit import Visit
 
 
 @signed_in
@@ -47,94 +47,94 @@ def start(request: UserRequest) -> HttpResponse:
 
 @require_safe
 @cluster_page
-def cluster(request: UserRequest, visit: Visit) -> HttpResponse:
+def cluster(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the overview of a cluster."""
     context = {
-        "overview": present_overview(visit.cluster),
+        "overview": present_overview(access.cluster),
         "kind": "cluster",
         "selected": "self",
-        "menu": actions_of(request, visit, "cluster", ["self"]),
+        "menu": actions_of(request, access, "cluster", ["self"]),
     }
-    return render_page(request, visit, "clusters/overview/cluster.html", (), context)
+    return render_page(request, access, "clusters/overview/cluster.html", (), context)
 
 
 @require_safe
 @cluster_page
-def listing(request: UserRequest, visit: Visit, kind: str) -> HttpResponse:
+def listing(request: UserRequest, access: ClusterAccess, kind: str) -> HttpResponse:
     """Show a list: roles, nodes, disks, networks, events or operations."""
-    if kind == "node" and (board := board_instead_of_list(request, visit)):
+    if kind == "node" and (board := board_instead_of_list(request, access)):
         return board
-    content = list_page(visit.cluster, parse_spec(kind, request.GET))
+    content = list_page(access.cluster, parse_spec(kind, request.GET))
     selected = request.GET.getlist("sel")
     tab = request.GET.get("tab", "")
     context = {
         "list": content,
         "kind": kind,
-        "details": opened_details(visit.cluster, kind, selected[0], tab) if len(selected) == 1 else None,
-        "selection": detail.present_selection(visit.cluster, kind, selected) if len(selected) > 1 else None,
-        "menu": actions_of(request, visit, kind, selected),
+        "details": opened_details(access.cluster, kind, selected[0], tab) if len(selected) == 1 else None,
+        "selection": detail.present_selection(access.cluster, kind, selected) if len(selected) > 1 else None,
+        "menu": actions_of(request, access, kind, selected),
         "list_title": content.title,
-        "list_actions": list_actions(visit.cluster, kind, visit.rights),
-        "columns": choices(kind, columns.hidden_columns(visit.user, kind)),
+        "list_actions": list_actions(access.cluster, kind, access.rights),
+        "columns": choices(kind, columns.hidden_columns(access.user, kind)),
     }
     if kind == "event":
-        context["saved_queries"] = saved_queries(visit.user, visit.cluster)
+        context["saved_queries"] = saved_queries(access.user, access.cluster)
     rows = [row.id for row in content.rows]
-    return render_page(request, visit, "clusters/lists/list.html", (Crumb(content.title),), context, rows=rows)
+    return render_page(request, access, "clusters/lists/list.html", (Crumb(content.title),), context, rows=rows)
 
 
 @require_safe
 @cluster_page
-def item(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpResponse:
+def item(request: UserRequest, access: ClusterAccess, kind: str, key: str) -> HttpResponse:
     """Show the page of one role or node."""
-    crumbs, context = item_content(request, visit, kind, key)
+    crumbs, context = item_content(request, access, kind, key)
     return render_page(
-        request, visit, "clusters/details/item.html", crumbs, context, 200 if context["details"] else 404
+        request, access, "clusters/details/item.html", crumbs, context, 200 if context["details"] else 404
     )
 
 
 def item_content(
-    request: UserRequest, visit: Visit, kind: str, key: str
+    request: UserRequest, access: ClusterAccess, kind: str, key: str
 ) -> tuple[tuple[Crumb, ...], dict[str, object]]:
     """Return the path to that page, and the values of its template."""
-    details = opened_details(visit.cluster, kind, key, request.GET.get("tab", ""), request.GET.dict())
-    page = Crumb(_("Roles") if kind == "role" else _("Nodes"), reverse(KINDS[kind].page, args=[visit.cluster.slug]))
+    details = opened_details(access.cluster, kind, key, request.GET.get("tab", ""), request.GET.dict())
+    page = Crumb(_("Roles") if kind == "role" else _("Nodes"), reverse(KINDS[kind].page, args=[access.cluster.slug]))
     crumbs = page, Crumb(details.name if details else _("Gone"))
-    menu = actions_of(request, visit, kind, [key] if details else [])
+    menu = actions_of(request, access, kind, [key] if details else [])
     return crumbs, {"details": details, "kind": kind, "selected": key, "menu": menu}
 
 
 @require_safe
 @cluster_view
-def branch(request: UserRequest, visit: Visit) -> HttpResponse:
+def branch(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the cluster with all lines below it in the tree."""
-    at = positions.now([visit.cluster.pk])  # lets the page recognise a frame that is newer than this answer
-    context = {"item": cluster_item(load_state_once(visit.cluster)), "at": positions.write(at)}
+    at = positions.now([access.cluster.pk])  # lets the page recognise a frame that is newer than this answer
+    context = {"item": cluster_item(load_state_once(access.cluster)), "at": positions.write(at)}
     return render(request, "clusters/frame/branch.html", context)
 
 
 @require_safe
 @cluster_view
-def selection(request: UserRequest, visit: Visit) -> HttpResponse:
+def selection(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return details and actions of the selected objects as fragments."""
-    at = positions.now([visit.cluster.pk])  # lets the page recognise a frame that is newer than this answer
+    at = positions.now([access.cluster.pk])  # lets the page recognise a frame that is newer than this answer
     kind = request.GET.get("kind", "")
     listed = request.GET.get("list", kind)  # the board of nodes selects roles
-    selected = selected_ids(request, visit.cluster, kind, "sel")
+    selected = selected_ids(request, access.cluster, kind, "sel")
     context: dict[str, object] = {
-        "cluster": visit.cluster,
+        "cluster": access.cluster,
         "at": positions.write(at),
-        "menu": actions_of(request, visit, kind, selected),
+        "menu": actions_of(request, access, kind, selected),
         "kind": listed,
     }
     if listed in KINDS and "alone" not in request.GET:
         context |= {
             "list_title": KINDS[listed].title,
-            "list_actions": list_actions(visit.cluster, listed, visit.rights),
+            "list_actions": list_actions(access.cluster, listed, access.rights),
         }
     if len(selected) == 1:
         options = request.GET.dict()
-        context["details"] = opened_details(visit.cluster, kind, selected[0], options.get("tab", ""), options)
+        context["details"] = opened_details(access.cluster, kind, selected[0], options.get("tab", ""), options)
     elif selected:
-        context["selection"] = detail.present_selection(visit.cluster, kind, selected)
+        context["selection"] = detail.present_selection(access.cluster, kind, selected)
     return render(request, "clusters/lists/selection.html", context)

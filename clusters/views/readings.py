@@ -14,19 +14,19 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.details import readings as presenter
 from clusters.presenters.details.node_roles import node_roles
 from clusters.presenters.details.usage import usage as present_usage
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_view
-def readings(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpResponse:
+def readings(request: UserRequest, access: ClusterAccess, kind: str, key: str) -> HttpResponse:
     """Return the readings as a fragment, or no content if the page already has the latest ones."""
     now = timezone.now()
-    at = latest_at(visit.cluster.pk)
+    at = latest_at(access.cluster.pk)
     if _is_current(request, at, now):
         return HttpResponse(status=204)
-    shown = presenter.readings(visit.cluster, Key(kind, key), now)
+    shown = presenter.readings(access.cluster, Key(kind, key), now)
     if shown is None:
         raise Http404
     return render(request, "clusters/details/_readings.html", {"readings": shown, "at": at})
@@ -34,12 +34,12 @@ def readings(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpRes
 
 @require_safe
 @cluster_view
-def usage(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpResponse:
+def usage(request: UserRequest, access: ClusterAccess, kind: str, key: str) -> HttpResponse:
     """Return the curves of a period as a fragment, or no content if the page already has the latest readings."""
     now = timezone.now()
-    if _is_current(request, latest_at(visit.cluster.pk), now):
+    if _is_current(request, latest_at(access.cluster.pk), now):
         return HttpResponse(status=204)
-    shown = present_usage(visit.cluster, Key(kind, key), now, request.GET.get("span", ""))
+    shown = present_usage(access.cluster, Key(kind, key), now, request.GET.get("span", ""))
     if shown is None:
         raise Http404
     return render(request, "clusters/details/_usage.html", {"usage": shown})
@@ -47,16 +47,16 @@ def usage(request: UserRequest, visit: Visit, kind: str, key: str) -> HttpRespon
 
 @require_safe
 @cluster_view
-def roles_on_node(request: UserRequest, visit: Visit, node: str) -> HttpResponse:
+def roles_on_node(request: UserRequest, access: ClusterAccess, node: str) -> HttpResponse:
     """Return the roles of a node with their use as a fragment, or no content if the page already has the latest."""
     now = timezone.now()
-    at = None if visit.moment else latest_at(visit.cluster.pk)
+    at = None if access.moment else latest_at(access.cluster.pk)
     if _is_current(request, at, now):
         return HttpResponse(status=204)
-    if state_of(visit.cluster).find(Node, node) is None:
+    if state_of(access.cluster).find(Node, node) is None:
         raise Http404
     return render(
-        request, "clusters/details/_noderoles.html", {"roles": node_roles(visit.cluster, node, now), "at": at}
+        request, "clusters/details/_noderoles.html", {"roles": node_roles(access.cluster, node, now), "at": at}
     )
 
 

@@ -9,9 +9,9 @@ from clusters.models.cluster import all_clusters
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.pages.audit import present_audit
 from clusters.presenters.pages.handover import present_handover
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, context_of_all_clusters, render_page
 from clusters.views.login_required import signed_in
-from clusters.views.visit import Visit
 
 
 @signed_in
@@ -28,7 +28,7 @@ def handover(request: UserRequest) -> HttpResponse:
 
 @require_safe
 @cluster_page
-def audit(request: UserRequest, visit: Visit) -> HttpResponse:
+def audit(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the operations of a period with old and new values."""
-    context = {"audit": present_audit(visit.cluster, parse_spec("operation", request.GET))}
-    return render_page(request, visit, "clusters/reports/audit.html", (Crumb(_("Audit")),), context)
+    context = {"audit": present_audit(access.cluster, parse_spec("operation", request.GET))}
+    return render_page(request, access, "clusters/reports/audit.html", (Crumb(_("Audit")),), context)

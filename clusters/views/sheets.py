@@ -14,13 +14,13 @@ from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.sheets import sheets
 from clusters.presenters.sheets.sheets import Line
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_view
-def listed(request: UserRequest, visit: Visit, kind: str) -> HttpResponseBase:
+def listed(request: UserRequest, access: ClusterAccess, kind: str) -> HttpResponseBase:
     """Return all rows of a list that match its filter."""
     if kind not in KINDS:
         raise Http404
@@ -28,15 +28,15 @@ def listed(request: UserRequest, visit: Visit, kind: str) -> HttpResponseBase:
     if wrong := problem(spec.conditions):  # an empty file would look like a result
         return HttpResponseBadRequest(wrong, content_type="text/plain; charset=utf-8")
     write = sheets.editable_roles_sheet if kind == "role" and editable_csv.is_wanted(request) else sheets.list_sheet
-    return sheet_response(request, f"{visit.cluster.slug}-{kind}s", write(visit.cluster, spec))
+    return sheet_response(request, f"{access.cluster.slug}-{kind}s", write(access.cluster, spec))
 
 
 @require_safe
 @cluster_view
-def moves(request: UserRequest, visit: Visit, kind: str, key: str) -> StreamingHttpResponse:
+def moves(request: UserRequest, access: ClusterAccess, kind: str, key: str) -> StreamingHttpResponse:
     """Return when and why an object moved, and where."""
-    lines = sheets.move_sheet(visit.cluster, kind, key, request.GET.get("cause", ""))
-    return sheet_response(request, f"{visit.cluster.slug}-{key}", lines)
+    lines = sheets.move_sheet(access.cluster, kind, key, request.GET.get("cause", ""))
+    return sheet_response(request, f"{access.cluster.slug}-{key}", lines)
 
 
 def separator_of(request: UserRequest) -> str:

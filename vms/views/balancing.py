@@ -8,16 +8,16 @@ from django.utils import timezone
 from django.utils.html import format_html
 from django.views.decorators.http import require_safe
 
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from clusters.views.visit import Visit
 from vms.presenters.balancing import present_balancing
 
 
 @require_safe
 @cluster_view
-def panel(request: UserRequest, visit: Visit) -> HttpResponse:
+def panel(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the panel, or no content if the page already shows the same."""
-    shown = present_balancing(visit.cluster, visit.rights, timezone.now())
+    shown = present_balancing(access.cluster, access.rights, timezone.now())
     version = sha256(repr(shown).encode()).hexdigest()[:16]
     if version == request.GET.get("at"):
         return HttpResponse(status=204)

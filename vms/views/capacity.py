@@ -9,18 +9,18 @@ from django.views.decorators.http import require_safe
 
 from clusters.domain.unread import is_marked_as_old
 from clusters.presenters.forecasts.present_verdicts import state_with_age
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-from clusters.views.visit import Visit
 from vms.forms.capacity import CapacityForm
 from vms.forms.capacity_answer import present_capacity
 
 
 @require_safe
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the page, or only the answer if the page requests it for changed fields, and again every few seconds."""
-    cluster = visit.cluster
-    snapshot = visit.snapshot
+    cluster = access.cluster
+    snapshot = access.snapshot
     query = request.GET.copy()
     query.pop("version", None)
     query.pop("detailed", None)
@@ -38,9 +38,9 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         "capacity": present_capacity(cluster.slug, form),
         "version": version,
     }
-    context["lost_node"] = None if visit.refusal else form.only_lost_node
+    context["lost_node"] = None if access.refusal else form.only_lost_node
     if not request.htmx:
-        return render_page(request, visit, "vms/capacity.html", (Crumb(_("Forecast")),), context)
+        return render_page(request, access, "vms/capacity.html", (Crumb(_("Forecast")),), context)
     answer = render(request, "vms/capacityupdate.html", context | {"is_update": True})
     answer["HX-Replace-Url"] = f"{request.path}?{query.urlencode()}"
     return answer

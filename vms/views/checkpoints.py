@@ -14,8 +14,8 @@ from clusters.domain.keys import Key
 from clusters.presenters.actions.dialog import confirming_text
 from clusters.presenters.actions.links import address, command_address
 from clusters.presenters.words.sentences import sentence
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from clusters.views.visit import Visit
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import DeleteCheckpoint
 from vms.domain.hardware import Checkpoint
@@ -47,9 +47,9 @@ class CheckpointDialog:
 
 @require_safe
 @cluster_view
-def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpResponse:
+def dialog(request: UserRequest, access: ClusterAccess, name: str, key: str) -> HttpResponse:
     """Show the dialog for one checkpoint of a machine."""
-    vm = visit.state.find(VirtualMachine, key)
+    vm = access.state.find(VirtualMachine, key)
     wanted = request.GET.get("checkpoint", "")
     checkpoint = next((checkpoint for checkpoint in vm.checkpoints if checkpoint.id == wanted), None) if vm else None
     if vm is None or checkpoint is None or name not in DIALOGS:
@@ -57,10 +57,10 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
     action = registry.ACTIONS[f"{name}-checkpoint"]
     keys = [Key("role", key)]
     command = action.make(keys[0], {"checkpoint": checkpoint.id, "label": checkpoint.name})
-    refusal = registry.check_action(action, visit.state, keys, visit.rights).refusal
-    refusal = refusal or action.refuses(visit.state, command)
-    warnings = checkpoint_rules.warnings(visit.state, command)
-    later = checkpoint_rules.warnings(visit.state, DeleteCheckpoint(key, checkpoint.id, with_later=True))
+    refusal = registry.check_action(action, access.state, keys, access.rights).refusal
+    refusal = refusal or action.refuses(access.state, command)
+    warnings = checkpoint_rules.warnings(access.state, command)
+    later = checkpoint_rules.warnings(access.state, DeleteCheckpoint(key, checkpoint.id, with_later=True))
     titles = {
         "apply": _("Apply %(checkpoint)s"),
         "rename": _("Rename %(checkpoint)s"),
@@ -72,17 +72,17 @@ def dialog(request: UserRequest, visit: Visit, name: str, key: str) -> HttpRespo
         role=key,
         machine=vm.name,
         checkpoint=checkpoint,
-        href=address(action, visit.cluster.slug, keys),
-        command_href=command_address(action, visit.cluster.slug, "role"),
+        href=address(action, access.cluster.slug, keys),
+        command_href=command_address(action, access.cluster.slug, "role"),
         token=uuid4().hex,
         title=titles[name] % {"checkpoint": checkpoint.name},
         button=buttons[name],
-        refusal=sentence(refusal, visit.names),
+        refusal=sentence(refusal, access.names),
         warnings=() if refusal else tuple(map(sentence, warnings)),
         later_warnings=tuple(sentence(warning) for warning in later if warning not in warnings and not refusal),
         keep_as=_("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name},
         has_later=any(later.parent == checkpoint.id for later in vm.checkpoints),
-        name_to_type=confirming_text(visit.cluster, visit.state, keys) if name == "delete" else "",
+        name_to_type=confirming_text(access.cluster, access.state, keys) if name == "delete" else "",
         needs_password=name == "delete" and signin.is_password_entry_old(request),
     )
-    return render(request, "vms/checkpoint.html", {"dialog": shown, "cluster": visit.cluster})
+    return render(request, "vms/checkpoint.html", {"dialog": shown, "cluster": access.cluster})

@@ -12,26 +12,26 @@ from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.presenters.details.places import selected
 from clusters.presenters.words.sentences import sentence
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-from clusters.views.visit import Visit
 from vms.presenters.evacuation import present_evacuation
 
 
 @require_safe
 @cluster_page
-def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Show the plan for one volume. `volume` in the address selects the volume that receives all disks."""
-    disk = visit.state.find(Disk, key)
+    disk = access.state.find(Disk, key)
     if disk is None:
         raise Http404
-    entry = registry.check_action(registry.ACTIONS["evacuate-volume"], visit.state, [Key("disk", key)], visit.rights)
-    crumbs = Crumb(_("Storage"), reverse("storage", args=[visit.cluster.slug])), Crumb(_("Evacuate the volume"))
+    entry = registry.check_action(registry.ACTIONS["evacuate-volume"], access.state, [Key("disk", key)], access.rights)
+    crumbs = Crumb(_("Storage"), reverse("storage", args=[access.cluster.slug])), Crumb(_("Evacuate the volume"))
     context = {
         "disk": disk,
-        "plan": present_evacuation(visit.state, disk, request.GET.get("volume", "")),
-        "refusal": sentence(entry.refusal, visit.names),
-        "back": selected("storage", visit.cluster.slug, key),
-        "request_href": f"{reverse('do', args=[visit.cluster.slug, 'evacuate-volume'])}?kind=disk",
+        "plan": present_evacuation(access.state, disk, request.GET.get("volume", "")),
+        "refusal": sentence(entry.refusal, access.names),
+        "back": selected("storage", access.cluster.slug, key),
+        "request_href": f"{reverse('do', args=[access.cluster.slug, 'evacuate-volume'])}?kind=disk",
         "token": uuid4().hex,
     }
-    return render_page(request, visit, "vms/evacuation.html", crumbs, context)
+    return render_page(request, access, "vms/evacuation.html", crumbs, context)

@@ -18,8 +18,8 @@ from clusters.operations import services
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.as_command import commands_context
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 from vms.domain import sizing
 from vms.forms.machine_summary import NewMachine, present_new_machine
 from vms.forms.new_machine import NewMachineForm
@@ -30,64 +30,64 @@ from vms.services import guest_passwords
 @sensitive_post_parameters()
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the form (GET), or request the machine (POST)."""
     if request.method != "POST":
-        node = visit.state.find(Node, request.GET.get("node", ""))
-        form = NewMachineForm(state_with_age(visit.cluster))
+        node = access.state.find(Node, request.GET.get("node", ""))
+        form = NewMachineForm(state_with_age(access.cluster))
         form.initial["node"] = node.id if node else ""
         if form.is_windows:
-            notify.role_opened(visit.cluster.pk, "")  # lists the files again, for the next visit
-        return _show(request, visit, form)
-    visit.require_operator()
-    form = NewMachineForm(state_with_age(visit.cluster), request.POST)
+            notify.role_opened(access.cluster.pk, "")  # lists the files again, for the next visit
+        return _show(request, access, form)
+    access.require_operator()
+    form = NewMachineForm(state_with_age(access.cluster), request.POST)
     if not form.is_valid():
-        return _show(request, visit, form, status=422)
+        return _show(request, access, form, status=422)
     command = form.command()
     token = form_token(request.POST.get("token", ""))[:40]
     try:
-        if not visit.cluster.operations.filter(token=token).exists():  # otherwise this is a second click
-            guest_passwords.keep(visit.cluster, command, form.cleaned_data["admin_password"])
-        services.request(visit.cluster, command, visit.user, token=token)
+        if not access.cluster.operations.filter(token=token).exists():  # otherwise this is a second click
+            guest_passwords.keep(access.cluster, command, form.cleaned_data["admin_password"])
+        services.request(access.cluster, command, access.user, token=token)
     except services.Refused as refused:
-        form.add_error(None, sentence(refused.message, visit.names))
-        return _show(request, visit, form, status=409)
-    return redirect("roles", visit.cluster.slug)
+        form.add_error(None, sentence(refused.message, access.names))
+        return _show(request, access, form, status=409)
+    return redirect("roles", access.cluster.slug)
 
 
 @sensitive_post_parameters()
 @require_POST
 @cluster_view
-def summary(request: UserRequest, visit: Visit) -> HttpResponse:
+def summary(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return what the page shows beside the form, for the values that are entered now."""
-    visit.require_operator()
-    form = NewMachineForm(state_with_age(visit.cluster), request.POST)
-    new = present_new_machine(visit.cluster.slug, form)
+    access.require_operator()
+    form = NewMachineForm(state_with_age(access.cluster), request.POST)
+    new = present_new_machine(access.cluster.slug, form)
     if not request.POST.get("name", "").strip():
         form.errors.pop("name", None)  # not entered yet, and no mistake: the page says "Enter a name."
-    context = {"cluster": visit.cluster, "form": form, "new": new, "is_update": True}
-    return render(request, "vms/new/newupdate.html", context | _commands(request, visit, new))
+    context = {"cluster": access.cluster, "form": form, "new": new, "is_update": True}
+    return render(request, "vms/new/newupdate.html", context | _commands(request, access, new))
 
 
-def _show(request: UserRequest, visit: Visit, form: NewMachineForm, status: int = 200) -> HttpResponse:
-    crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), Crumb(_("New virtual machine"))
+def _show(request: UserRequest, access: ClusterAccess, form: NewMachineForm, status: int = 200) -> HttpResponse:
+    crumbs = Crumb(_("Roles"), reverse("roles", args=[access.cluster.slug])), Crumb(_("New virtual machine"))
     shown = form if form.is_bound else NewMachineForm(form.state, {**form.initial, "name": ""})
-    new = present_new_machine(visit.cluster.slug, shown)
+    new = present_new_machine(access.cluster.slug, shown)
     context = {
         "form": form,
         "new": new,
-        **_commands(request, visit, new),
-        "unfinished": unfinished_machines(visit.cluster.slug, visit.state) if form.is_windows else (),
-        "without_volume": "" if sizing.shared_volumes(visit.state) else sentence(say("no-shared-volume")),
+        **_commands(request, access, new),
+        "unfinished": unfinished_machines(access.cluster.slug, access.state) if form.is_windows else (),
+        "without_volume": "" if sizing.shared_volumes(access.state) else sentence(say("no-shared-volume")),
         "token": request.POST.get("token", "")[:40] or uuid4().hex,
-        "may_create": visit.tier >= Tier.OPERATOR,
+        "may_create": access.tier >= Tier.OPERATOR,
     }
-    return render_page(request, visit, "vms/new/newmachine.html", crumbs, context, status)
+    return render_page(request, access, "vms/new/newmachine.html", crumbs, context, status)
 
 
-def _commands(request: UserRequest, visit: Visit, new: NewMachine) -> dict[str, object]:
+def _commands(request: UserRequest, access: ClusterAccess, new: NewMachine) -> dict[str, object]:
     """Return what "Show as command" needs."""
     note = ""
     if new.call and new.call.secrets:
         note = _("ccon asks for the password. Add it to the other commands yourself, as the field password.")
-    return commands_context(request, visit, [new.call] if new.call else [], note)
+    return commands_context(request, access, [new.call] if new.call else [], note)

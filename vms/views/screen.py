@@ -14,9 +14,9 @@ from django.views.decorators.http import require_POST, require_safe
 
 from clusters.domain.messages import Message
 from clusters.presenters.words.sentences import sentence
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.content_policy import allow_also
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 from vms.domain.remote_desktop import has_remote_desktop, remote_desktop_file
 from vms.domain.screens import refusal
 from vms.presenters.screen import present_screen
@@ -27,46 +27,46 @@ NOVNC = "novnc/core/rfb.js"
 
 @require_safe
 @cluster_page
-def page(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Show the screen of a virtual machine."""
-    screen = present_screen(visit.cluster, key, visit.rights)
+    screen = present_screen(access.cluster, key, access.rights)
     name = screen.name if screen else key
-    role = reverse("role", args=[visit.cluster.slug, key])
-    crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), Crumb(name, role), Crumb(_("Screen"))
+    role = reverse("role", args=[access.cluster.slug, key])
+    crumbs = Crumb(_("Roles"), reverse("roles", args=[access.cluster.slug])), Crumb(name, role), Crumb(_("Screen"))
     context = {
         "screen": screen,
         "name": name,
         "key": key,
         "role_href": role,
-        "is_hyper_v": has_remote_desktop(visit.state) and not refusal(visit.state, key, visit.rights),
+        "is_hyper_v": has_remote_desktop(access.state) and not refusal(access.state, key, access.rights),
         "novnc": _novnc_address(),
         "install_command": f"{_program()} installnovnc",
     }
-    response = render_page(request, visit, "vms/screen/screen.html", crumbs, context, status=200 if screen else 404)
+    response = render_page(request, access, "vms/screen/screen.html", crumbs, context, status=200 if screen else 404)
     # noVNC draws some parts of the picture from data: addresses, and the mouse pointer of the machine.
     return allow_also(response, "img-src", "data:")
 
 
 @require_POST
 @cluster_view
-def ticket(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def ticket(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Return a ticket for the screen, or why there is none."""
-    if reason := refusal(visit.state, key, visit.rights):
-        return JsonResponse({"reason": sentence(reason, visit.names)}, status=403)
-    return JsonResponse({"ticket": tickets.issue(visit.cluster, key, visit.user, request.session.session_key or "")})
+    if reason := refusal(access.state, key, access.rights):
+        return JsonResponse({"reason": sentence(reason, access.names)}, status=403)
+    return JsonResponse({"ticket": tickets.issue(access.cluster, key, access.user, request.session.session_key or "")})
 
 
 @require_safe
 @never_cache
 @cluster_view
-def remote_desktop(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def remote_desktop(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Return the .rdp file for the node on which the machine is now, or why there is none."""
-    nodes = visit.cluster.options.get("nodes") if has_remote_desktop(visit.state) else None
+    nodes = access.cluster.options.get("nodes") if has_remote_desktop(access.state) else None
     hosts = {name: str(own.get("host") or "") for name, own in (nodes or {}).items()}
-    file = remote_desktop_file(visit.state, key, visit.rights, hosts)
+    file = remote_desktop_file(access.state, key, access.rights, hosts)
     if isinstance(file, Message):
-        status = 403 if refusal(visit.state, key, visit.rights) else 404
-        return HttpResponse(sentence(file, visit.names), content_type="text/plain; charset=utf-8", status=status)
+        status = 403 if refusal(access.state, key, access.rights) else 404
+        return HttpResponse(sentence(file, access.names), content_type="text/plain; charset=utf-8", status=status)
     headers = {"Content-Disposition": content_disposition_header(True, file.name) or "attachment"}
     return HttpResponse(file.text, content_type="application/x-rdp", headers=headers)
 

@@ -7,16 +7,16 @@ from django.views.decorators.http import require_safe
 from clustermgr.history.presenters.comparison.lines import Comparison, comparison_sheet
 from clustermgr.history.presenters.comparison.moments import NotComparable, read_moments
 from clustermgr.history.presenters.comparison.page import Choice, present_comparison, presets
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
 from clusters.views.sheets import sheet_response
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show what differs between two moments."""
-    cluster = visit.cluster
+    cluster = access.cluster
     choice = Choice.of(request.GET)
     context: dict[str, object] = {"presets": tuple(presets(cluster, choice))}
     try:
@@ -25,14 +25,14 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         context |= {"comparison": compared, "typed": compared.typed, "link": link}
     except NotComparable as problem:
         context |= {"problem": str(problem), "typed": (choice.since, choice.until)}
-    return render_page(request, visit, "history/compare.html", (Crumb(_("What has changed")),), context)
+    return render_page(request, access, "history/compare.html", (Crumb(_("What has changed")),), context)
 
 
 @require_safe
 @cluster_view
-def sheet(request: UserRequest, visit: Visit) -> HttpResponseBase:
+def sheet(request: UserRequest, access: ClusterAccess) -> HttpResponseBase:
     """Return all differences that match the filter of the page."""
-    cluster = visit.cluster
+    cluster = access.cluster
     choice = Choice.of(request.GET)
     try:
         moments = read_moments(cluster, choice.since, choice.until)

@@ -17,18 +17,18 @@ from clusters.domain.times.moments import PARAMETER, YEARS, with_moment
 from clusters.ledger.past import states as past
 from clusters.models.cluster import all_clusters
 from clusters.presenters.board.looks import VIEW
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_view, render_denial, themes
 from clusters.views.login_required import signed_in
-from clusters.views.visit import Visit
 
 LISTS = {"role": "roles", "vm": "roles", "node": "nodes", "disk": "storage", "network": "networks"}
 
 
 @require_safe
 @cluster_view
-def moment(request: UserRequest, visit: Visit) -> HttpResponse:
+def moment(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Open the moment of a record, which `time` names by the clock of the cluster, or `wall` by that of the console."""
-    cluster = visit.cluster
+    cluster = access.cluster
     is_wall = "wall" in request.GET
     time = _exact_time(request.GET.get("wall" if is_wall else "time", ""))
     if time is None:
@@ -40,7 +40,7 @@ def moment(request: UserRequest, visit: Visit) -> HttpResponse:
     address = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
     if kind == Node.kind:
         address = f"{address}?view={VIEW}"  # the board also shows what happened to the roles of the node
-    elif found.subject and kind in LISTS and found.subject in visit.state:
+    elif found.subject and kind in LISTS and found.subject in access.state:
         address = f"{address}?{urlencode({'sel': found.subject.id})}"
     return redirect(with_moment(address, min(found.at, past.present_moment(cluster.pk) or found.at)))
 

@@ -17,50 +17,50 @@ from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.form_commands import (
     cluster_form_command,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponseBase:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponseBase:
     """Show the periods and the latest download (GET), or respond with the zip file (POST)."""
     error = ""
     minutes = HOUR
     if request.method == "POST":
         minutes = _minutes(request.POST.get("minutes", ""))
         try:
-            return zip_file(visit.cluster, downloads.begin(visit.cluster, minutes, visit.user, timezone.now()))
+            return zip_file(access.cluster, downloads.begin(access.cluster, minutes, access.user, timezone.now()))
         except Refused as refused:
             error = sentence(refused.message)
-    context = {"periods": periods(), "minutes": minutes, "error": error, "refusal": sentence(visit.refusal)}
-    content = {**context, "progress": None if visit.refusal else _progress(visit)}
+    context = {"periods": periods(), "minutes": minutes, "error": error, "refusal": sentence(access.refusal)}
+    content = {**context, "progress": None if access.refusal else _progress(access)}
     crumbs = [Crumb(_("Download cluster logs"))]
-    return render_page(request, visit, "maintenance/logs/page.html", crumbs, content, status=409 if error else 200)
+    return render_page(request, access, "maintenance/logs/page.html", crumbs, content, status=409 if error else 200)
 
 
 @require_safe
 @cluster_view
-def progress(request: UserRequest, visit: Visit) -> HttpResponse:
+def progress(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show how far each node is, unless the page shows that already."""
-    visit.require_operator()
+    access.require_operator()
     if not request.htmx:
-        return redirect("logs", visit.cluster.slug)
-    found = _progress(visit)
+        return redirect("logs", access.cluster.slug)
+    found = _progress(access)
     if found is None or found.version == request.GET.get("version"):
         return HttpResponse(status=204)
-    return render(request, "maintenance/logs/_progress.html", {"cluster": visit.cluster, "progress": found})
+    return render(request, "maintenance/logs/_progress.html", {"cluster": access.cluster, "progress": found})
 
 
 @require_POST
 @cluster_view
-def cancel(request: UserRequest, visit: Visit) -> HttpResponse:
-    downloads.cancel(visit.cluster, request.POST.get("download", ""), visit.user, timezone.now())
-    return redirect("logs", visit.cluster.slug)
+def cancel(request: UserRequest, access: ClusterAccess) -> HttpResponse:
+    downloads.cancel(access.cluster, request.POST.get("download", ""), access.user, timezone.now())
+    return redirect("logs", access.cluster.slug)
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
     return [logs_call(_minutes(request.POST.get("minutes", "")))]
 
 
@@ -71,6 +71,6 @@ def _minutes(text: str) -> int:
         return 0
 
 
-def _progress(visit: Visit) -> Progress | None:
-    download = downloads.latest(visit.cluster, timezone.now())
+def _progress(access: ClusterAccess) -> Progress | None:
+    download = downloads.latest(access.cluster, timezone.now())
     return present_progress(download) if download else None

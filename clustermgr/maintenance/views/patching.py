@@ -43,44 +43,44 @@ from clusters.views.acting.form_commands import (
     incomplete,
 )
 from clusters.views.acting.posted_impacts import posted_impact
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 from vms.domain.items import VirtualMachine
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def plan(request: UserRequest, visit: Visit) -> HttpResponse:
+def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the nodes in their order, and start the run. Without selected nodes, all are selected."""
     error = ""
     repeats = request.POST.get("delay") == REPEATED
-    proposed = {"node_minutes": usual_node_minutes(visit.cluster, visit.state)}
+    proposed = {"node_minutes": usual_node_minutes(access.cluster, access.state)}
     form = ScheduleForm(request.POST if repeats else None, initial=proposed, auto_id=False)
     if repeats and not form.is_valid():
         error = form.error_text()
     elif request.method == "POST":
         try:
-            return _start(request, visit, form)
+            return _start(request, access, form)
         except Refused as refused:
-            error = sentence(refused.message, visit.names)
-    runs.refresh_updating(visit.cluster, visit.state, timezone.now())
-    selected = request.POST.getlist("node") or selected_ids(request, visit.cluster, "node")
-    run = _run_from(request.POST, visit, timezone.now())
-    planned = present_plan(visit.cluster, visit.state, selected, run.may_shut_down)
-    entered = _choices(request, visit)
+            error = sentence(refused.message, access.names)
+    runs.refresh_updating(access.cluster, access.state, timezone.now())
+    selected = request.POST.getlist("node") or selected_ids(request, access.cluster, "node")
+    run = _run_from(request.POST, access, timezone.now())
+    planned = present_plan(access.cluster, access.state, selected, run.may_shut_down)
+    entered = _choices(request, access)
     run = replace(
         run,
         nodes=tuple(NodeWork(node.id) for node in planned.nodes if node.is_selected),
         fails_back="fails_back" in entered,
         live_migrates_all="live_migrates_all" in entered,
     )
-    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])), Crumb(_("Patch nodes"))
+    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug])), Crumb(_("Patch nodes"))
     context = {
         "plan": planned,
-        "run_impact": _announced(run, visit),
-        "updating": present_updating(visit.cluster),
+        "run_impact": _announced(run, access),
+        "updating": present_updating(access.cluster),
         "error": error,
-        "sign_in_warning": sentence(requesters.warning(visit.user), visit.names),
+        "sign_in_warning": sentence(requesters.warning(access.user), access.names),
         "entered": entered,
         "shut_down": request.POST.getlist("shut_down"),
         "how": "wait" if entered.get("how") == "command" and planned.against_command else entered.get("how", "wait"),
@@ -88,79 +88,79 @@ def plan(request: UserRequest, visit: Visit) -> HttpResponse:
         "at_time": AT_TIME,
         "repeated": REPEATED,
         "schedule_form": form,
-        "schedule": present_schedule(visit.cluster, visit.state),
+        "schedule": present_schedule(access.cluster, access.state),
         "return_minutes": RETURN_MINUTES,
     }
-    return render_page(request, visit, "maintenance/patching/plan.html", crumbs, context, status=409 if error else 200)
+    return render_page(request, access, "maintenance/patching/plan.html", crumbs, context, status=409 if error else 200)
 
 
 @require_safe
 @cluster_view
-def interruptions(request: UserRequest, visit: Visit) -> HttpResponse:
+def interruptions(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the parts of the plan that depend on what is entered."""
-    run = _run_from(request.GET, visit, timezone.now())
-    planned = present_plan(visit.cluster, visit.state, (), run.may_shut_down)
-    context = {"plan": planned, "run_impact": _announced(run, visit), "is_update": True}
+    run = _run_from(request.GET, access, timezone.now())
+    planned = present_plan(access.cluster, access.state, (), run.may_shut_down)
+    context = {"plan": planned, "run_impact": _announced(run, access), "is_update": True}
     return render(request, "maintenance/patching/planupdate.html", context)
 
 
-def _announced(run: Run, visit: Visit) -> RunImpact:
-    return present_run_impact(with_impact(run, planned_impact(run, visit.state)), visit.state)
+def _announced(run: Run, access: ClusterAccess) -> RunImpact:
+    return present_run_impact(with_impact(run, planned_impact(run, access.state)), access.state)
 
 
-def _confirmed(run: Run, posted: QueryDict, visit: Visit) -> Run:
+def _confirmed(run: Run, posted: QueryDict, access: ClusterAccess) -> Run:
     """Return the run with what its plan has shown, and the names that the rule covers by now. Raises Refused."""
-    assessed = RunAssessment(run, visit.state)
+    assessed = RunAssessment(run, access.state)
     shown = combined(posted_impact(posted, assessed) or assessed.harms, RULE)
-    if difference := beyond_plan(with_impact(run, shown), visit.state):
+    if difference := beyond_plan(with_impact(run, shown), access.state):
         raise Refused(difference)
     return with_impact(run, combined(shown, assessed.harms))
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
-    entered = _entered(request, visit)
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    entered = _entered(request, access)
     reason = request.POST.get("reason", "").strip()
     delay = request.POST.get("delay", "0")
     if not entered.nodes:
         raise incomplete()
     if delay != REPEATED:
-        zone = ZoneInfo(visit.cluster.time_zone)
-        return [patching_call(visit.state, entered, reason, zone, begins_later=delay != "0")]
+        zone = ZoneInfo(access.cluster.time_zone)
+        return [patching_call(access.state, entered, reason, zone, begins_later=delay != "0")]
     form = ScheduleForm(request.POST)
     if not form.is_valid():
         raise NoCommand(form.error_text())
-    return [schedule_call(visit.state, form.routine(entered, visit.state), reason)]
+    return [schedule_call(access.state, form.routine(entered, access.state), reason)]
 
 
-def _start(request: UserRequest, visit: Visit, form: ScheduleForm) -> HttpResponse:
+def _start(request: UserRequest, access: ClusterAccess, form: ScheduleForm) -> HttpResponse:
     """Store the run or the schedule with the posted nodes and settings. Raises Denied or Refused."""
     reason = request.POST.get("reason", "").strip()
-    entered = _confirmed(_entered(request, visit), request.POST, visit)
+    entered = _confirmed(_entered(request, access), request.POST, access)
     if form.is_bound:
-        schedules.save(visit.cluster, form.routine(entered, visit.state), visit.user, reason, timezone.now())
-        return redirect("patching", visit.cluster.slug)
-    row = runs.start(visit.cluster, entered, visit.user, reason, timezone.now())
-    return redirect("patching-run", visit.cluster.slug, row.pk)
+        schedules.save(access.cluster, form.routine(entered, access.state), access.user, reason, timezone.now())
+        return redirect("patching", access.cluster.slug)
+    row = runs.start(access.cluster, entered, access.user, reason, timezone.now())
+    return redirect("patching-run", access.cluster.slug, row.pk)
 
 
-def _choices(request: UserRequest, visit: Visit) -> dict[str, str]:
+def _choices(request: UserRequest, access: ClusterAccess) -> dict[str, str]:
     """Return the settings that the page shows: the posted ones after an error, else the defaults."""
     if request.method == "POST":
         return request.POST.dict()
-    return {"fails_back": "on", "live_migrates_all": "on", "return_minutes": str(usual_return_minutes(visit.state))}
+    return {"fails_back": "on", "live_migrates_all": "on", "return_minutes": str(usual_return_minutes(access.state))}
 
 
-def _entered(request: UserRequest, visit: Visit) -> Run:
+def _entered(request: UserRequest, access: ClusterAccess) -> Run:
     """Return the run with the posted settings. An unknown choice counts as the default. Raises Refused."""
-    now = clocks.present_time(visit.cluster.pk, visit.snapshot, timezone.now())
-    return _run_from(request.POST, visit, _beginning(request.POST, visit.cluster, now))
+    now = clocks.present_time(access.cluster.pk, access.snapshot, timezone.now())
+    return _run_from(request.POST, access, _beginning(request.POST, access.cluster, now))
 
 
-def _run_from(posted: QueryDict, visit: Visit, begins_at: datetime) -> Run:
-    existing = {node.id for node in visit.state.nodes()}
+def _run_from(posted: QueryDict, access: ClusterAccess, begins_at: datetime) -> Run:
+    existing = {node.id for node in access.state.nodes()}
     nodes = tuple(dict.fromkeys(node for node in posted.getlist("node") if node in existing))
-    machines = (visit.state.find(VirtualMachine, role) for role in dict.fromkeys(posted.getlist("shut_down")))
+    machines = (access.state.find(VirtualMachine, role) for role in dict.fromkeys(posted.getlist("shut_down")))
     return Run(
         tuple(NodeWork(node) for node in nodes),
         begins_at=begins_at,
@@ -170,7 +170,7 @@ def _run_from(posted: QueryDict, visit: Visit, begins_at: datetime) -> Run:
         fails_back="fails_back" in posted,
         at_once=2 if posted.get("at_once") == "2" else 1,
         return_minutes=next((choice for choice in RETURN_MINUTES if str(choice) == posted.get("return_minutes")), 15),
-        may_shut_down=tuple(named_machine(visit.state, machine) for machine in machines if machine),
+        may_shut_down=tuple(named_machine(access.state, machine) for machine in machines if machine),
         sends_report="sends_report" in posted,
         live_migrates_all="live_migrates_all" in posted,
     )
@@ -185,24 +185,24 @@ def _beginning(posted: QueryDict, cluster: Cluster, now: datetime) -> datetime:
 
 @require_safe
 @cluster_page
-def run(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def run(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Show a run. It is a report when the run has ended."""
-    row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
-    context = {"run": present_run(visit.cluster, row), "updating": present_updating(visit.cluster)}
-    crumbs = (Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])),
-              Crumb(_("Patch nodes"), reverse("patching", args=[visit.cluster.slug])),
+    row = get_object_or_404(PatchingRun, cluster=access.cluster, pk=number)
+    context = {"run": present_run(access.cluster, row), "updating": present_updating(access.cluster)}
+    crumbs = (Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug])),
+              Crumb(_("Patch nodes"), reverse("patching", args=[access.cluster.slug])),
               Crumb(_("Run %(number)s") % {"number": number}))  # fmt: skip
-    return render_page(request, visit, "maintenance/patching/run.html", crumbs, context)
+    return render_page(request, access, "maintenance/patching/run.html", crumbs, context)
 
 
 @require_POST
 @cluster_view
-def decide(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def decide(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Store a decision. The page then shows it like every other change."""
-    row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
+    row = get_object_or_404(PatchingRun, cluster=access.cluster, pk=number)
     decision = request.GET.get("decision", "")
     if decision not in DECISIONS or row.ended_at:
         raise Http404
-    now = clocks.present_time(visit.cluster.pk, visit.snapshot, timezone.now())
-    runs.decide(row, decision, request.GET.get("node", ""), visit.user, now)
+    now = clocks.present_time(access.cluster.pk, access.snapshot, timezone.now())
+    runs.decide(row, decision, request.GET.get("node", ""), access.user, now)
     return HttpResponse(status=204)

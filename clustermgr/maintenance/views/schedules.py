@@ -16,36 +16,40 @@ from clusters.access import permissions
 from clusters.domain.messages import say
 from clusters.ledger import clocks
 from clusters.operations.services import Refused
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view, refusal
-from clusters.views.visit import Visit
 
 
 @require_POST
 @cluster_view
-def decide(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def decide(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Store a decision about the schedule that the page has shown."""
-    permissions.require_operator(visit.user, visit.cluster)
+    permissions.require_operator(access.user, access.cluster)
     decision = request.GET.get("decision")
     if decision not in ("confirm", "stop"):
         raise Http404
-    row = schedules.current(visit.cluster.pk)
+    row = schedules.current(access.cluster.pk)
     if row is None or row.pk != number:
         return refusal(request, say("schedule-changed"))
     try:
         if decision == "stop":
-            schedules.stop(row, visit.user)
+            schedules.stop(row, access.user)
         else:
-            schedules.confirm(row, visit.user, timezone.now())
+            schedules.confirm(row, access.user, timezone.now())
     except Refused as refused:
-        return refusal(request, refused.message, visit.names)
-    return HttpResponseClientRedirect(reverse("patching", args=[visit.cluster.slug]))
+        return refusal(request, refused.message, access.names)
+    return HttpResponseClientRedirect(reverse("patching", args=[access.cluster.slug]))
 
 
 @require_safe
 @cluster_view
-def windows(request: UserRequest, visit: Visit) -> HttpResponse:
+def windows(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show when the schedule in the form would begin its next runs."""
     form = ScheduleForm(request.GET)
-    now = clocks.present_time(visit.cluster.pk, visit.snapshot, timezone.now()) if visit.snapshot.at else timezone.now()
-    found = next_windows(form.repetition(), now, ZoneInfo(visit.cluster.time_zone)) if form.is_valid() else ()
-    return render(request, "maintenance/patching/_windows.html", {"cluster": visit.cluster, "windows": found})
+    now = (
+        clocks.present_time(access.cluster.pk, access.snapshot, timezone.now())
+        if access.snapshot.at
+        else timezone.now()
+    )
+    found = next_windows(form.repetition(), now, ZoneInfo(access.cluster.time_zone)) if form.is_valid() else ()
+    return render(request, "maintenance/patching/_windows.html", {"cluster": access.cluster, "windows": found})

@@ -9,23 +9,23 @@ from clustermgr.maintenance.presenters.patching.report import report_lines
 from clustermgr.maintenance.presenters.validation.lines import report_sheet
 from clustermgr.maintenance.services.patching import run_of as patching_run_of
 from clustermgr.maintenance.services.validation import run_of
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
 from clusters.views.sheets import sheet_response
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_view
-def validation(request: UserRequest, visit: Visit, number: int) -> StreamingHttpResponse:
+def validation(request: UserRequest, access: ClusterAccess, number: int) -> StreamingHttpResponse:
     """Return the findings of a validation report."""
-    row = get_object_or_404(ValidationRun, cluster=visit.cluster, pk=number)
-    return sheet_response(request, f"{visit.cluster.slug}-validation-{row.pk}", report_sheet(run_of(row)))
+    row = get_object_or_404(ValidationRun, cluster=access.cluster, pk=number)
+    return sheet_response(request, f"{access.cluster.slug}-validation-{row.pk}", report_sheet(run_of(row)))
 
 
 @require_safe
 @cluster_view
-def patching(request: UserRequest, visit: Visit, number: int) -> StreamingHttpResponse:
+def patching(request: UserRequest, access: ClusterAccess, number: int) -> StreamingHttpResponse:
     """Return the nodes of a patching run."""
-    row = get_object_or_404(PatchingRun, cluster=visit.cluster, pk=number)
-    lines = report_lines(patching_run_of(row), visit.names)
-    return sheet_response(request, f"{visit.cluster.slug}-patching-{row.pk}", lines)
+    row = get_object_or_404(PatchingRun, cluster=access.cluster, pk=number)
+    lines = report_lines(patching_run_of(row), access.names)
+    return sheet_response(request, f"{access.cluster.slug}-patching-{row.pk}", lines)

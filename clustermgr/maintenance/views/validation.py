@@ -25,45 +25,45 @@ from clusters.views.acting.form_commands import (
     cluster_form_command,
     incomplete,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def plan(request: UserRequest, visit: Visit) -> HttpResponse:
+def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the tests (GET), or start a run with the selected ones (POST)."""
     error = ""
     if request.method == "POST":
         try:
-            return redirect("validation-report", visit.cluster.slug, _start(request, visit).pk)
+            return redirect("validation-report", access.cluster.slug, _start(request, access).pk)
         except Refused as refused:
-            error = sentence(refused.message, visit.names)
+            error = sentence(refused.message, access.names)
     context = {
-        "plan": present_plan(visit.cluster, visit.state, _selected(request, visit.cluster)),
-        "windows": present_windows_reports(visit.cluster, visit.state, visit.tier),
+        "plan": present_plan(access.cluster, access.state, _selected(request, access.cluster)),
+        "windows": present_windows_reports(access.cluster, access.state, access.tier),
         "error": error,
         "moves_disk": FAILOVER in request.POST.getlist("test"),
         "disk": request.POST.get("disk", ""),
     }
     crumbs = [Crumb(_("Validate cluster"))]
     return render_page(
-        request, visit, "maintenance/validation/plan.html", crumbs, context, status=409 if error else 200
+        request, access, "maintenance/validation/plan.html", crumbs, context, status=409 if error else 200
     )
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
     if not (chosen := request.POST.getlist("test")):
         raise incomplete()
-    return [validation_call(visit.state, chosen, request.POST.get("disk", ""))]
+    return [validation_call(access.state, chosen, request.POST.get("disk", ""))]
 
 
-def _start(request: UserRequest, visit: Visit) -> ValidationRun:
+def _start(request: UserRequest, access: ClusterAccess) -> ValidationRun:
     """Store a run with the posted tests. Raises Denied or Refused."""
     chosen = frozenset(request.POST.getlist("test"))
-    run = begin(visit.state, chosen, request.POST.get("disk", "") if FAILOVER in chosen else "")
-    return runs.start(visit.cluster, run, visit.user, _("Disk failover of a cluster validation"), timezone.now())
+    run = begin(access.state, chosen, request.POST.get("disk", "") if FAILOVER in chosen else "")
+    return runs.start(access.cluster, run, access.user, _("Disk failover of a cluster validation"), timezone.now())
 
 
 def _selected(request: UserRequest, cluster: Cluster) -> frozenset[str] | None:
@@ -79,38 +79,38 @@ def _selected(request: UserRequest, cluster: Cluster) -> frozenset[str] | None:
 
 @require_safe
 @cluster_page
-def report(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def report(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Show a run. When it has ended, it is the report."""
-    row = get_object_or_404(ValidationRun, cluster=visit.cluster, pk=number)
-    plan = Crumb(_("Validate cluster"), reverse("validation", args=[visit.cluster.slug]))
-    context = {"report": present_report(visit.cluster, row)}
+    row = get_object_or_404(ValidationRun, cluster=access.cluster, pk=number)
+    plan = Crumb(_("Validate cluster"), reverse("validation", args=[access.cluster.slug]))
+    context = {"report": present_report(access.cluster, row)}
     return render_page(
-        request, visit, "maintenance/validation/report.html", (plan, Crumb(_("Validation report"))), context
+        request, access, "maintenance/validation/report.html", (plan, Crumb(_("Validation report"))), context
     )
 
 
 @require_safe
 @cluster_view
-def latest(request: UserRequest, visit: Visit) -> HttpResponse:
+def latest(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Open the newest report; without any, the page that creates one."""
-    slug = visit.cluster.slug
-    newest = ValidationRun.objects.filter(cluster=visit.cluster).first()
+    slug = access.cluster.slug
+    newest = ValidationRun.objects.filter(cluster=access.cluster).first()
     address = reverse("validation-report", args=[slug, newest.pk]) if newest else reverse("validation", args=[slug])
     return HttpResponseClientRedirect(address) if request.htmx else redirect(address)
 
 
 @require_safe
 @cluster_view
-def windows_report(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def windows_report(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Send a report of Windows as a file."""
-    visit.require_operator()
-    report = get_object_or_404(windows_reports.newest(visit.cluster.pk), cluster=visit.cluster, pk=number)
-    return report_file(visit.cluster, report)
+    access.require_operator()
+    report = get_object_or_404(windows_reports.newest(access.cluster.pk), cluster=access.cluster, pk=number)
+    return report_file(access.cluster, report)
 
 
 @require_POST
 @cluster_view
-def cancel(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def cancel(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Cancel a run. The page then shows it like every other change."""
-    runs.cancel(get_object_or_404(ValidationRun, cluster=visit.cluster, pk=number), visit.user)
+    runs.cancel(get_object_or_404(ValidationRun, cluster=access.cluster, pk=number), access.user)
     return HttpResponse(status=204)

@@ -40,64 +40,64 @@ from clusters.views.acting.form_commands import (
     cluster_form_command,
     valid_values,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-from clusters.views.visit import Visit
 
 NIGHTLY_HOUR = 2
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show what a copy would be, create it (POST), or respond with its file (POST with `download`)."""
-    cluster = visit.cluster
+    cluster = access.cluster
     if request.method != "POST":
-        return _show(request, visit, ChoicesForm(cluster, _first_values(request, visit)))
+        return _show(request, access, ChoicesForm(cluster, _first_values(request, access)))
     is_download = "download" in request.POST
-    if not is_download and not permissions.may_configure(visit.user):
+    if not is_download and not permissions.may_configure(access.user):
         raise permissions.Denied(say("copy-needs-superuser"))
     form = (ChoicesForm if is_download else CopyForm)(cluster, request.POST)
     if not form.is_valid():
-        return _show(request, visit, form, 422)
+        return _show(request, access, form, 422)
     at = form.cleaned_data["moment"]
     try:
         if is_download:
-            return copies.setup_file(cluster, visit.user, at, form.replaces_names)
-        added = copies.create_copy(cluster, visit.user, form.cleaned_data["name"], at, form.replaces_names)
+            return copies.setup_file(cluster, access.user, at, form.replaces_names)
+        added = copies.create_copy(cluster, access.user, form.cleaned_data["name"], at, form.replaces_names)
     except Refused as refused:
         _add_error(form, refused)
-        return _show(request, visit, form, 422)
-    if "nightly" in request.POST and _may_add_nights(visit):
-        rehearsal_nights.schedule(cluster, NIGHTLY_HOUR, visit.user, timezone.now())
+        return _show(request, access, form, 422)
+    if "nightly" in request.POST and _may_add_nights(access):
+        rehearsal_nights.schedule(cluster, NIGHTLY_HOUR, access.user, timezone.now())
     if "rehearse" in request.POST:
-        rehearsal_runs.request(added, visit.user, timezone.now())
-    if incident := _incident(visit, form):
+        rehearsal_runs.request(added, access.user, timezone.now())
+    if incident := _incident(access, form):
         return redirect(break_address(added.copy, copies.state_to_copy(cluster, at)[0], incident.subject))
     return redirect("rehearsals" if "rehearse" in request.POST else "cluster", added.slug)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def reset(request: UserRequest, visit: Visit) -> HttpResponse:
+def reset(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Ask for a confirmation, or let the copy begin again (POST)."""
-    if not visit.cluster.is_copy:
+    if not access.cluster.is_copy:
         raise Http404
     error = ""
     if request.method == "POST":
         try:
-            copies.reset_copy(visit.cluster, visit.user)
-            return redirect("cluster", visit.cluster.slug)
+            copies.reset_copy(access.cluster, access.user)
+            return redirect("cluster", access.cluster.slug)
         except Refused as refused:
             error = sentence(refused.message)
-    content = {"error": error, "refusal": sentence(visit.refusal)}
+    content = {"error": error, "refusal": sentence(access.refusal)}
     return render_page(
-        request, visit, "rehearsals/copies/reset.html", [Crumb(_("Reset copy"))], content, 409 if error else 200
+        request, access, "rehearsals/copies/reset.html", [Crumb(_("Reset copy"))], content, 409 if error else 200
     )
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
-    form = CopyForm(visit.cluster, request.POST)
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    form = CopyForm(access.cluster, request.POST)
     entered = valid_values(form)
     at = entered["moment"].isoformat() if entered["moment"] else ""
     fields = filled(name=entered["name"], at=at, replace_names=form.replaces_names)
@@ -107,44 +107,44 @@ def as_command(request: UserRequest, visit: Visit) -> list[Call]:
 
 
 @cluster_form_command
-def reset_command(request: UserRequest, visit: Visit) -> list[Call]:
-    if not visit.cluster.is_copy:
+def reset_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    if not access.cluster.is_copy:
         raise Http404
     return [Call("copy/reset", "copy reset", "", {}, waits=False, note=no_confirmation_note())]
 
 
 @cluster_form_command
-def delete_command(request: UserRequest, visit: Visit) -> list[Call]:
-    if not visit.cluster.is_copy:
+def delete_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    if not access.cluster.is_copy:
         raise Http404
     return [deleting_call("copy", "copy")]
 
 
-def _incident(visit: Visit, form: ChoicesForm) -> Incident | None:
+def _incident(access: ClusterAccess, form: ChoicesForm) -> Incident | None:
     """Return the incident that the copy is made for."""
-    row = IncidentRow.objects.filter(cluster=visit.cluster, pk=form.cleaned_data.get("incident") or 0).first()
+    row = IncidentRow.objects.filter(cluster=access.cluster, pk=form.cleaned_data.get("incident") or 0).first()
     return incident_of(row) if row else None
 
 
-def _may_add_nights(visit: Visit) -> bool:
-    return not visit.cluster.is_copy and not NightlyDrill.objects.filter(cluster=visit.cluster).exists()
+def _may_add_nights(access: ClusterAccess) -> bool:
+    return not access.cluster.is_copy and not NightlyDrill.objects.filter(cluster=access.cluster).exists()
 
 
-def _first_values(request: UserRequest, visit: Visit) -> dict[str, str]:
+def _first_values(request: UserRequest, access: ClusterAccess) -> dict[str, str]:
     asked = request.GET.get(PARAMETER, "")
-    at = parse_moment(asked, ZoneInfo(visit.cluster.time_zone))
+    at = parse_moment(asked, ZoneInfo(access.cluster.time_zone))
     return {
-        "name": copies.free_name(visit.cluster),
+        "name": copies.free_name(access.cluster),
         "state": EARLIER if asked else "",
         "rehearse": "" if asked else "on",
-        "moment": _local(visit, at if asked else past.present_moment(visit.cluster.pk)),
+        "moment": _local(access, at if asked else past.present_moment(access.cluster.pk)),
         "incident": request.GET.get("incident", ""),
         "opened_at": write_moment(at) if at else "",
     }
 
 
-def _local(visit: Visit, at: datetime | None) -> str:
-    return f"{at.astimezone(ZoneInfo(shown_zone(visit.cluster))):%Y-%m-%dT%H:%M:%S}" if at else ""
+def _local(access: ClusterAccess, at: datetime | None) -> str:
+    return f"{at.astimezone(ZoneInfo(shown_zone(access.cluster))):%Y-%m-%dT%H:%M:%S}" if at else ""
 
 
 def _add_error(form: ChoicesForm, refused: Refused) -> None:
@@ -153,16 +153,16 @@ def _add_error(form: ChoicesForm, refused: Refused) -> None:
         form.add_error(field, sentence(refused.message))
 
 
-def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 200) -> HttpResponse:
+def _show(request: UserRequest, access: ClusterAccess, form: ChoicesForm, status: int = 200) -> HttpResponse:
     form.is_valid()
     at = form.cleaned_data.get("moment")
     try:
-        state = copies.state_to_copy(visit.cluster, at)[0]
+        state = copies.state_to_copy(access.cluster, at)[0]
     except Refused as refused:
         _add_error(form, refused)
-        state = visit.state
+        state = access.state
     name = str(form.data.get("name", "")).strip()
-    incident = _incident(visit, form)
+    incident = _incident(access, form)
     content = {
         "incident_title": incident_title(incident) if incident else "",
         "form": form,
@@ -170,15 +170,15 @@ def _show(request: UserRequest, visit: Visit, form: ChoicesForm, status: int = 2
         "is_earlier": form.data.get("state") == EARLIER,
         "replaces_names": form.data.get("names") == REPLACE,
         "other_name": copies.numbered(name) if form.has_error("name", "cluster-name-in-use") else "",
-        "usual_name": copies.free_name(visit.cluster),
+        "usual_name": copies.free_name(access.cluster),
         "neutral_name": copies.name_for_copy_of(copies.REPLACED_NAME),
-        "history_begins": _local(visit, past.first_moment(visit.cluster.pk)).replace("T", " "),
-        "contact": contact_of(visit.cluster),
-        "may_add_nights": _may_add_nights(visit),
-        "may_create": permissions.may_configure(visit.user),
+        "history_begins": _local(access, past.first_moment(access.cluster.pk)).replace("T", " "),
+        "contact": contact_of(access.cluster),
+        "may_add_nights": _may_add_nights(access),
+        "may_create": permissions.may_configure(access.user),
         **(_contents(state) if state.nodes() else {}),
     }
-    return render_page(request, visit, "rehearsals/copies/copy.html", [Crumb(_("Make a copy"))], content, status)
+    return render_page(request, access, "rehearsals/copies/copy.html", [Crumb(_("Make a copy"))], content, status)
 
 
 def _contents(state: State) -> dict[str, Any]:

@@ -23,9 +23,9 @@ from clusters.presenters.as_command.texts import Call
 from clusters.presenters.pages.tree import has_replication
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.form_commands import cluster_form_command
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, refusal, render_page
 from clusters.views.sheets import sheet_response
-from clusters.views.visit import Visit
 from clusters.workers.run_claims import is_running
 
 HOURS = {str(hour): hour for hour in range(24)}
@@ -34,11 +34,11 @@ USUAL_HOUR = 2
 
 @require_safe
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the newest report, and the run that has not ended."""
-    cluster = visit.cluster
-    row = rehearsal_runs.with_reports(visit.cluster).first()
-    compared = rehearsal_page.compare(row, visit.names) if row else None
+    cluster = access.cluster
+    row = rehearsal_runs.with_reports(access.cluster).first()
+    compared = rehearsal_page.compare(row, access.names) if row else None
     nightly = NightlyDrill.objects.filter(cluster=cluster).first()
     done = rehearsal_page.done_since(row) if row else set()
     context = {
@@ -46,113 +46,113 @@ def page(request: UserRequest, visit: Visit) -> HttpResponse:
         "is_changed": bool(done),
         "report": present_rehearsals(compared, cluster.slug, done) if compared else None,
         "warnings": list(rehearsal_page.warnings(cluster, nightly, timezone.now())),
-        "recording_notes": [sentence(remark) for remark in remarks_on_recording(visit.snapshot.state.cluster)],
+        "recording_notes": [sentence(remark) for remark in remarks_on_recording(access.snapshot.state.cluster)],
         "nightly": nightly,
-        "original": _original(visit),
-        **_progress(visit),
-        **_replicas(visit),
+        "original": _original(access),
+        **_progress(access),
+        **_replicas(access),
     }
-    return render_page(request, visit, "rehearsals/page.html", [Crumb(_("What the cluster survives"))], context)
+    return render_page(request, access, "rehearsals/page.html", [Crumb(_("What the cluster survives"))], context)
 
 
 @require_POST
 @cluster_view
-def start(request: UserRequest, visit: Visit) -> HttpResponse:
+def start(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Request a run."""
-    rehearsal_runs.request(visit.cluster, visit.user, timezone.now())
-    return _show_page(request, visit)
+    rehearsal_runs.request(access.cluster, access.user, timezone.now())
+    return _show_page(request, access)
 
 
 @cluster_form_command
-def start_command(request: UserRequest, visit: Visit) -> list[Call]:
+def start_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
     return [Call("rehearsals", "rehearsals create", "", {})]
 
 
 @require_safe
 @cluster_view
-def progress(request: UserRequest, visit: Visit) -> HttpResponse:
+def progress(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the progress, or load the page again when the run has ended."""
-    context = {"cluster": visit.cluster, **_progress(visit)}
+    context = {"cluster": access.cluster, **_progress(access)}
     return render(request, "rehearsals/_progress.html", context) if context["open_run"] else HttpResponseClientRefresh()
 
 
 @require_POST
 @cluster_view
-def cancel(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def cancel(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Cancel a run."""
-    rehearsal_runs.cancel(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.user, timezone.now())
-    return _show_page(request, visit)
+    rehearsal_runs.cancel(get_object_or_404(DrillRun, cluster=access.cluster, pk=number), access.user, timezone.now())
+    return _show_page(request, access)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_view
-def nights(request: UserRequest, visit: Visit) -> HttpResponse:
+def nights(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the dialog for the nightly run (GET), or store its hour (POST); an empty one ends the nightly runs."""
-    visit.require_operator()
+    access.require_operator()
     if request.method != "POST":
-        nightly = NightlyDrill.objects.filter(cluster=visit.cluster).first()
-        context = {"cluster": visit.cluster, "nightly": nightly, "hour": nightly.hour if nightly else USUAL_HOUR}
+        nightly = NightlyDrill.objects.filter(cluster=access.cluster).first()
+        context = {"cluster": access.cluster, "nightly": nightly, "hour": nightly.hour if nightly else USUAL_HOUR}
         return render(request, "rehearsals/_nights.html", {**context, "hours": HOURS.values()})
     hour = "" if "off" in request.POST else request.POST.get("hour", "?").strip()
     if hour and hour not in HOURS:
         return HttpResponseBadRequest(_("Choose an hour from 0 to 23."), content_type="text/plain; charset=utf-8")
     try:
-        rehearsal_nights.schedule(visit.cluster, HOURS.get(hour), visit.user, timezone.now())
+        rehearsal_nights.schedule(access.cluster, HOURS.get(hour), access.user, timezone.now())
     except Refused as refused:
         return refusal(request, refused.message)
-    return _show_page(request, visit)
+    return _show_page(request, access)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_view
-def accept(request: UserRequest, visit: Visit, number: int) -> HttpResponse:
+def accept(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponse:
     """Show the dialog for the loss in one row (GET), or accept it or stop accepting it (POST)."""
-    visit.require_operator()
-    row = get_object_or_404(DrillRun, cluster=visit.cluster, pk=number)
+    access.require_operator()
+    row = get_object_or_404(DrillRun, cluster=access.cluster, pk=number)
     key = request.GET.get("row", "")
     try:
         if request.method != "POST":
             context = {"loss": outcome_sentence(rehearsal_runs.loss_in(row, key)), "href": request.get_full_path()}
             return render(request, "rehearsals/_accept.html", context)
         if "withdraw" in request.POST:
-            rehearsal_runs.withdraw(row, key, visit.user)
+            rehearsal_runs.withdraw(row, key, access.user)
         else:
-            rehearsal_runs.accept(row, key, request.POST.get("reason", ""), visit.user, timezone.now())
+            rehearsal_runs.accept(row, key, request.POST.get("reason", ""), access.user, timezone.now())
     except Refused as refused:
         return refusal(request, refused.message)
-    return _show_page(request, visit)
+    return _show_page(request, access)
 
 
 @require_safe
 @cluster_view
-def sheet(request: UserRequest, visit: Visit, number: int) -> HttpResponseBase:
+def sheet(request: UserRequest, access: ClusterAccess, number: int) -> HttpResponseBase:
     """Return the table of a report as a CSV file."""
-    compared = rehearsal_page.compare(get_object_or_404(DrillRun, cluster=visit.cluster, pk=number), visit.names)
+    compared = rehearsal_page.compare(get_object_or_404(DrillRun, cluster=access.cluster, pk=number), access.names)
     if compared is None:
         raise Http404
-    return sheet_response(request, f"{visit.cluster.slug}-rehearsals-{number}", rehearsal_lines(compared))
+    return sheet_response(request, f"{access.cluster.slug}-rehearsals-{number}", rehearsal_lines(compared))
 
 
-def _progress(visit: Visit) -> dict[str, object]:
-    row = DrillRun.objects.filter(cluster=visit.cluster, ended_at=None).first()
-    return {"open_run": row, "is_running": row and is_running(row, timezone.now()), "may_operate": not visit.refusal}
+def _progress(access: ClusterAccess) -> dict[str, object]:
+    row = DrillRun.objects.filter(cluster=access.cluster, ended_at=None).first()
+    return {"open_run": row, "is_running": row and is_running(row, timezone.now()), "may_operate": not access.refusal}
 
 
-def _replicas(visit: Visit) -> dict[str, object]:
+def _replicas(access: ClusterAccess) -> dict[str, object]:
     """Return the verdicts on replicas. They depend on the clusters that the user may read, so no run has them."""
-    if visit.cluster.is_copy or not has_replication(visit.cluster):
+    if access.cluster.is_copy or not has_replication(access.cluster):
         return {}
-    survey = survey_for(visit.user)
-    return {"takeovers": present_takeovers(survey, visit.cluster.slug), "judged_at": survey.at}
+    survey = survey_for(access.user)
+    return {"takeovers": present_takeovers(survey, access.cluster.slug), "judged_at": survey.at}
 
 
-def _original(visit: Visit) -> Cluster | None:
+def _original(access: ClusterAccess) -> Cluster | None:
     """Return the original of a copy, if the user may read it and the names are the same."""
-    if not visit.cluster.is_copy:
+    if not access.cluster.is_copy:
         return None
-    copy = Copy.objects.filter(cluster=visit.cluster, names_replaced=False).defer("setup").first()
-    return copy.original if copy and copy.original and visit.audience.may_read(copy.original.pk) else None
+    copy = Copy.objects.filter(cluster=access.cluster, names_replaced=False).defer("setup").first()
+    return copy.original if copy and copy.original and access.audience.may_read(copy.original.pk) else None
 
 
-def _show_page(request: UserRequest, visit: Visit) -> HttpResponse:
-    return HttpResponseClientRefresh() if request.htmx else redirect("rehearsals", visit.cluster.slug)
+def _show_page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
+    return HttpResponseClientRefresh() if request.htmx else redirect("rehearsals", access.cluster.slug)

@@ -22,37 +22,39 @@ from clusters.presenters.operations.actions import operation_menu
 from clusters.presenters.past_records import operation_then, requested
 from clusters.presenters.words import counts
 from clusters.presenters.words.names import name_of
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest
-from clusters.views.visit import Visit
 
 MAX_OBJECTS = 900
 """The limit for one action, because Django accepts at most 1,000 fields in a form."""
 
 
 def actions_of(
-    request: UserRequest, visit: Visit, kind: str, ids: Sequence[str], pane: bool = True, submenu: str = ""
+    request: UserRequest, access: ClusterAccess, kind: str, ids: Sequence[str], pane: bool = True, submenu: str = ""
 ) -> Menu:
     """Return the actions for these objects.
 
     Without any, the pane says that nothing is selected, and the context menu has the actions of the list.
     """
-    menu = _actions_of(request, visit, kind, ids, pane, submenu)
-    return earlier_menu(menu) if visit.moment else menu
+    menu = _actions_of(request, access, kind, ids, pane, submenu)
+    return earlier_menu(menu) if access.moment else menu
 
 
-def _actions_of(request: UserRequest, visit: Visit, kind: str, ids: Sequence[str], pane: bool, submenu: str) -> Menu:
+def _actions_of(
+    request: UserRequest, access: ClusterAccess, kind: str, ids: Sequence[str], pane: bool, submenu: str
+) -> Menu:
     if not ids and not pane:
-        return list_menu(visit.cluster, kind, visit.rights)
-    title, word = _title(visit.cluster, kind, ids)
+        return list_menu(access.cluster, kind, access.rights)
+    title, word = _title(access.cluster, kind, ids)
     objects = [Key(kind, identity) for identity in ids[:MAX_OBJECTS]]
-    if matching := total_if_too_many(request, visit.cluster, kind):
+    if matching := total_if_too_many(request, access.cluster, kind):
         title = _("The first %(count)s of %(all)s") % {"count": MAX_OBJECTS, "all": matching}
-    rights = Tier.SUPERUSER if may_configure(visit.user) else visit.rights
+    rights = Tier.SUPERUSER if may_configure(access.user) else access.rights
     if kind == "operation":
-        operation = operation_then(requested(visit.cluster).filter(key=ids[0]).first()) if len(ids) == 1 else None
-        return operation_menu(operation, visit.cluster.slug, rights, title, word) if operation else Menu(title, word)
+        operation = operation_then(requested(access.cluster).filter(key=ids[0]).first()) if len(ids) == 1 else None
+        return operation_menu(operation, access.cluster.slug, rights, title, word) if operation else Menu(title, word)
     return action_menu(
-        cluster=visit.cluster,
+        cluster=access.cluster,
         keys=objects,
         rights=rights,
         title=title,

@@ -34,28 +34,28 @@ from clusters.views.acting import outcomes
 from clusters.views.acting.action_menus import actions_of, selected_ids, total_if_too_many
 from clusters.views.acting.posted_destinations import posted_destinations
 from clusters.views.acting.sent_dialog import SentDialog
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_view
-def menu(request: UserRequest, visit: Visit, kind: str = "", key: str = "") -> HttpResponse:
+def menu(request: UserRequest, access: ClusterAccess, kind: str = "", key: str = "") -> HttpResponse:
     """Show the context menu of the objects. Unavailable actions are shown with the reason."""
     kind = kind or request.GET.get("kind", "")
-    ids = [key, *request.GET.getlist("also")] if key else selected_ids(request, visit.cluster, kind)
+    ids = [key, *request.GET.getlist("also")] if key else selected_ids(request, access.cluster, kind)
     submenu = request.GET.get("submenu", "")
-    shown = actions_of(request, visit, kind, ids, pane="pane" in request.GET, submenu=submenu)
-    context = {"menu": shown, "cluster": visit.cluster}
+    shown = actions_of(request, access, kind, ids, pane="pane" in request.GET, submenu=submenu)
+    context = {"menu": shown, "cluster": access.cluster}
     return render(request, "clusters/actions/menu.html", context)
 
 
 @require_safe
 @cluster_view
-def targets(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
+def targets(request: UserRequest, access: ClusterAccess, action: str) -> HttpResponse:
     """Show the submenu of a move: all nodes, unavailable ones with the reason."""
-    requested, keys = requested_action(request, visit.cluster, action)
-    nodes = node_menu(visit.cluster, requested, keys[0], visit.rights) if opens_node_menu(requested, keys) else None
+    requested, keys = requested_action(request, access.cluster, action)
+    nodes = node_menu(access.cluster, requested, keys[0], access.rights) if opens_node_menu(requested, keys) else None
     if nodes is None:
         raise Http404
     return render(request, "clusters/actions/targets.html", {"menu": nodes})
@@ -63,53 +63,53 @@ def targets(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_view
-def perform(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
+def perform(request: UserRequest, access: ClusterAccess, action: str) -> HttpResponse:
     """Show the dialog of an action (GET), or request the action (POST)."""
-    requested, keys = requested_action(request, visit.cluster, action)
+    requested, keys = requested_action(request, access.cluster, action)
     if request.method != "POST":
-        return _new_dialog(request, visit, requested, keys)
+        return _new_dialog(request, access, requested, keys)
     if request.POST.get("only-show") == "routes" and requested.sends.moves_role:
-        return _routes(request, visit, requested, keys)
+        return _routes(request, access, requested, keys)
     chosen = alternatives(requested).get(request.POST.get(KIND, ""), requested)
     # The form may be sent before the dialog of the newly chosen kind has arrived.
     if chosen is not requested or "only-show" in request.POST:
-        return _dialog_of_kind(request, visit, chosen, keys)
-    visit.require_action(requested.name, keys)
+        return _dialog_of_kind(request, access, chosen, keys)
+    access.require_action(requested.name, keys)
     if {"up", "down"} & request.POST.keys():
-        return _dialog_again(request, visit, requested, keys, "")
-    return _request_action(request, visit, requested, keys)
+        return _dialog_again(request, access, requested, keys, "")
+    return _request_action(request, access, requested, keys)
 
 
-def _new_dialog(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
-    if request.GET.get(NODES_SEEN) == nodes_digest(visit.state):
+def _new_dialog(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
+    if request.GET.get(NODES_SEEN) == nodes_digest(access.state):
         return HttpResponse(status=204)
-    shown = dialog(visit.cluster, action, keys, visit.rights, uuid4().hex, target=request.GET.get("target", ""))
+    shown = dialog(access.cluster, action, keys, access.rights, uuid4().hex, target=request.GET.get("target", ""))
     if ONLY_APPLICABLE in request.GET:
-        shown = replace(shown, left_out=left_out_text(visit.state, _selected_keys(request, visit.cluster), keys))
+        shown = replace(shown, left_out=left_out_text(access.state, _selected_keys(request, access.cluster), keys))
     names = [question.name for question in action.questions if question.name in request.GET]
     if names:
         shown = prefill(shown, {name: request.GET.getlist(name) for name in names})
         shown = replace(shown, has_target="target" in names and shown.risk <= Risk.REVERSIBLE)
-    shown = with_values(shown, action, visit.state, keys, request.GET)
+    shown = with_values(shown, action, access.state, keys, request.GET)
     shown = _with_password(request, shown)
-    matching = total_if_too_many(request, visit.cluster, keys[0].kind)
-    context = {"dialog": shown, "cluster": visit.cluster, "total_matching": matching}
+    matching = total_if_too_many(request, access.cluster, keys[0].kind)
+    context = {"dialog": shown, "cluster": access.cluster, "total_matching": matching}
     return render(request, "clusters/actions/_dialog.html", context)
 
 
-def _dialog_of_kind(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
+def _dialog_of_kind(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     """Show the dialog of another kind of move, with the same node and reason. A name must be typed again."""
     entered = {name: request.POST.getlist(name) for name in ("target", "reason")}
-    shown = dialog(visit.cluster, action, keys, visit.rights, uuid4().hex, target=request.POST.get("target", ""))
+    shown = dialog(access.cluster, action, keys, access.rights, uuid4().hex, target=request.POST.get("target", ""))
     shown = _with_password(request, refill(shown, entered))
-    context = {"dialog": shown, "cluster": visit.cluster, "has_switched": bool(shown.kinds)}
+    context = {"dialog": shown, "cluster": access.cluster, "has_switched": bool(shown.kinds)}
     return render(request, "clusters/actions/_dialog.html", context)
 
 
-def _routes(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
+def _routes(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     """Show where each role goes with the node that is selected now. The answer contains no impact."""
-    state = state_with_age(visit.cluster)
-    entry = registry.check_action(action, state, keys, visit.rights)
+    state = state_with_age(access.cluster)
+    entry = registry.check_action(action, state, keys, access.rights)
     routes = present_routes(entry, state, request.POST.get("target", ""), posted_destinations(request.POST) or {})
     return render(request, "clusters/actions/_routes.html", {"routes": routes.each, "warnings": routes.warnings})
 
@@ -118,42 +118,42 @@ def _with_password(request: UserRequest, shown: Dialog) -> Dialog:
     return replace(shown, needs_password=bool(shown.name_to_type) and signin.is_password_entry_old(request))
 
 
-def _request_action(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key]) -> HttpResponse:
+def _request_action(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     """Request the action for each object. If nothing can be requested, show the dialog again with the reason."""
     posted = resolve_conflicts(action, request.POST)
-    if changed_meanwhile(action, visit.state, keys, posted):
+    if changed_meanwhile(action, access.state, keys, posted):
         error = _("Somebody else has changed this setting since you opened the dialog. Choose which value to keep.")
-        return _dialog_again(request, visit, action, keys, error)
+        return _dialog_again(request, access, action, keys, error)
     answers = answers_of(action, posted)
     try:
-        sent = SentDialog(request, visit, action_for_selection(action, keys, answers), keys, answers)
+        sent = SentDialog(request, access, action_for_selection(action, keys, answers), keys, answers)
         if error := sent.missing_confirmation():
-            return _dialog_again(request, visit, action, keys, error)
+            return _dialog_again(request, access, action, keys, error)
         count, refused = sent.request_operations()
     except ValueError as wrong:
-        return _dialog_again(request, visit, action, keys, expected_answer(action, wrong))
+        return _dialog_again(request, access, action, keys, expected_answer(action, wrong))
     label = action_label(action.name)
     if not refused:
         return outcomes.all_requested(label)
     operations = [operation for _key, operation in refused]
     if len(refused) == count:
-        return _dialog_again(request, visit, action, keys, outcomes.reasons_text(visit.cluster, operations))
-    dialog_href = address(action, visit.cluster.slug, list(dict(refused)), page="do")
-    return outcomes.partly_refused(request, visit.cluster, label, count - len(refused), operations, dialog_href)
+        return _dialog_again(request, access, action, keys, outcomes.reasons_text(access.cluster, operations))
+    dialog_href = address(action, access.cluster.slug, list(dict(refused)), page="do")
+    return outcomes.partly_refused(request, access.cluster, label, count - len(refused), operations, dialog_href)
 
 
 @require_safe
 @cluster_page
-def plan(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
+def plan(request: UserRequest, access: ClusterAccess, action: str) -> HttpResponse:
     """Show the page with the forecast of a drain, role by role. Menus open it as a page of its own."""
-    requested, keys = requested_action(request, visit.cluster, action)
+    requested, keys = requested_action(request, access.cluster, action)
     if requested.name != "pause-drain":  # the button that says "Start draining" would carry out the other action
         raise Http404
-    node = visit.names.get(keys[0].id, keys[0].id)
-    page = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug]))
-    context = {"node": node, "dialog": dialog(visit.cluster, requested, keys, visit.rights, uuid4().hex)}
+    node = access.names.get(keys[0].id, keys[0].id)
+    page = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug]))
+    context = {"node": node, "dialog": dialog(access.cluster, requested, keys, access.rights, uuid4().hex)}
     return render_page(
-        request, visit, "clusters/actions/plan.html", (page, Crumb(action_title(requested, node))), context
+        request, access, "clusters/actions/plan.html", (page, Crumb(action_title(requested, node))), context
     )
 
 
@@ -202,13 +202,15 @@ def answers_of(action: Action, posted: QueryDict) -> Mapping[str, str]:
     return answers
 
 
-def _dialog_again(request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key], error: str) -> HttpResponse:
+def _dialog_again(
+    request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key], error: str
+) -> HttpResponse:
     """Show the dialog again with the error and everything that the user entered."""
     posted = resolve_conflicts(action, request.POST)
     token = request.POST.get("token", "") or uuid4().hex
     answers = answers_of(action, posted)
-    shown = dialog(visit.cluster, action, keys, visit.rights, token, error, answers, answers.get("target", ""))
+    shown = dialog(access.cluster, action, keys, access.rights, token, error, answers, answers.get("target", ""))
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
-    shown = with_values(refill(shown, entered), action, visit.state, keys, posted)
+    shown = with_values(refill(shown, entered), action, access.state, keys, posted)
     shown = _with_password(request, shown)
-    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)
+    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": access.cluster}, status=422)

@@ -21,64 +21,68 @@ from clusters.presenters.words.answers import expected_answer
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.actions import action_for_selection, answers_of, requested_action
 from clusters.views.acting.posted_destinations import posted_destinations
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from clusters.views.visit import Visit
 
 
 @require_POST
 @cluster_view
-def of_action(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
+def of_action(request: UserRequest, access: ClusterAccess, action: str) -> HttpResponse:
     """Show the request of an action's dialog."""
-    requested, keys = requested_action(request, visit.cluster, action)
+    requested, keys = requested_action(request, access.cluster, action)
     answers = answers_of(requested, resolve_conflicts(requested, request.POST))
     requested = action_for_selection(requested, keys, answers)
     try:
         registry.command(requested, keys[0], answers)
     except ValueError as wrong:
-        return show_calls(request, visit, [], expected_answer(requested, wrong))
+        return show_calls(request, access, [], expected_answer(requested, wrong))
     shown = posted_destinations(request.POST)
     if shown is not None and requested.sends.moves_role and "target" not in answers:
-        return show_calls(request, visit, _calls_by_node(visit, requested, keys, shown, request.POST.get("reason", "")))
-    call = action_call(visit.state, requested, keys, answers, request.POST.get("reason", ""))
+        return show_calls(
+            request, access, _calls_by_node(access, requested, keys, shown, request.POST.get("reason", ""))
+        )
+    call = action_call(access.state, requested, keys, answers, request.POST.get("reason", ""))
     if not requested.wants_name:
-        return show_calls(request, visit, [call])
-    is_confirmed = request.POST.get("typed", "").strip() == name_to_type(requested, visit.cluster, visit.state, keys)
-    names = [name_to_type(requested, visit.cluster, visit.state, [key]) for key in keys]
+        return show_calls(request, access, [call])
+    is_confirmed = request.POST.get("typed", "").strip() == name_to_type(requested, access.cluster, access.state, keys)
+    names = [name_to_type(requested, access.cluster, access.state, [key]) for key in keys]
     note = (
         no_confirmation_note()
         if is_confirmed
         else _("Until you confirm in this dialog, ccon and PowerShell ask first, and the API refuses the request.")
     )
-    return show_calls(request, visit, one_by_one(call, names, is_confirmed), note)
+    return show_calls(request, access, one_by_one(call, names, is_confirmed), note)
 
 
 def _calls_by_node(
-    visit: Visit, best: Action, keys: Sequence[Key], shown: Mapping[str, str], reason: str
+    access: ClusterAccess, best: Action, keys: Sequence[Key], shown: Mapping[str, str], reason: str
 ) -> list[Call]:
     """Return one call for each destination that the dialog of a move shows."""
     by_node = defaultdict[str, list[Key]](list)
     for key in keys:
         node = shown.get(key.id, "")
-        by_node[node if Key("node", node) in visit.state else ""].append(key)
+        by_node[node if Key("node", node) in access.state else ""].append(key)
     to_node = registry.ACTIONS[best.name.removesuffix(BEST)]
     return [
-        action_call(visit.state, to_node if node else best, roles, {"target": node}, reason)
+        action_call(access.state, to_node if node else best, roles, {"target": node}, reason)
         for node, roles in by_node.items()
     ]
 
 
-def show_calls(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str = "") -> HttpResponse:
+def show_calls(request: UserRequest, access: ClusterAccess, calls: Sequence[Call], note: str = "") -> HttpResponse:
     """Show the calls for each client, and a note. Users who may not request them get the reason."""
-    if not visit.has_actions:
+    if not access.has_actions:
         calls = []
-        note = sentence(visit.refusal)
+        note = sentence(access.refusal)
     # A page and a dialog above it can both show commands.
     place = "page" if request.headers.get("HX-Target") == "page-command" else "dialog"
-    context = {**commands_context(request, visit, calls, note), "place": place}
-    return render(request, "clusters/actions/_commands.html", context, status=200 if visit.has_actions else 403)
+    context = {**commands_context(request, access, calls, note), "place": place}
+    return render(request, "clusters/actions/_commands.html", context, status=200 if access.has_actions else 403)
 
 
-def commands_context(request: UserRequest, visit: Visit, calls: Sequence[Call], note: str) -> dict[str, object]:
+def commands_context(
+    request: UserRequest, access: ClusterAccess, calls: Sequence[Call], note: str
+) -> dict[str, object]:
     """Return the values of `clusters/actions/_commands.html`, except for its `place`."""
-    texts = command_texts(request.build_absolute_uri(reverse("start")), visit.cluster.slug, calls) if calls else ()
+    texts = command_texts(request.build_absolute_uri(reverse("start")), access.cluster.slug, calls) if calls else ()
     return {"texts": texts, "note": note}

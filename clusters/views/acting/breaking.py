@@ -11,21 +11,21 @@ from clusters.domain.keys import Key, parse_key
 from clusters.presenters.pages.added_panels import BREAK_PANELS, panels_context
 from clusters.presenters.pages.break_panel import guests_on, possible_faults, power_cut, present_panel, targets
 from clusters.presenters.pages.copy_origin import copies_of
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 BREAKABLE = ("node", "role", "disk", "interface", "resource", "cluster", "access", "physical-disk")
 
 
 @require_safe
 @cluster_page
-def panel(request: UserRequest, visit: Visit) -> HttpResponse:
+def panel(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show possible and active faults, and how the cluster responds. A real cluster offers a copy instead."""
-    if visit.cluster.backend != "simulator":
-        offer = {"copies": copies_of(visit.cluster, visit.audience)}
-        return render_page(request, visit, "clusters/faults/real.html", (Crumb(_("Break panel")),), offer)
-    state = visit.state
-    rights = visit.rights
+    if access.cluster.backend != "simulator":
+        offer = {"copies": copies_of(access.cluster, access.audience)}
+        return render_page(request, access, "clusters/faults/real.html", (Crumb(_("Break panel")),), offer)
+    state = access.state
+    rights = access.rights
     nodes = state.nodes()
     if request.htmx.trigger == "cluster-starts":  # a new copy is opened before its first observation
         return HttpResponseClientRefresh() if nodes else HttpResponse(status=204)
@@ -34,29 +34,29 @@ def panel(request: UserRequest, visit: Visit) -> HttpResponse:
     # Keep the selected object, so that the next click does not affect another one.
     selected = _target(request) if "target" in request.GET else key_of(guests[0]) if guests else None
     context = {
-        "panel": present_panel(visit.cluster),
-        **panels_context([present(visit.cluster) for present in BREAK_PANELS]),
+        "panel": present_panel(access.cluster),
+        **panels_context([present(access.cluster) for present in BREAK_PANELS]),
         "kind": "break",
         "is_rehearsal": "rehearse" in request.GET,
         "chosen": chosen,
-        "about_node": possible_faults(visit.cluster, "node", chosen, rights),
-        "about_cluster": possible_faults(visit.cluster, "cluster", "self", rights),
+        "about_node": possible_faults(access.cluster, "node", chosen, rights),
+        "about_cluster": possible_faults(access.cluster, "cluster", "self", rights),
         "targets": targets(state, chosen),
-        "about_guest": possible_faults(visit.cluster, selected.kind, selected.id, rights) if selected else None,
+        "about_guest": possible_faults(access.cluster, selected.kind, selected.id, rights) if selected else None,
         "guest": str(selected or ""),
-        "forecast": power_cut(visit.cluster, state, chosen),
+        "forecast": power_cut(access.cluster, state, chosen),
     }
-    return render_page(request, visit, "clusters/faults/break.html", (Crumb(_("Break panel")),), context)
+    return render_page(request, access, "clusters/faults/break.html", (Crumb(_("Break panel")),), context)
 
 
 @require_safe
 @cluster_view
-def faults(request: UserRequest, visit: Visit) -> HttpResponse:
+def faults(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the possible faults of one object as a fragment."""
-    if visit.cluster.backend != "simulator":
+    if access.cluster.backend != "simulator":
         raise Http404
     target = _target(request)
-    block = possible_faults(visit.cluster, target.kind, target.id, visit.rights)
+    block = possible_faults(access.cluster, target.kind, target.id, access.rights)
     return render(request, "clusters/faults/_faults.html", {"block": block})
 
 

@@ -29,17 +29,17 @@ from clusters.views.acting import outcomes
 from clusters.views.acting.as_command import show_calls
 from clusters.views.acting.confirmation import password_error
 from clusters.views.acting.posted_impacts import posted_impact
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view, refusal, undo_refusal
-from clusters.views.visit import Visit
 
 
 @require_POST
 @cluster_view
-def cancel(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def cancel(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Request the cancellation of an operation. The cluster decides whether this is still possible."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
+    operation = get_object_or_404(Operation, cluster=access.cluster, key=key)
     try:
-        services.cancel(operation, visit.user)
+        services.cancel(operation, access.user)
     except services.Refused as refused:
         return refusal(request, refused.message)
     return HttpResponse(status=204)
@@ -47,78 +47,78 @@ def cancel(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
 
 @require_POST
 @cluster_view
-def again(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def again(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Request a failed or refused operation again. `together` repeats all that were refused with it."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
+    operation = get_object_or_404(Operation, cluster=access.cluster, key=key)
     operations = _to_repeat(request, operation)
-    names = visit.names
-    assessed = Assessment(_repetitions(visit, operations).values(), visit.state)
+    names = access.names
+    assessed = Assessment(_repetitions(access, operations).values(), access.state)
     confirmed = posted_impact(request.POST, assessed) or _first_impact(operations, assessed)
-    if question := _unconfirmed(request, visit, operation, assessed, confirmed, _("Try again")):
+    if question := _unconfirmed(request, access, operation, assessed, confirmed, _("Try again")):
         return question
     try:
-        refused = batches.repeat(operations, visit.user, request.POST.get("reason", "").strip(), confirmed)
+        refused = batches.repeat(operations, access.user, request.POST.get("reason", "").strip(), confirmed)
     except services.Refused as refusal_:
         return refusal(request, refusal_.message, names)
     if refused and "together" in request.GET:
         label = operation_label(operation.action, operation.command)
-        return outcomes.partly_refused(request, visit.cluster, label, len(operations) - len(refused), refused)
+        return outcomes.partly_refused(request, access.cluster, label, len(operations) - len(refused), refused)
     return refusal(request, codec.decode(refused[0].message), names) if refused else HttpResponse(status=204)
 
 
 @require_POST
 @cluster_view
-def undo(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def undo(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Request an operation that reverses another one. `together` reverses all that were requested with it."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    names = visit.names
+    operation = get_object_or_404(Operation, cluster=access.cluster, key=key)
+    names = access.names
     reasons = dict[str, list[str]]()
     operations = _to_undo(request, operation)
-    assessed = Assessment(_reversals(visit, operations).values(), visit.state)
+    assessed = Assessment(_reversals(access, operations).values(), access.state)
     confirmed = posted_impact(request.POST, assessed)
     if confirmed is None and not dialogs.undo_needs_dialog(assessed):
         confirmed = assessed.impact
-    if question := _unconfirmed(request, visit, operation, assessed, confirmed, _("Undo")):
+    if question := _unconfirmed(request, access, operation, assessed, confirmed, _("Undo")):
         return question
     entered = request.POST.get("reason", "").strip()
     texts = {one.key: ". ".join(filter(None, (undo_reason(one, names), entered))) for one in operations}
-    for refused, reason in batches.undo(operations, texts, visit.user, confirmed):
+    for refused, reason in batches.undo(operations, texts, access.user, confirmed):
         reasons.setdefault(sentence(reason, names), []).append(subject_name(refused, names))
     return undo_refusal(request, len(operations), reasons) if reasons else HttpResponse(status=204)
 
 
 @require_POST
 @cluster_view
-def again_command(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def again_command(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Show the dialog of `again` as commands."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    if commands := _repetitions(visit, _to_repeat(request, operation)):
-        return _as_commands(request, visit, operation, commands, "repeat")
-    return show_calls(request, visit, [], sentence(say("cannot-be-repeated")))
+    operation = get_object_or_404(Operation, cluster=access.cluster, key=key)
+    if commands := _repetitions(access, _to_repeat(request, operation)):
+        return _as_commands(request, access, operation, commands, "repeat")
+    return show_calls(request, access, [], sentence(say("cannot-be-repeated")))
 
 
 @require_POST
 @cluster_view
-def undo_command(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def undo_command(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Show the dialog of `undo` as commands."""
-    operation = get_object_or_404(Operation, cluster=visit.cluster, key=key)
-    if commands := _reversals(visit, _to_undo(request, operation)):
-        return _as_commands(request, visit, operation, commands, "undo")
-    return show_calls(request, visit, [], sentence(say("cannot-be-undone")))
+    operation = get_object_or_404(Operation, cluster=access.cluster, key=key)
+    if commands := _reversals(access, _to_undo(request, operation)):
+        return _as_commands(request, access, operation, commands, "undo")
+    return show_calls(request, access, [], sentence(say("cannot-be-undone")))
 
 
 def _as_commands(
-    request: UserRequest, visit: Visit, operation: Operation, commands: Mapping[str, Command], verb: str
+    request: UserRequest, access: ClusterAccess, operation: Operation, commands: Mapping[str, Command], verb: str
 ) -> HttpResponse:
     """These addresses of the API ask for no name, so a command that destroys is shown only after it is typed."""
-    shown = dialogs.follow_up_dialog(visit.cluster, visit.state, operation, list(commands.values()), "", "")
+    shown = dialogs.follow_up_dialog(access.cluster, access.state, operation, list(commands.values()), "", "")
     if shown.name_to_type and request.POST.get("typed", "").strip() != shown.name_to_type:
-        return show_calls(request, visit, [], _("Type the confirmation to see the command."))
+        return show_calls(request, access, [], _("Type the confirmation to see the command."))
     notes = [no_confirmation_note()]
     if request.POST.get("reason", "").strip():
         notes.append(_("The commands do not include your reason."))
     calls = [Call(f"operations/{key}/{verb}", f"operations {verb}", "", {}, (key,)) for key in commands]
-    return show_calls(request, visit, calls, " ".join(notes))
+    return show_calls(request, access, calls, " ".join(notes))
 
 
 def _to_repeat(request: UserRequest, operation: Operation) -> list[Operation]:
@@ -129,22 +129,22 @@ def _to_undo(request: UserRequest, operation: Operation) -> list[Operation]:
     return (undoing.undoable_batch(operation) if "together" in request.GET else []) or [operation]
 
 
-def _repetitions(visit: Visit, operations: Sequence[Operation]) -> dict[str, Command]:
+def _repetitions(access: ClusterAccess, operations: Sequence[Operation]) -> dict[str, Command]:
     repeatable = repeating.find_repeatable(operations)
-    return _permitted(visit, {one.key: one.command for one in operations if one.key in repeatable})
+    return _permitted(access, {one.key: one.command for one in operations if one.key in repeatable})
 
 
-def _reversals(visit: Visit, operations: Sequence[Operation]) -> dict[str, Command]:
-    return _permitted(visit, {one.key: one.undo for one in operations if not undoing.refusal(one, timezone.now())})
+def _reversals(access: ClusterAccess, operations: Sequence[Operation]) -> dict[str, Command]:
+    return _permitted(access, {one.key: one.undo for one in operations if not undoing.refusal(one, timezone.now())})
 
 
-def _permitted(visit: Visit, stored: Mapping[str, codec.Json]) -> dict[str, Command]:
+def _permitted(access: ClusterAccess, stored: Mapping[str, codec.Json]) -> dict[str, Command]:
     """Return the commands that the user may request, by operation. The others are refused without a question."""
-    audience = permissions.audience(visit.user)
+    audience = permissions.audience(access.user)
     return {
         key: command
         for key, command in dialogs.readable_commands(stored).items()
-        if not permissions.command_refusal(audience, visit.cluster, command, visit.state)
+        if not permissions.command_refusal(audience, access.cluster, command, access.state)
     }
 
 
@@ -159,7 +159,7 @@ def _first_impact(operations: Sequence[Operation], assessed: Assessment) -> Impa
 
 def _unconfirmed(
     request: UserRequest,
-    visit: Visit,
+    access: ClusterAccess,
     operation: Operation,
     assessed: Assessment,
     confirmed: Impact | None,
@@ -169,12 +169,12 @@ def _unconfirmed(
     if not assessed.commands:
         return None  # they are refused without a question
     is_answer = posted_impact(request.POST, assessed) is not None
-    error = sentence(beyond(confirmed, assessed, is_whole_request=True), visit.names)
+    error = sentence(beyond(confirmed, assessed, is_whole_request=True), access.names)
     destroys = any(effect.risk is Risk.DESTROYS for _key, effect in assessed.effects_by_object)
     if confirmed and not (error or is_answer or destroys):
         return None
     href = request.get_full_path()
-    shown = dialogs.follow_up_dialog(visit.cluster, visit.state, operation, assessed.commands, button, href)
+    shown = dialogs.follow_up_dialog(access.cluster, access.state, operation, assessed.commands, button, href)
     needs_password = bool(shown.name_to_type) and signin.is_password_entry_old(request)
     typed = request.POST.get("typed", "").strip()
     if is_answer and not error:
@@ -189,4 +189,4 @@ def _unconfirmed(
     shown = replace(
         shown, command_href=command_href, error=error, needs_password=needs_password, typed_name=typed, reason=reason
     )
-    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": visit.cluster}, status=422)
+    return render(request, "clusters/actions/_dialog.html", {"dialog": shown, "cluster": access.cluster}, status=422)

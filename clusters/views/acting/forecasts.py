@@ -32,52 +32,52 @@ from clusters.presenters.forecasts.placement_reasons import placement_reasons
 from clusters.presenters.words.verdict import forecast_subject
 from clusters.views.acting.actions import action_for_selection, answers_of, requested_action
 from clusters.views.acting.posted_destinations import posted_destinations
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_page, cluster_view
-from clusters.views.visit import Visit
 
 
 @require_POST
 @cluster_view
-def action_forecast(request: UserRequest, visit: Visit, action: str) -> HttpResponse:
+def action_forecast(request: UserRequest, access: ClusterAccess, action: str) -> HttpResponse:
     """Request the forecast of an action with the answers that the dialog contains so far."""
-    requested, keys = requested_action(request, visit.cluster, action)
+    requested, keys = requested_action(request, access.cluster, action)
     if not requested.has_forecast or len(keys) > MAX_FORECAST_OBJECTS:
         raise Http404
-    state = visit.state
+    state = access.state
     answers = answers_of(requested, request.POST)
     requested = action_for_selection(requested, keys, answers)
-    entry = registry.check_action(requested, state, keys, visit.rights)
+    entry = registry.check_action(requested, state, keys, access.rights)
     try:
         # Also if all objects refuse: the page of a drain then still estimates which roles would have to move.
         commands = _commands(request, requested, state, entry.accepts or keys, answers)
     except ValueError:
         commands = []
     if not commands or _is_incomplete(requested, commands, request.POST, state):
-        return _render_forecast(request, failed_forecast(visit.cluster, _("Enter the settings to see the forecast.")))
-    if all(denials := [visit.action_refusal(requested.name, key) for key in keys]):
+        return _render_forecast(request, failed_forecast(access.cluster, _("Enter the settings to see the forecast.")))
+    if all(denials := [access.action_refusal(requested.name, key) for key in keys]):
         return _render_forecast(
-            request, failed_forecast(visit.cluster, denials[0], forecast_subject(commands)), status=403
+            request, failed_forecast(access.cluster, denials[0], forecast_subject(commands)), status=403
         )
     if not entry.accepts:
-        return _render_forecast(request, failed_forecast(visit.cluster, entry.refusal, forecast_subject(commands)))
-    return _request_forecast(request, visit, commands)
+        return _render_forecast(request, failed_forecast(access.cluster, entry.refusal, forecast_subject(commands)))
+    return _request_forecast(request, access, commands)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def node_failure(request: UserRequest, visit: Visit, key: str) -> HttpResponse:
+def node_failure(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
     """Request the forecast for the failure of a node (POST), or open the page Forecast with that node selected."""
-    node = visit.state.find(Node, key)
+    node = access.state.find(Node, key)
     if node is None:
         raise Http404
     if request.method != "POST":
-        return redirect(f"{reverse('capacity', args=[visit.cluster.slug])}?{urlencode({'lost': node.id})}")
-    if denied := visit.refusal:
-        return _render_forecast(request, failed_forecast(visit.cluster, denied), status=403)
+        return redirect(f"{reverse('capacity', args=[access.cluster.slug])}?{urlencode({'lost': node.id})}")
+    if denied := access.refusal:
+        return _render_forecast(request, failed_forecast(access.cluster, denied), status=403)
     failure = inquiries.failure_of(node)
     if isinstance(failure, Message):
-        return _render_forecast(request, failed_forecast(visit.cluster, failure))
-    return _request_forecast(request, visit, [failure])
+        return _render_forecast(request, failed_forecast(access.cluster, failure))
+    return _request_forecast(request, access, [failure])
 
 
 def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBase]:
@@ -85,60 +85,60 @@ def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpRespon
 
     @cluster_view
     @wraps(view)
-    def guarded(request: UserRequest, visit: Visit, key: str, **kwargs: str) -> HttpResponse:
+    def guarded(request: UserRequest, access: ClusterAccess, key: str, **kwargs: str) -> HttpResponse:
         try:
-            stored = inquiries.find(visit.cluster, key, visit.user, timezone.now())
+            stored = inquiries.find(access.cluster, key, access.user, timezone.now())
         except Denied as denied:
-            return _render_forecast(request, failed_forecast(visit.cluster, denied.message, key=key), status=403)
+            return _render_forecast(request, failed_forecast(access.cluster, denied.message, key=key), status=403)
         if stored:
-            return view(request, visit, stored, **kwargs)
+            return view(request, access, stored, **kwargs)
         expired = _("This forecast has expired. Request a new forecast.")
-        return _render_forecast(request, failed_forecast(visit.cluster, expired, key=key), status=404)
+        return _render_forecast(request, failed_forecast(access.cluster, expired, key=key), status=404)
 
     return guarded
 
 
 @require_safe
 @_inquiry_view
-def inquiry(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+def inquiry(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Return the forecast, or a fragment that requests it again until it is ready."""
-    return _render_forecast(request, _panel(request, visit, stored, timezone.now()))
+    return _render_forecast(request, _panel(request, access, stored, timezone.now()))
 
 
 @require_safe
 @_inquiry_view
-def next_loss(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+def next_loss(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Return the whole forecast, or nothing while the loss of one more node is still being calculated."""
     now = timezone.now()
     if inquiries.is_next_loss_pending(stored, now):
         # Not status 204, which closes a dialog, because its action has then been requested.
         return HttpResponse(headers={"HX-Reswap": "none"})
-    return _render_forecast(request, _panel(request, visit, stored, now))
+    return _render_forecast(request, _panel(request, access, stored, now))
 
 
 @require_safe
 @_inquiry_view
-def age(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+def age(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Show whether the forecast is still valid."""
-    forecast = _panel(request, visit, stored, timezone.now())
+    forecast = _panel(request, access, stored, timezone.now())
     return render(request, "clusters/forecasts/_forecastage.html", {"forecast": forecast})
 
 
 @require_POST
 @_inquiry_view
-def repeat(request: UserRequest, visit: Visit, stored: Inquiry) -> HttpResponse:
+def repeat(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Request the same forecast again. A person has asked for it, so the form also shows its present impact."""
-    response = _request_forecast(request, visit, inquiries.commands_of(stored))
+    response = _request_forecast(request, access, inquiries.commands_of(stored))
     response["HX-Trigger"] = "forecast-repeated"
     return response
 
 
 @require_safe
 @_inquiry_view
-def why(request: UserRequest, visit: Visit, stored: Inquiry, role: str) -> HttpResponse:
+def why(request: UserRequest, access: ClusterAccess, stored: Inquiry, role: str) -> HttpResponse:
     """Show why the forecast moves a role to this node and not to the others."""
     forecast = inquiries.forecast_of(stored)
-    reasons = placement_reasons(visit.cluster, forecast, role) if forecast else None
+    reasons = placement_reasons(access.cluster, forecast, role) if forecast else None
     if reasons is None:
         raise Http404
     return render(request, "clusters/forecasts/_placementreasons.html", {"reasons": reasons})
@@ -155,9 +155,9 @@ def _commands(
     return [command for key, command in wanted if key not in staying]
 
 
-def _panel(request: UserRequest, visit: Visit, stored: Inquiry, now: datetime) -> ForecastPanel:
+def _panel(request: UserRequest, access: ClusterAccess, stored: Inquiry, now: datetime) -> ForecastPanel:
     is_in_move = "in-move" in request.GET or "in-move" in request.POST
-    return present_forecast(visit.cluster, stored, now, is_in_move=is_in_move)
+    return present_forecast(access.cluster, stored, now, is_in_move=is_in_move)
 
 
 def _is_incomplete(action: Action, commands: Sequence[Command], answers: Mapping[str, str], state: State) -> bool:
@@ -166,16 +166,16 @@ def _is_incomplete(action: Action, commands: Sequence[Command], answers: Mapping
     return has_empty_field and any(action.refuses(state, command) for command in commands)
 
 
-def _request_forecast(request: UserRequest, visit: Visit, commands: Sequence[Command]) -> HttpResponse:
+def _request_forecast(request: UserRequest, access: ClusterAccess, commands: Sequence[Command]) -> HttpResponse:
     now = timezone.now()
     subject = forecast_subject(commands)
     try:
-        requested = inquiries.request_forecast(visit.cluster, commands, visit.user, now)
-        return _render_forecast(request, _panel(request, visit, requested, now))
+        requested = inquiries.request_forecast(access.cluster, commands, access.user, now)
+        return _render_forecast(request, _panel(request, access, requested, now))
     except Denied as denied:
-        return _render_forecast(request, failed_forecast(visit.cluster, denied.message, subject), status=403)
+        return _render_forecast(request, failed_forecast(access.cluster, denied.message, subject), status=403)
     except services.Refused as refused:
-        return _render_forecast(request, failed_forecast(visit.cluster, refused.message, subject))
+        return _render_forecast(request, failed_forecast(access.cluster, refused.message, subject))
 
 
 def _render_forecast(request: UserRequest, forecast: ForecastPanel, status: int = 200) -> HttpResponse:

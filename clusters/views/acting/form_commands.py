@@ -15,8 +15,8 @@ from django.views.decorators.http import require_POST
 from clusters.operations.services import Refused
 from clusters.presenters.as_command.texts import Call, command_texts
 from clusters.presenters.words.sentences import sentence
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from clusters.views.visit import Visit
 
 Calls = Callable[..., Sequence[Call]]
 
@@ -26,14 +26,14 @@ class NoCommand(Exception):
 
 
 def cluster_form_command(calls: Calls) -> Callable[..., HttpResponseBase]:
-    """Make a view for operators from a function of request and visit. That may raise NoCommand or Refused."""
+    """Make a view for operators from a function of request and access. That may raise NoCommand or Refused."""
 
     @require_POST
     @cluster_view
     @wraps(calls)
-    def view(request: UserRequest, visit: Visit, **arguments: Any) -> HttpResponse:
-        visit.require_operator()
-        return _show(request, visit, partial(calls, request, visit, **arguments))
+    def view(request: UserRequest, access: ClusterAccess, **arguments: Any) -> HttpResponse:
+        access.require_operator()
+        return _show(request, access, partial(calls, request, access, **arguments))
 
     return view
 
@@ -62,7 +62,7 @@ def incomplete() -> NoCommand:
     return NoCommand(_("Fill in the form to see its command."))
 
 
-def _show(request: UserRequest, visit: Visit | None, find: Calls) -> HttpResponse:
+def _show(request: UserRequest, access: ClusterAccess | None, find: Calls) -> HttpResponse:
     calls: Sequence[Call] = ()
     try:
         calls = find()
@@ -72,9 +72,9 @@ def _show(request: UserRequest, visit: Visit | None, find: Calls) -> HttpRespons
     except NoCommand as reason:
         note = str(reason)
     except Refused as refused:
-        note = sentence(refused.message, visit.names if visit else None)
+        note = sentence(refused.message, access.names if access else None)
     vars(request)["only_checks"] = True  # the audit log must not take wrong input for a refused change
-    slug = visit.cluster.slug if visit else ""
+    slug = access.cluster.slug if access else ""
     texts = command_texts(request.build_absolute_uri(reverse("start")), slug, calls) if calls else ()
     panel = re.fullmatch(r"([a-z]+)-command", request.headers.get("HX-Target", ""))  # a page can have several
     context = {"texts": texts, "note": note, "place": panel[1] if panel else "page"}

@@ -17,18 +17,18 @@ from clusters.presenters.operations.outcome import present_outcome, present_reas
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.posted_impacts import confirmed_impact
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest
-from clusters.views.visit import Visit
 
 
-def request_command(request: UserRequest, visit: Visit, command: Command, reason: str = "") -> str:
+def request_command(request: UserRequest, access: ClusterAccess, command: Command, reason: str = "") -> str:
     """Request the command of a page, once for each token. Return why it is refused, or ""."""
     token = form_token(request.POST.get("token", ""))[:40]
-    impact = confirmed_impact(request.POST, Assessment([command], visit.state))
+    impact = confirmed_impact(request.POST, Assessment([command], access.state))
     try:
-        services.request(visit.cluster, command, visit.user, reason, token, impact=impact)
+        services.request(access.cluster, command, access.user, reason, token, impact=impact)
     except services.Refused as refused:
-        return sentence(refused.message, visit.names)
+        return sentence(refused.message, access.names)
     return ""
 
 

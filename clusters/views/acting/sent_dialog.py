@@ -31,46 +31,51 @@ from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.confirmation import password_error
 from clusters.views.acting.posted_destinations import posted_destinations
 from clusters.views.acting.posted_impacts import confirmed_impact
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest
-from clusters.views.visit import Visit
 
 
 class SentDialog:
     """The commands of a dialog, and the impact that it has shown. Raises ValueError for an invalid answer."""
 
     def __init__(
-        self, request: UserRequest, visit: Visit, action: Action, keys: Sequence[Key], answers: Mapping[str, str]
+        self,
+        request: UserRequest,
+        access: ClusterAccess,
+        action: Action,
+        keys: Sequence[Key],
+        answers: Mapping[str, str],
     ) -> None:
         self._request = request
-        self._visit = visit
+        self._visit = access
         self._action = action
         self._keys = keys
         self._answers = answers
         # The column also holds the number of each command. Pages create tokens of 32 characters.
         self._token = form_token(request.POST.get("token", ""))[:40] or uuid4().hex
-        self._offered = registry.check_action(action, visit.state, keys, visit.rights)
+        self._offered = registry.check_action(action, access.state, keys, access.rights)
         shown = posted_destinations(request.POST)
-        self._possible = commands_of(action, visit.state, self._offered.accepts, answers, shown)
-        self._staying = set() if shown is None else already_there(action, visit.state, self._possible)
-        self._assessed = Assessment((command for _key, command in self._possible), visit.state)
+        self._possible = commands_of(action, access.state, self._offered.accepts, answers, shown)
+        self._staying = set() if shown is None else already_there(action, access.state, self._possible)
+        self._assessed = Assessment((command for _key, command in self._possible), access.state)
         self._destroys = max(action.risk, announcement_of(self._assessed).risk) is Risk.DESTROYS
         self._confirmed = confirmed_impact(request.POST, self._assessed, asks_about_effects=self._asks_about_effects())
 
     def missing_confirmation(self) -> str:
         """Return what the user has to read or enter before the commands can be requested, or ""."""
-        request, visit = self._request, self._visit
+        request, access = self._request, self._visit
         if (unread := self._unread()) and not self._is_repeated():
             return unread
         if not self._destroys:
             return ""
         # The name first, because each check of the password counts as an attempt.
-        if request.POST.get("typed", "").strip() != confirming_text(visit.cluster, visit.state, self._keys):
+        if request.POST.get("typed", "").strip() != confirming_text(access.cluster, access.state, self._keys):
             return _("Type the name exactly as shown.")
         return password_error(request) if signin.is_password_entry_old(request) else ""
 
     def request_operations(self) -> tuple[int, list[tuple[Key, Operation]]]:
         """Return the number of commands, and the refused ones."""
-        visit = self._visit
+        access = self._visit
         reasons = dict(self._offered.refuses)
         wanted = list(self._possible)
         for key in reasons:  # they are stored too, for the audit log
@@ -86,7 +91,7 @@ class SentDialog:
         ]
         why = self._request.POST.get("reason", "")
         batch = self._token if len(requests) > 1 else ""
-        refused = batches.request_each(visit.cluster, [one for _key, one in requests], visit.user, why, batch)
+        refused = batches.request_each(access.cluster, [one for _key, one in requests], access.user, why, batch)
         return len(requests), [(key, refused[one.token]) for key, one in requests if one.token in refused]
 
     def _asks_about_effects(self) -> bool:

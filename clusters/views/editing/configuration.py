@@ -7,18 +7,18 @@ from django.views.decorators.http import require_safe
 from clusters.domain.commands import CLUSTER
 from clusters.presenters.actions.links import properties_address
 from clusters.presenters.pages.configuration import present_properties, protection_note
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the properties. Their dialog changes them."""
-    slug = visit.cluster.slug
+    slug = access.cluster.slug
     context = {
-        "properties": present_properties(visit.state),
-        "note": protection_note(slug, visit.state),
+        "properties": present_properties(access.state),
+        "note": protection_note(slug, access.state),
         "dialog": properties_address(slug, [CLUSTER]),
     }
-    return render_page(request, visit, "clusters/overview/configuration.html", (Crumb(_("Properties")),), context)
+    return render_page(request, access, "clusters/overview/configuration.html", (Crumb(_("Properties")),), context)

@@ -38,8 +38,8 @@ from clusters.views.acting.form_commands import (
     cluster_form_command,
 )
 from clusters.views.acting.posted_impacts import confirmed_impact
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 SEEN = "seen-"
 """Begins the names of the fields with the values that the page showed when it was opened."""
@@ -47,29 +47,29 @@ SEEN = "seen-"
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the settings (GET), or request the changes (POST)."""
-    state = visit.state
+    state = access.state
     network = _network(request, state)
     stored = stored_settings(state, network)
     if request.method != "POST":
-        return _show(request, visit, network, stored, stored)
-    visit.require_operator()
+        return _show(request, access, network, stored, stored)
+    access.require_operator()
     seen = _posted(request.POST, stored, SEEN)
     entered = _posted(request.POST, stored)
     if errors := conflicts(state, network, seen, entered):
-        return _show(request, visit, network, stored, entered, errors)
-    if error := _request_changes(request, visit.cluster, state, network, seen, entered):
-        return _show(request, visit, network, seen, entered, (error,))
-    return redirect(selected("networks", visit.cluster.slug, network.id))
+        return _show(request, access, network, stored, entered, errors)
+    if error := _request_changes(request, access.cluster, state, network, seen, entered):
+        return _show(request, access, network, seen, entered, (error,))
+    return redirect(selected("networks", access.cluster.slug, network.id))
 
 
 @require_POST
 @cluster_view
-def changes(request: UserRequest, visit: Visit) -> HttpResponse:
+def changes(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the summary of the changes that are entered now."""
-    visit.require_operator()
-    state = visit.state
+    access.require_operator()
+    state = access.state
     network = _network(request, state)
     stored = stored_settings(state, network)
     summary = summarize(state, network, _posted(request.POST, stored, SEEN), _posted(request.POST, stored))
@@ -77,8 +77,8 @@ def changes(request: UserRequest, visit: Visit) -> HttpResponse:
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
-    state = visit.state
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    state = access.state
     network = _network(request, state)
     stored = stored_settings(state, network)
     seen = _posted(request.POST, stored, SEEN)
@@ -140,18 +140,18 @@ def _request_changes(
 
 def _show(
     request: UserRequest,
-    visit: Visit,
+    access: ClusterAccess,
     network: Network,
     seen: NetworkValues,
     entered: NetworkValues,
     errors: tuple[str, ...] = (),
 ) -> HttpResponse:
-    crumbs = Crumb(_("Networks"), reverse("networks", args=[visit.cluster.slug])), Crumb(_("Settings"))
+    crumbs = Crumb(_("Networks"), reverse("networks", args=[access.cluster.slug])), Crumb(_("Settings"))
     context = {
-        "page": present_page(visit.cluster, visit.state, network, visit.rights, seen, entered),
+        "page": present_page(access.cluster, access.state, network, access.rights, seen, entered),
         "errors": errors,
         "token": uuid4().hex,
     }
     return render_page(
-        request, visit, "clusters/networks/networksettings.html", crumbs, context, status=409 if errors else 200
+        request, access, "clusters/networks/networksettings.html", crumbs, context, status=409 if errors else 200
     )

@@ -25,8 +25,8 @@ from clusters.views.acting.form_commands import (
     NoCommand,
     cluster_form_command,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-from clusters.views.visit import Visit
 
 MAX_DISKS = 100
 """The limit for one request."""
@@ -34,21 +34,21 @@ MAX_DISKS = 100
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the disks that can be added (GET), or request to add the selected ones (POST)."""
     if request.method != "POST":
-        return _show(request, visit)
+        return _show(request, access)
     selected = list(dict.fromkeys(request.POST.getlist("disk")))[:MAX_DISKS]
-    visit.require_operator()
-    error, refused = _request(request, visit.cluster, selected)
-    return _show(request, visit, refused, error) if error else redirect("storage", visit.cluster.slug)
+    access.require_operator()
+    error, refused = _request(request, access.cluster, selected)
+    return _show(request, access, refused, error) if error else redirect("storage", access.cluster.slug)
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
     if not (selected := request.POST.getlist("disk")[:MAX_DISKS]):
         raise NoCommand(_("Select at least one disk."))
-    return [cluster_action_call(visit.state, "add-disk", {"unclustered": disk}) for disk in selected]
+    return [cluster_action_call(access.state, "add-disk", {"unclustered": disk}) for disk in selected]
 
 
 def _request(request: UserRequest, cluster: Cluster, selected: list[str]) -> tuple[str, frozenset[str]]:
@@ -71,12 +71,14 @@ def _request(request: UserRequest, cluster: Cluster, selected: list[str]) -> tup
     return text, frozenset(disk for disk, wanted in requests.items() if wanted.token in refused)
 
 
-def _show(request: UserRequest, visit: Visit, selected: frozenset[str] = frozenset(), error: str = "") -> HttpResponse:
-    crumbs = Crumb(_("Disks"), reverse("storage", args=[visit.cluster.slug])), Crumb(_("Add disk"))
+def _show(
+    request: UserRequest, access: ClusterAccess, selected: frozenset[str] = frozenset(), error: str = ""
+) -> HttpResponse:
+    crumbs = Crumb(_("Disks"), reverse("storage", args=[access.cluster.slug])), Crumb(_("Add disk"))
     context = {
-        "disks": present_new_disks(visit.state, selected),
-        "refusal": refusal_text("add-disk", visit.state, CLUSTER, visit.rights),
+        "disks": present_new_disks(access.state, selected),
+        "refusal": refusal_text("add-disk", access.state, CLUSTER, access.rights),
         "error": error,
         "token": uuid4().hex[:30],
     }
-    return render_page(request, visit, "clusters/storage/newdisks.html", crumbs, context, status=409 if error else 200)
+    return render_page(request, access, "clusters/storage/newdisks.html", crumbs, context, status=409 if error else 200)

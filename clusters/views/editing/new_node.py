@@ -23,38 +23,38 @@ from clusters.views.acting.form_commands import (
     incomplete,
 )
 from clusters.views.acting.outcomes import request_command
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the form (GET), or request the node (POST). `node` in the address names an evicted node."""
     if request.method != "POST":
-        proposed = proposed_node(visit.cluster, visit.state, request.GET.get("node", ""))
-        return _show(request, visit, proposed, f"{proposed.memory_mb / 1024:g}")
-    entered = _entered(request.POST, visit.state)
-    if error := request_command(request, visit, entered):
-        return _show(request, visit, entered, request.POST.get("memory", ""), error)
-    return redirect("nodes", visit.cluster.slug)
+        proposed = proposed_node(access.cluster, access.state, request.GET.get("node", ""))
+        return _show(request, access, proposed, f"{proposed.memory_mb / 1024:g}")
+    entered = _entered(request.POST, access.state)
+    if error := request_command(request, access, entered):
+        return _show(request, access, entered, request.POST.get("memory", ""), error)
+    return redirect("nodes", access.cluster.slug)
 
 
 @require_POST
 @cluster_view
-def checks(request: UserRequest, visit: Visit) -> HttpResponse:
+def checks(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the results of the checks for what is entered now."""
-    visit.require_operator()
-    results = present_checks(visit.state, _entered(request.POST, visit.state))
+    access.require_operator()
+    results = present_checks(access.state, _entered(request.POST, access.state))
     return render(request, "clusters/nodes/_nodechecks.html", {"checks": results})
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
-    entered = _entered(request.POST, visit.state)
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    entered = _entered(request.POST, access.state)
     if not (entered.server and entered.cpus and entered.memory_mb):
         raise incomplete()
-    return [new_node_call(visit.state, entered)]
+    return [new_node_call(access.state, entered)]
 
 
 def _entered(posted: QueryDict, state: State) -> AddNode:
@@ -82,12 +82,12 @@ def _number(text: str, usual_unit: str = "", unit: str = "") -> int:
     return 0
 
 
-def _show(request: UserRequest, visit: Visit, entered: AddNode, memory: str, error: str = "") -> HttpResponse:
-    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[visit.cluster.slug])), Crumb(_("Add node"))
+def _show(request: UserRequest, access: ClusterAccess, entered: AddNode, memory: str, error: str = "") -> HttpResponse:
+    crumbs = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug])), Crumb(_("Add node"))
     context = {
-        "page": present_new_node(visit.cluster, visit.state, entered, memory),
-        "refusal": refusal_text("add-node", visit.state, CLUSTER, visit.rights),
+        "page": present_new_node(access.cluster, access.state, entered, memory),
+        "refusal": refusal_text("add-node", access.state, CLUSTER, access.rights),
         "error": error,
         "token": uuid4().hex,
     }
-    return render_page(request, visit, "clusters/nodes/newnode.html", crumbs, context, status=409 if error else 200)
+    return render_page(request, access, "clusters/nodes/newnode.html", crumbs, context, status=409 if error else 200)

@@ -24,43 +24,43 @@ from clusters.views.acting.form_commands import (
     incomplete,
 )
 from clusters.views.acting.outcomes import request_command
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 MAX_TEXT = 300
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the form (GET), or request the role (POST)."""
-    state = visit.state
+    state = access.state
     if request.method != "POST":
-        return _show(request, visit, present_new_role(state, proposed_role(state), {}, is_new=True))
-    visit.require_operator()
+        return _show(request, access, present_new_role(state, proposed_role(state), {}, is_new=True))
+    access.require_operator()
     entered, runs = _entered(request.POST)
-    if not (error := request_command(request, visit, entered)):
-        return redirect("roles", visit.cluster.slug)
+    if not (error := request_command(request, access, entered)):
+        return redirect("roles", access.cluster.slug)
     shown = present_new_role(state, entered, runs, only_filled=False)
     # The reason is beside its field, unless it is about the cluster.
-    return _show(request, visit, shown, "" if error in shown.errors.values() else error, status=409)
+    return _show(request, access, shown, "" if error in shown.errors.values() else error, status=409)
 
 
 @require_POST
 @cluster_view
-def summary(request: UserRequest, visit: Visit) -> HttpResponse:
+def summary(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the resources and the errors for what is entered now."""
-    visit.require_operator()
-    shown = present_new_role(visit.state, *_entered(request.POST))
+    access.require_operator()
+    shown = present_new_role(access.state, *_entered(request.POST))
     return render(request, "clusters/roles/newroleupdate.html", {"page": shown, "is_update": True})
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
     entered, _runs = _entered(request.POST)
     if not entered.new_role:
         raise incomplete()
-    return [new_role_call(visit.state, entered)]
+    return [new_role_call(access.state, entered)]
 
 
 def _entered(posted: QueryDict) -> tuple[CreateRole, Mapping[str, str]]:
@@ -84,12 +84,14 @@ def _entered(posted: QueryDict) -> tuple[CreateRole, Mapping[str, str]]:
     return command, {name: text[name] for name in RUNS_FIELDS.values()}
 
 
-def _show(request: UserRequest, visit: Visit, shown: NewRole, error: str = "", status: int = 200) -> HttpResponse:
-    crumbs = Crumb(_("Roles"), reverse("roles", args=[visit.cluster.slug])), Crumb(_("Configure role"))
+def _show(
+    request: UserRequest, access: ClusterAccess, shown: NewRole, error: str = "", status: int = 200
+) -> HttpResponse:
+    crumbs = Crumb(_("Roles"), reverse("roles", args=[access.cluster.slug])), Crumb(_("Configure role"))
     context = {
         "page": shown,
-        "refusal": refusal_text("create-role", visit.state, CLUSTER, visit.rights),
+        "refusal": refusal_text("create-role", access.state, CLUSTER, access.rights),
         "error": error,
         "token": request.POST.get("token", "")[:40] or uuid4().hex,
     }
-    return render_page(request, visit, "clusters/roles/newrole.html", crumbs, context, status)
+    return render_page(request, access, "clusters/roles/newrole.html", crumbs, context, status)

@@ -25,57 +25,59 @@ from clusters.presenters.pages.overview import PANELS
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.actions import answers_of
 from clusters.views.acting.outcomes import request_command
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-from clusters.views.visit import Visit
 
 MAX_SUGGESTED_ROLES = 500
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the page (GET), or save the preferred owners of the selected role (POST)."""
     wanted = request.GET.get("role", "")
-    role = chosen_role(visit.state, wanted)
+    role = chosen_role(access.state, wanted)
     if request.method != "POST":
-        return _show(request, visit, role, _("No role has this name.") if wanted and not role else "")
+        return _show(request, access, role, _("No role has this name.") if wanted and not role else "")
     if role is None:
         raise Http404
-    visit.require_action(ACTION.name, [Key("role", role.id)])
+    access.require_action(ACTION.name, [Key("role", role.id)])
     if {"up", "down"} & request.POST.keys():
-        return _show(request, visit, role)
-    if error := _save(request, visit, role):
-        return _show(request, visit, role, error, status=409)
-    return redirect(f"{reverse('placement', args=[visit.cluster.slug])}?{urlencode({'role': role.id})}")
+        return _show(request, access, role)
+    if error := _save(request, access, role):
+        return _show(request, access, role, error, status=409)
+    return redirect(f"{reverse('placement', args=[access.cluster.slug])}?{urlencode({'role': role.id})}")
 
 
-def _save(request: UserRequest, visit: Visit, role: Role) -> str:
+def _save(request: UserRequest, access: ClusterAccess, role: Role) -> str:
     """Request the new order. Return why that is not possible, or ""."""
     key = Key("role", role.id)
     posted = resolve_conflicts(ACTION, request.POST)
-    if changed_meanwhile(ACTION, visit.state, [key], posted):
+    if changed_meanwhile(ACTION, access.state, [key], posted):
         return _("Somebody else has changed this setting since you opened the page. Choose which value to keep.")
-    return request_command(request, visit, registry.command(ACTION, key, answers_of(ACTION, posted)))
+    return request_command(request, access, registry.command(ACTION, key, answers_of(ACTION, posted)))
 
 
-def _show(request: UserRequest, visit: Visit, role: Role | None, error: str = "", status: int = 200) -> HttpResponse:
+def _show(
+    request: UserRequest, access: ClusterAccess, role: Role | None, error: str = "", status: int = 200
+) -> HttpResponse:
     context: dict[str, object] = {
         "error": error,
-        "refusal": sentence(Refusals(visit.state).everything, visit.names),
-        "rules": present_rules(visit.cluster),
-        "start_order": present_start_order(visit.cluster),
-        "panels": [address(visit.cluster.slug) for address in PANELS],
-        "sites": present_sites(visit.cluster),
-        "roles": sorted(shown.name for shown in shown_roles(visit.state))[:MAX_SUGGESTED_ROLES],
+        "refusal": sentence(Refusals(access.state).everything, access.names),
+        "rules": present_rules(access.cluster),
+        "start_order": present_start_order(access.cluster),
+        "panels": [address(access.cluster.slug) for address in PANELS],
+        "sites": present_sites(access.cluster),
+        "roles": sorted(shown.name for shown in shown_roles(access.state))[:MAX_SUGGESTED_ROLES],
     }
     if role:
-        owners = present_owners(visit.cluster, role, visit.rights, uuid4().hex)
+        owners = present_owners(access.cluster, role, access.rights, uuid4().hex)
         shown = owners.dialog
         if request.method == "POST":
             entered = dict(resolve_conflicts(ACTION, request.POST).lists())
             shown = refill(shown, reordered(entered) if {"up", "down"} & request.POST.keys() else entered)
-        shown = with_values(shown, ACTION, visit.state, [Key("role", role.id)], request.POST)
-        context["may_save"] = not visit.action_refusal(ACTION.name, Key("role", role.id))
-        context["owners"] = replace(owners, dialog=with_requested_value(shown, visit.cluster, role.id))
+        shown = with_values(shown, ACTION, access.state, [Key("role", role.id)], request.POST)
+        context["may_save"] = not access.action_refusal(ACTION.name, Key("role", role.id))
+        context["owners"] = replace(owners, dialog=with_requested_value(shown, access.cluster, role.id))
     crumbs = [Crumb(_("Placement and start order"))]
-    return render_page(request, visit, "clusters/placement/page.html", crumbs, context, status)
+    return render_page(request, access, "clusters/placement/page.html", crumbs, context, status)

@@ -25,32 +25,32 @@ from clusters.views.acting.confirmation import password_error
 from clusters.views.acting.form_commands import (
     cluster_form_command,
 )
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view, refusal
-from clusters.views.visit import Visit
 
 
 @require_safe
 @cluster_view
-def listing(request: UserRequest, visit: Visit) -> HttpResponse:
+def listing(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show all protections of the cluster, also those of objects that it no longer has."""
-    lines = protection_lines(visit.cluster, visit.state)
-    context = {"cluster": visit.cluster, "protections": lines, "may_switch": not visit.refusal}
+    lines = protection_lines(access.cluster, access.state)
+    context = {"cluster": access.cluster, "protections": lines, "may_switch": not access.refusal}
     return render(request, "clusters/protections/list.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_view
-def protect(request: UserRequest, visit: Visit) -> HttpResponse:
+def protect(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the dialog, or protect the object."""
-    visit.require_operator()
+    access.require_operator()
     key = _requested_key(request)
     if request.method != "POST":
-        name = visit.cluster.name if key == CLUSTER else name_of(visit.state, key)
+        name = access.cluster.name if key == CLUSTER else name_of(access.state, key)
         return render(
-            request, "clusters/protections/on.html", {"cluster": visit.cluster, "name": name, "kind": key.kind}
+            request, "clusters/protections/on.html", {"cluster": access.cluster, "name": name, "kind": key.kind}
         )
     try:
-        protecting.switch_on(visit.cluster, key, visit.user, request.POST.get("reason", ""))
+        protecting.switch_on(access.cluster, key, access.user, request.POST.get("reason", ""))
     except services.Refused as refused:
         return refusal(request, refused.message)
     return _done(_("Delete protection is on."))
@@ -58,33 +58,33 @@ def protect(request: UserRequest, visit: Visit) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_view
-def unprotect(request: UserRequest, visit: Visit) -> HttpResponse:
+def unprotect(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the dialog, or switch the protection off after the user has confirmed that it is them."""
-    visit.require_operator()
+    access.require_operator()
     key = _requested_key(request)
-    line = protection_line(visit.cluster, visit.state, key)
+    line = protection_line(access.cluster, access.state, key)
     if line is None:
         return refusal(request, say("not-protected"))
     needs_password = signin.is_password_entry_old(request)
     reason = request.POST.get("reason", "")
     error = password_error(request) if needs_password and request.method == "POST" else ""
     if request.method == "POST" and not error:
-        protecting.request_switch_off(visit.cluster, key, visit.user, reason)
+        protecting.request_switch_off(access.cluster, key, access.user, reason)
         return _done(_("Delete protection is off."))
     context = {
-        "cluster": visit.cluster,
+        "cluster": access.cluster,
         "protection": line,
         "error": error,
         "reason": reason,
         "needs_password": needs_password,
-        "needs_approval": approvals.is_needed(visit.cluster, Risk.DESTROYS),
+        "needs_approval": approvals.is_needed(access.cluster, Risk.DESTROYS),
     }
     return render(request, "clusters/protections/off.html", context, status=422 if error else 200)
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit, switch: str) -> list[Call]:
-    return [protection_call(visit.state, _requested_key(request), switch, request.POST.get("reason", ""))]
+def as_command(request: UserRequest, access: ClusterAccess, switch: str) -> list[Call]:
+    return [protection_call(access.state, _requested_key(request), switch, request.POST.get("reason", ""))]
 
 
 def _requested_key(request: UserRequest) -> Key:

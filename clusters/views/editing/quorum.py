@@ -24,59 +24,59 @@ from clusters.views.acting.form_commands import (
     cluster_form_command,
 )
 from clusters.views.acting.outcomes import request_command
+from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view, render_page
-from clusters.views.visit import Visit
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @cluster_page
-def page(request: UserRequest, visit: Visit) -> HttpResponse:
+def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the settings (GET), or request the change (POST)."""
-    state = visit.state
+    state = access.state
     if not can_configure(state):
-        return _show_options(request, visit)
+        return _show_options(request, access)
     if request.method != "POST":
         settings = recommended_settings(state) if "recommended" in request.GET else present_settings(state)
-        return _show(request, visit, settings)
-    visit.require_operator()
+        return _show(request, access, settings)
+    access.require_operator()
     settings = _entered(state, request.POST)
     now = present_settings(state)
     if request.POST.get("seen") != fingerprint(now):
         error = _("Another user has changed the quorum settings meanwhile. Compare yours with them, then apply again.")
-        return _show(request, visit, settings, error, status=409)
+        return _show(request, access, settings, error, status=409)
     if change_refusal(state, settings):
-        return _show(request, visit, settings, status=409)
+        return _show(request, access, settings, status=409)
     reason = request.POST.get("reason", "").strip()
-    if settings != now and (error := request_command(request, visit, settings, reason)):
-        return _show(request, visit, settings, error, status=409)
-    return redirect("cluster", visit.cluster.slug)
+    if settings != now and (error := request_command(request, access, settings, reason)):
+        return _show(request, access, settings, error, status=409)
+    return redirect("cluster", access.cluster.slug)
 
 
 @require_POST
 @cluster_view
-def changes(request: UserRequest, visit: Visit) -> HttpResponse:
+def changes(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the consequences of the settings that are entered now."""
-    visit.require_operator()
-    state = visit.state
+    access.require_operator()
+    state = access.state
     context = {"page": present_quorum(state, _entered(state, request.POST)), "is_update": True}
     return render(request, "clusters/quorum/update.html", context)
 
 
 @cluster_form_command
-def as_command(request: UserRequest, visit: Visit) -> list[Call]:
-    if not can_configure(visit.state):
+def as_command(request: UserRequest, access: ClusterAccess) -> list[Call]:
+    if not can_configure(access.state):
         raise Refused(say("quorum-cannot-be-configured"))
-    settings = _entered(visit.state, request.POST)
-    if refusal := change_refusal(visit.state, settings):
+    settings = _entered(access.state, request.POST)
+    if refusal := change_refusal(access.state, settings):
         raise Refused(refusal)
-    return [quorum_call(visit.state, settings, request.POST.get("reason", ""))]
+    return [quorum_call(access.state, settings, request.POST.get("reason", ""))]
 
 
-def _show_options(request: UserRequest, visit: Visit) -> HttpResponse:
+def _show_options(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the settings of a cluster that the console cannot change."""
     status = 409 if request.method == "POST" else 200
-    context = {"page": present_options(visit.state)}
-    return render_page(request, visit, "clusters/quorum/shown.html", [Crumb(_("Quorum"))], context, status)
+    context = {"page": present_options(access.state)}
+    return render_page(request, access, "clusters/quorum/shown.html", [Crumb(_("Quorum"))], context, status)
 
 
 def _entered(state: State, posted: QueryDict) -> SetWitness:
@@ -100,11 +100,15 @@ def _entered(state: State, posted: QueryDict) -> SetWitness:
     return settings
 
 
-def _show(request: UserRequest, visit: Visit, settings: SetWitness, error: str = "", status: int = 200) -> HttpResponse:
+def _show(
+    request: UserRequest, access: ClusterAccess, settings: SetWitness, error: str = "", status: int = 200
+) -> HttpResponse:
     context = {
-        "page": present_quorum(visit.state, settings),
+        "page": present_quorum(access.state, settings),
         "error": error,
         "reason": request.POST.get("reason", ""),
         "token": uuid4().hex,
     }
-    return render_page(request, visit, "clusters/quorum/settings.html", [Crumb(_("Configure quorum"))], context, status)
+    return render_page(
+        request, access, "clusters/quorum/settings.html", [Crumb(_("Configure quorum"))], context, status
+    )

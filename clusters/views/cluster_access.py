@@ -22,7 +22,7 @@ from clusters.presenters.words.names import Names, names_of
 
 
 @dataclass(frozen=True)
-class Visit:
+class ClusterAccess:
     """A cluster, and a user who may read it.
 
     The state is read when the view first needs it. The position of a page is already known then, so that no page shows
