@@ -46,7 +46,7 @@ class SignInMethod(StrEnum):
 LOCAL_WAYS = frozenset({SignInMethod.PASSWORD, SignInMethod.PASSKEY})
 
 
-def way_of(request: HttpRequest) -> SignInMethod:
+def method_of(request: HttpRequest) -> SignInMethod:
     """Return how the user signed in. Sessions without a way began with a password."""
     return SignInMethod(request.session.get(METHOD, SignInMethod.PASSWORD))
 

@@ -1,6 +1,6 @@
 """Converts items to database rows and back, by the names of their fields.
 
-Apps add their kinds with `register_kind`. The item's `id` is stored in the column `key`, enumerations by their value, and
+Apps add their kinds with `register_kind`. The item's `id` is stored in the column `key`, enumerations by value, and
 JSON columns through the codec. All other values are stored unchanged.
 """
 
@@ -80,7 +80,7 @@ _MAPPINGS: Registry[str, Mapping] = Registry()
 def register_kind(
     item: type[Item], model: type[Observed], *, volatile: Sequence[str] = (), has_history: bool = True
 ) -> Registration:
-    """Return the registration that stores items of this class in this model. The codec must know their parts by then."""
+    """Return the registration that stores items of this class in this model. The codec must know their parts."""
     return Registration(lambda: _MAPPINGS.register({item.kind: _mapping(item, model, volatile, has_history)}).install())
 
 

@@ -130,7 +130,7 @@ class Planner:
 
     async def _forecast(self, commands: tuple[Command, ...]) -> tuple[Snapshot, Answer, Forecast, Message]:
         """Return the observed state, the answer of the backend, the forecast that starts from that state, and what the
-        judge says about the loss of one more node."""
+        analysis says about the loss of one more node."""
         # Read before the forecast, so that a change during the calculation is not taken for a part of it.
         snapshot = await in_database_thread(snapshots.current, self.cluster_id)
         expected = await in_database_thread(expected_commands, self.cluster_id, commands)

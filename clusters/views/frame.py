@@ -53,7 +53,7 @@ class Crumb:
 
 
 def cluster_view(view: ClusterView) -> Callable[..., HttpResponseBase]:
-    """Pass a Visit to the view: the cluster of the address, and the user with his permissions. Views may raise Denied.
+    """Pass a `ClusterAccess` to the view: the cluster of the URL, and the user's permissions. Views may raise Denied.
 
     Without permission, the answer is the same as for a cluster that does not exist.
     """

@@ -128,7 +128,7 @@ def survives(engine, node, down=()):
 
 
 def suffer_in_incident(engine, outage):
-    """Like `apply_outage`. It is also a loss if a role stays down that would have started by itself, or after a repair."""
+    """Like `suffer`. It is also a loss if a role stays down that would have started by itself, or after a repair."""
     repaired = checkpoint.fork(engine)
     failed = {role.id for role in engine.facts.all(Role) if role.state is RoleState.FAILED}
     for role in sorted(failed):

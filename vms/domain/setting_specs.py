@@ -1,4 +1,4 @@
-"""One spec for each setting of a virtual machine. Commands, editors, the history and the comparison are made from it."""
+"""The spec of each setting of a virtual machine. Commands, editors, clones, history and comparison follow from it."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

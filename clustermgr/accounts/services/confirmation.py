@@ -25,7 +25,7 @@ def confirmation_error(request: HttpRequest) -> str:
         if factor:
             signin.remember_confirmation(request)
         return error
-    if other := sso_methods.confirmation_of(signin.way_of(request)):
+    if other := sso_methods.confirmation_of(signin.method_of(request)):
         return other.error(request)
     if not (password := request.POST.get("password", "")):
         has_choice = bool(request.session.get(signin.FACTOR))

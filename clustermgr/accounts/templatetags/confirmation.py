@@ -21,7 +21,7 @@ def confirm_identity(context: template.Context) -> dict[str, Any]:
     request = context["request"]
     factor = request.session.get(signin.FACTOR)
     kinds = stored.kinds_of(request.user)
-    if other := sso_methods.confirmation_of(signin.way_of(request)):
+    if other := sso_methods.confirmation_of(signin.method_of(request)):
         own = {"has_app": stored.APP in kinds, "has_passkey": stored.PASSKEY in kinds}
         return {"request": request, "template": other.template, **own}
     if factor == checks.PASSKEY and stored.PASSKEY in kinds:

@@ -11,7 +11,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.operations import OPEN
 from clusters.domain.requests.judged_forecasts import analysis_after
-from clusters.domain.requests.open_commands import beyond_the_judge, possible_states
+from clusters.domain.requests.open_commands import possible_states, verdicts_beyond_outages
 from clusters.domain.requests.out_of_service import patching_verdict, reason_to_wait, refusal
 from clusters.domain.state import State
 from clusters.domain.verdicts.loses import OutageAnalysis
@@ -43,16 +43,16 @@ def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime
     expected = expected_commands(cluster.pk, ())
 
     @cache
-    def judges_without(node: Key | None) -> list[OutageAnalysis]:
+    def analyses_without(node: Key | None) -> list[OutageAnalysis]:
         others = [command for command in expected if command.subject != node]
         return [analysis_after(possible, others) for possible in possible_states(state, others)]
 
     def verdict_on(node: str) -> Verdict:
         restart = ShutDownNode(node, restart=True)
         is_busy = any(command.subject == restart.subject for command in expected)
-        analyses = judges_without(restart.subject if is_busy else None)
+        analyses = analyses_without(restart.subject if is_busy else None)
         judged = (patching_verdict(analysis.state, node, analysis=analysis) for analysis in analyses)
-        return join((age, *judged, *beyond_the_judge(state, [restart], expected)))
+        return join((age, *judged, *verdicts_beyond_outages(state, [restart], expected)))
 
     return {node: verdict_on(node) for node in nodes}
 

@@ -210,7 +210,7 @@ def _declared_risk(command: Command, action: Action | None) -> Risk:
         return action.risk
     changed = dict(values_in(command)).keys()
     actions = registry.actions_sending(command.name)
-    risks = [row.risk for row in actions if changed & {question.name for question in row.questions}]
+    risks = [sender.risk for sender in actions if changed & {question.name for question in sender.questions}]
     return max(risks, default=_risk_of_class(command))
 
 

@@ -60,7 +60,7 @@ CHANGED_ITEMS: Registry[type, Callable[[Any, State], Iterable[Item]]] = Registry
     commands.AddAffinityRule: _rule,
     commands.SetAffinityRule: _rule,
 })  # fmt: skip
-"""By command: the items as it leaves them, if it changes something that the analysis looks at. Other apps add theirs."""
+"""By command: the items as it leaves them, if it changes something that the analysis reads. Other apps add theirs."""
 
 
 def changed_items(requested: Sequence[Command], state: State) -> list[Item]:

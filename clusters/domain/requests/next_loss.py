@@ -1,7 +1,7 @@
 """The loss of one more node while a command keeps one node out of service.
 
-The analysis answers immediately. The scheduler of a cluster needs a run for each node, so a forecast that waits for it is
-stored first, with PENDING in the place of this finding.
+The analysis answers immediately. The scheduler of a cluster needs a run for each node, so a forecast that waits for it
+is stored first, with PENDING in the place of this finding.
 """
 
 from collections.abc import Mapping, Sequence

@@ -21,7 +21,7 @@ from clusters.domain.verdicts.verdict import Limit, Verdict, join, no, unknown
 def verdict_beside(state: State, requested: Sequence[Command], open_commands: Sequence[Command]) -> Verdict:
     """Return whether the requested commands are safe, whenever the open ones are carried out."""
     judged = (verdict_on(possible, requested, open_commands) for possible in possible_states(state, open_commands))
-    return join((*judged, *beyond_the_judge(state, requested, open_commands)))
+    return join((*judged, *verdicts_beyond_outages(state, requested, open_commands)))
 
 
 def possible_states(state: State, open_commands: Sequence[Command]) -> tuple[State, ...]:
@@ -30,7 +30,9 @@ def possible_states(state: State, open_commands: Sequence[Command]) -> tuple[Sta
     return (state, state.with_changes((key_of(item), item) for item in changed)) if changed else (state,)
 
 
-def beyond_the_judge(state: State, requested: Sequence[Command], open_commands: Sequence[Command]) -> Iterator[Verdict]:
+def verdicts_beyond_outages(
+    state: State, requested: Sequence[Command], open_commands: Sequence[Command]
+) -> Iterator[Verdict]:
     """Yield what speaks against the requested commands, and is no outage that the analysis could try."""
     faults = (command for command in requested if isinstance(command, commands.InjectFault))
     if not all(outages_of(fault, state) for fault in faults):

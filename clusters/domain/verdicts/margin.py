@@ -120,7 +120,7 @@ class _Search:
     """Tries ever more failures, from the number that is known to cost nothing."""
 
     def __init__(self, analysis: OutageAnalysis, known: Bounds, at_once: bool) -> None:
-        self._judge = analysis
+        self._analysis = analysis
         self._known = known
         self._at_once = at_once
         self._nodes = _fullest_first(analysis)
@@ -162,7 +162,7 @@ class _Search:
     def _any_loss(self, count: int) -> Margin | None:
         self._missing_of_trials = {}
         trials = (comb if self._at_once else perm)(len(self._nodes), count)
-        if count > 1 and trials * _steps(self._judge, self._nodes) > self._steps_left * len(self._nodes):
+        if count > 1 and trials * _steps(self._analysis, self._nodes) > self._steps_left * len(self._nodes):
             self._steps_left = min(self._steps_left, FEW_STEPS)
         if count == 1 and not self._known.missing:
             choices: Iterable[Sequence[str]] = ((node,) for node in self._nodes if node in self._known.unproven)
@@ -170,7 +170,7 @@ class _Search:
         elif self._at_once:
             found = next(filter(None, map(self._try, combinations(self._nodes, count))), None)
         else:
-            found = self._loss_in_turn(self._judge, (), count)
+            found = self._loss_in_turn(self._analysis, (), count)
         if found is None:
             self._tried_all.add(count)
             if not self._missing_of_trials:
@@ -179,9 +179,9 @@ class _Search:
         return found
 
     def _try(self, nodes: Sequence[str]) -> Margin | None:
-        if len(nodes) > 1 and _steps(self._judge, nodes) > self._steps_left:
+        if len(nodes) > 1 and _steps(self._analysis, nodes) > self._steps_left:
             raise _OutOfStepsError
-        analysis = self._judge.copy()
+        analysis = self._analysis.copy()
         verdict = YES
         for together in [nodes] if self._at_once else [(node,) for node in nodes]:
             verdict = self._suffer(analysis, together, len(nodes))

@@ -47,7 +47,7 @@ class SentDialog:
         answers: Mapping[str, str],
     ) -> None:
         self._request = request
-        self._visit = access
+        self._access = access
         self._action = action
         self._keys = keys
         self._answers = answers
@@ -63,7 +63,7 @@ class SentDialog:
 
     def missing_confirmation(self) -> str:
         """Return what the user has to read or enter before the commands can be requested, or ""."""
-        request, access = self._request, self._visit
+        request, access = self._request, self._access
         if (unread := self._unread()) and not self._is_repeated():
             return unread
         if not self._destroys:
@@ -75,7 +75,7 @@ class SentDialog:
 
     def request_operations(self) -> tuple[int, list[tuple[Key, Operation]]]:
         """Return the number of commands, and the refused ones."""
-        access = self._visit
+        access = self._access
         reasons = dict(self._offered.refuses)
         wanted = list(self._possible)
         for key in reasons:  # they are stored too, for the audit log
@@ -102,7 +102,7 @@ class SentDialog:
 
     def _unread(self) -> str:
         posted = self._request.POST
-        if inquiries.is_forecast_outdated(self._visit.cluster, posted.get("foretold", "")):
+        if inquiries.is_forecast_outdated(self._access.cluster, posted.get("foretold", "")):
             return _("The cluster has changed since this forecast. Check the new forecast, then confirm.")
         difference = beyond(self._confirmed, self._assessed, is_whole_request=True)
         if not difference:
@@ -110,7 +110,7 @@ class SentDialog:
         # A menu shows no effects, and a dialog shows those of its answers only after they were sent.
         if not posted.get("impact") or (depends_on_answers(self._action) and self._assessed.immediate_effects):
             return _("Nothing has been changed yet. Read the effects below, then confirm.")
-        return "" if self._leaves_out_roles() else sentence(difference, self._visit.names)
+        return "" if self._leaves_out_roles() else sentence(difference, self._access.names)
 
     def _leaves_out_roles(self) -> bool:
         """Return whether the others go ahead if some would do more."""
@@ -120,10 +120,10 @@ class SentDialog:
     def _is_repeated(self) -> bool:
         """After a second click, the first one has changed the state."""
         tokens = [f"{self._token}-{number}" for number in range(len(self._keys))]
-        return Operation.objects.filter(cluster=self._visit.cluster, token__in=tokens).exists()
+        return Operation.objects.filter(cluster=self._access.cluster, token__in=tokens).exists()
 
     def _refusal_of_all(self) -> Message:
-        state = self._visit.state
+        state = self._access.state
         target = state.find(Node, self._answers.get("target", ""))
         if target and target.state not in IN_SERVICE:  # it has failed since the dialog was opened
             return node_refusal(target)

@@ -48,4 +48,4 @@ def pending(request: HttpRequest) -> "FactorStage | None":
     from clustermgr.accounts.services.factors import allauth_internals
 
     stage = allauth_internals.waiting(request)
-    return stage if stage and stage.user and signin.may_sign_in(stage.user, signin.way_of(request)) else None
+    return stage if stage and stage.user and signin.may_sign_in(stage.user, signin.method_of(request)) else None

@@ -68,7 +68,7 @@ def remove(request: UserRequest) -> HttpResponse:
     content = {
         "directory": directory,
         "people": CompanyAccount.objects.filter(source=directory.source, user__is_active=True).count(),
-        "is_own": signin.way_of(request) is signin.SignInMethod.DIRECTORY,
+        "is_own": signin.method_of(request) is signin.SignInMethod.DIRECTORY,
         "needs_password": signin.is_password_entry_old(request),
         "confirmation_errors": [error] if error else [],
     }

@@ -32,13 +32,13 @@ def refusal(rights: Rights, command: Command, state: State, tags_of_limits: Coll
 def _needed_actions(command: Command, state: State) -> list[list[str]]:
     """Return lists of names. One action of each list must be permitted."""
     actions = actions_sending(command.name)
-    form = [row.name for row in actions if row.is_form]
+    form = [sender.name for sender in actions if sender.is_form]
     # The form *Properties* changes the values of several actions with one command.
     if names := _only_values(command):
-        return [[*(row.name for row in actions if _asks_for(row, name)), *form] for name in names]
+        return [[*(sender.name for sender in actions if _asks_for(sender, name)), *form] for name in names]
     if action := action_of(command, state):
         return [[action.name, *form]]
-    return [[row.name] for row in actions] or [[]]
+    return [[sender.name] for sender in actions] or [[]]
 
 
 def _only_values(command: Command) -> list[str]:

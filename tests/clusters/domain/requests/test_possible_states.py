@@ -8,7 +8,7 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.commands import MoveRole, PauseNode, StartRole, StopNode
 from clusters.domain.items import Node, Role
-from clusters.domain.requests.open_commands import beyond_the_judge, possible_states
+from clusters.domain.requests.open_commands import possible_states, verdicts_beyond_outages
 from clusters.domain.states import RoleState, WitnessKind
 from clusters.domain.values.updating import Updating
 from tests.clusters.domain.verdicts.small_cluster import GB, WEB, WINDOWS, cluster, node
@@ -59,10 +59,10 @@ def test_a_pause_changes_the_state_and_a_drain_is_left_to_the_judge():
     ("requested", "count"), [([PauseNode("N1")], 0), ([StopNode("N1")], 1), ([PauseNode("N1"), StopNode("N2")], 1)]
 )
 def test_a_new_witness_matters_unless_nodes_are_only_drained(requested, count):
-    assert len([*beyond_the_judge(cluster(), requested, [commands.SetWitness(WitnessKind.NONE)])]) == count
+    assert len([*verdicts_beyond_outages(cluster(), requested, [commands.SetWitness(WitnessKind.NONE)])]) == count
 
 
 @pytest.mark.parametrize("is_running", [False, True])
 def test_cluster_aware_updating_matters_while_it_runs(is_running):
     state = cluster(replace(WINDOWS, updating=Updating(datetime(2026, 12, 1, tzinfo=UTC), is_running)))
-    assert len([*beyond_the_judge(state, [StopNode("N1")], [])]) == is_running
+    assert len([*verdicts_beyond_outages(state, [StopNode("N1")], [])]) == is_running
