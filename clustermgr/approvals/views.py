@@ -93,7 +93,7 @@ def decide(request: UserRequest, key: str, decision: str) -> HttpResponse:
     approval = _find(request, key)
     wanted = DECISIONS[decision]
     now = timezone.now()
-    if ended := deciding.against_decision(approval, now):
+    if ended := deciding.decision_refusal(approval, now):
         return refusal(request, ended)
     if denied := deciding.denial(approval, wanted.outcome, request.user):
         return refusal(request, denied, status=403)
@@ -102,7 +102,7 @@ def decide(request: UserRequest, key: str, decision: str) -> HttpResponse:
         if not (error := _store_decision(request, approval, wanted, now)):
             return _show_page(request)
         approval = _find(request, key)
-        if ended := deciding.against_decision(approval, now):  # somebody else was faster
+        if ended := deciding.decision_refusal(approval, now):  # somebody else was faster
             return refusal(request, ended)
     context = {
         "card": present_card(approval, request.user, permissions.audience(request.user), now),
@@ -174,7 +174,7 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
         commands = contents.commands_of(approval)
     except codec.Unreadable:
         commands = []
-    if approval.cluster is None or not commands or deciding.against_decision(approval, now):
+    if approval.cluster is None or not commands or deciding.decision_refusal(approval, now):
         raise Http404
     differences = beyond_by_command(contents.impact_of(approval), commands, state_of(approval.cluster))
     within = [command for command, difference in zip(commands, differences, strict=True) if not difference]

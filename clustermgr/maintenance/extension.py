@@ -43,7 +43,7 @@ EXTENSION = Extension(
         *codec.register_classes(PatchingRoutine, Run, Schedule, Validation),
     ),
     rules=(
-        UPDATING_REFUSALS.register(patching.against_updating),
+        UPDATING_REFUSALS.register(patching.updating_refusal),
         NODES_IN_WORK.register(patching.nodes_in_work),
         REPORTERS.register_unique({"patching": patching.waiting_runs, KIND: schedules.problems}),
         WITHOUT_CONTROLLER.register(log_downloads.RECORDED_AS),

@@ -9,7 +9,7 @@ from clusters.presenters.search.places import CONSOLE_PAGES, ConsolePage
 from clusters.presenters.words.sentences import register_sentences
 
 EXTENSION = Extension(
-    rules=(COMMAND_REFUSALS.register(old_primaries.against_start),),
+    rules=(COMMAND_REFUSALS.register(old_primaries.start_refusal),),
     texts=register_sentences(starts.SENTENCES),
     pages=(CONSOLE_PAGES.register(ConsolePage("replication", REPLICATION.label, REPLICATION.icon, "replication")),),
     api=("clustermgr.replication.api",),

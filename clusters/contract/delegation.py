@@ -11,10 +11,10 @@ METHODS = (KERBEROS, CREDSSP)
 def delegation_of(options: Options) -> str:
     """Return the method in use, or "". The chosen one is not used while the connection does not suit it."""
     method = str(options.get("delegation"))
-    return method if method in METHODS and not against_delegation(options, method) else ""
+    return method if method in METHODS and not delegation_refusal(options, method) else ""
 
 
-def against_delegation(options: Options, method: str) -> Message:
+def delegation_refusal(options: Options, method: str) -> Message:
     """Return why this connection cannot use the method, or NOTHING."""
     if _option(options, "endpoint"):
         return say("delegation-not-with-endpoint")

@@ -11,7 +11,7 @@ from enum import StrEnum
 from typing import Any
 
 from clusters.domain.commands import Command, CopyOfRole, PauseNode, Replay
-from clusters.domain.commands.latest_start import against_late_start
+from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.delays import MAX_DELAY_MINUTES
 from clusters.domain.values.impact import Impact
@@ -168,7 +168,7 @@ def _start(operation: Operation, now: datetime) -> tuple[Operation, tuple[Effect
         return _move(operation, Status.CANCELLED, message=say("cancelled-before-start")), ()
     if operation.is_overdue:
         return _move(operation, Status.FAILED, message=say("overdue-not-sent", minutes=MAX_DELAY_MINUTES)), ()
-    if too_late := against_late_start(operation.command, now):
+    if too_late := late_start_refusal(operation.command, now):
         return _move(operation, Status.FAILED, message=too_late), ()
     # Running before the command is sent: if this process is killed now, the next controller applies the replay rule.
     started = _move(operation, Status.RUNNING, submitted_at=now)

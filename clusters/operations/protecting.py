@@ -9,7 +9,7 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.audit.recording import record
 from clusters.domain import protections
-from clusters.domain.actions.registry import against_protections
+from clusters.domain.actions.registry import protections_refusal
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.commands import CLUSTER
 from clusters.domain.keys import Key
@@ -40,7 +40,7 @@ def switch_on(cluster: Cluster, key: Key, user: User, reason: str = "") -> Prote
             return existing
         # The cluster may have received such an operation already, so the protection would promise too much.
         protected = protections.with_protections(state, [protection])
-        if any(against_protections(protected, open_.command) for open_ in ledger.open_operations(cluster.pk)):
+        if any(protections_refusal(protected, open_.command) for open_ in ledger.open_operations(cluster.pk)):
             raise Refused(say("removal-in-progress", name=name))
         stored.save(cluster.pk, number, protection)
         record(AuditEvent.PROTECTION_CHANGED, user, name, cluster, object=str(key), on=True, reason=protection.reason)

@@ -16,7 +16,7 @@ from clusters.access.permissions import Denied, User
 from clusters.audit.origin import note_refusal
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
-from clusters.domain.actions.registry import against_protections, spec_of
+from clusters.domain.actions.registry import protections_refusal, spec_of
 from clusters.domain.commands import Command, RenameCluster, StartUpdating
 from clusters.domain.commands.proof import needing_proof
 from clusters.domain.keys import Key
@@ -72,10 +72,10 @@ def store_each(
     state = snapshots.current(cluster.pk).state
     if not isinstance(by, Operation):
         _require_rights(by, cluster, new, state)
-    against = _admission(cluster, state)
+    refusal_of = _admission(cluster, state)
     assessed = {one.token: Assessment([one.command], state) for one in new}
     for one in new:
-        if refusal := against(one.command) or beyond(one.impact, assessed[one.token]):
+        if refusal := refusal_of(one.command) or beyond(one.impact, assessed[one.token]):
             results[one.token] = Refused(refusal)
     if admitted := [one for one in new if one.token not in results]:
         with transaction.atomic():
@@ -87,7 +87,7 @@ def store_each(
 
 def expected_refusal(cluster: Cluster, command: Command, state: State, impact: Impact | None = None) -> Message:
     """Return why `request` would refuse the command in this state, or NOTHING. Nothing is stored."""
-    if refusal := _admission(cluster, state)(command) or _against_other_requests(cluster, command):
+    if refusal := _admission(cluster, state)(command) or _other_requests_refusal(cluster, command):
         return refusal
     if refusal := beyond(impact, Assessment([command], state)):
         return refusal
@@ -118,11 +118,11 @@ def _admission(cluster: Cluster, state: State) -> Callable[[Command], Message]:
     """Return the function that says why the cluster does not accept a command."""
     unavailable = cache(partial(unavailable_reason, cluster))
 
-    def against(command: Command) -> Message:
+    def refusal_of(command: Command) -> Message:
         needs_response = not admitting.context_of(state).refusals.is_exempt(type(command))
         return unavailable(needs_response=needs_response) or admitting.refusal(cluster, command, state)
 
-    return against
+    return refusal_of
 
 
 def _store_under_lock(
@@ -139,7 +139,7 @@ def _store_under_lock(
             continue
         command, operation = one.command, make(one)
         superseded = find_superseded(cluster, command)
-        if refusal := _against_other_requests(cluster, command) or _against_protections(cluster, command, state):
+        if refusal := _other_requests_refusal(cluster, command) or _protections_refusal(cluster, command, state):
             results[one.token] = Refused(refusal)
         elif conflict := in_use.conflict(command, keys, operation.batch, superseded):
             results[one.token] = Busy(*conflict)
@@ -158,16 +158,16 @@ def _store_under_lock(
     return results
 
 
-def _against_other_requests(cluster: Cluster, command: Command) -> Message:
+def _other_requests_refusal(cluster: Cluster, command: Command) -> Message:
     if isinstance(command, StartUpdating):
         return against_updating(cluster)
     return name_in_use(command.new_name, cluster.pk) if isinstance(command, RenameCluster) else NOTHING
 
 
-def _against_protections(cluster: Cluster, command: Command, state: State) -> Message:
+def _protections_refusal(cluster: Cluster, command: Command, state: State) -> Message:
     """Another request may have protected an object since the state was read."""
     is_loss = spec_of(command).deletes is not None
-    return against_protections(with_stored(cluster.pk, state), command) if is_loss else NOTHING
+    return protections_refusal(with_stored(cluster.pk, state), command) if is_loss else NOTHING
 
 
 def _operation(

@@ -77,7 +77,7 @@ def refusal(operation: Operation, now: datetime) -> Message:
         return say("cannot-be-undone")
     if pauses.is_over(undo.UNDO_PERIOD, operation.ended_at, now):
         return say("too-late-to-undo", minutes=int(undo.UNDO_PERIOD.total_seconds() // 60))
-    return _against_newer(operation)
+    return _newer_version_refusal(operation)
 
 
 def late_refusal(cluster: Cluster, token: str) -> Message:
@@ -88,10 +88,10 @@ def late_refusal(cluster: Cluster, token: str) -> Message:
     if not token.startswith("undo-"):
         return NOTHING
     undone = cluster.operations.filter(key=token.removeprefix("undo-")).first()
-    return _against_newer(undone) if undone else say("cannot-be-undone")
+    return _newer_version_refusal(undone) if undone else say("cannot-be-undone")
 
 
-def _against_newer(operation: Operation) -> Message:
+def _newer_version_refusal(operation: Operation) -> Message:
     if operation.is_outdated:
         return say("role-was-replaced")
     is_possible = find_undoable([operation]) or _is_undone_together(operation)

@@ -3,7 +3,7 @@
 import pytest
 from django.contrib.auth.models import User
 
-from clustermgr.replication.services.old_primaries import against_start
+from clustermgr.replication.services.old_primaries import start_refusal
 from clusters.domain.commands import StartRole, StopRole
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState
@@ -42,7 +42,7 @@ def test_only_the_old_primary_is_refused_until_the_failover_is_cancelled(cluster
 def test_a_primary_is_neither_started_nor_resumed_from_the_beginning_of_the_failover(cluster, recovery, state):
     observe(recovery, site(replica("db", replication=in_state(state))))
     seen = snapshots.current(cluster.pk).state
-    codes = [against_start(cluster, command("db"), seen).code for command in (StartRole, ResumeMachine, StopRole)]
+    codes = [start_refusal(cluster, command("db"), seen).code for command in (StartRole, ResumeMachine, StopRole)]
     assert codes == ["replica-has-taken-over", "replica-has-taken-over", ""]
 
 
@@ -50,7 +50,7 @@ def test_only_a_primary_with_the_same_guid_is_kept_off(cluster, recovery):
     failed_over = {"replication": in_state("failed-over")}
     observe(recovery, site(replica("db", **failed_over), replica("new", machine={"uuid": ""}, **failed_over)))
     for state in (site(replica("db")), site(primary("db", machine={"uuid": ""})), site(primary("db")[0])):
-        assert not against_start(cluster, StartRole("db"), state)
+        assert not start_refusal(cluster, StartRole("db"), state)
 
 
 @pytest.mark.parametrize("slug", ["ams", "gro"])

@@ -17,7 +17,7 @@ from clusters.domain.items import Role
 from clusters.domain.operations import ENDINGS, Phase
 from clusters.domain.placement.needs import Way
 from clusters.domain.placement.role_needs import way_of_drain
-from clusters.domain.requests.out_of_service import against_start
+from clusters.domain.requests.out_of_service import run_refusal
 from tests.simulation.weak_clusters import serving, settle, weak_cluster
 from vms.domain.items import VirtualMachine
 
@@ -66,7 +66,7 @@ def patch_night(engine, month):
 def test_no_machine_stops_unannounced(seeds, months):
     counted, reasons = Counter(), Counter()
     for seed, engine in ((seed, weak_cluster(seed)) for seed in seeds):
-        if against_start(engine.state(), [node.id for node in engine.facts.nodes()]):
+        if run_refusal(engine.state(), [node.id for node in engine.facts.nodes()]):
             continue
         for month in range(months):
             run, asked, unannounced = patch_night(engine, month)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from clusters.domain.commands import Command
-from clusters.domain.commands.role_settings import against_values
+from clusters.domain.commands.role_settings import values_refusal
 from clusters.domain.items import Disk, Node, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -66,7 +66,7 @@ def _refusals(state: State, command: CreateMachine) -> Iterator[Message]:
     for name, number in (("memory_mb", command.memory_mb), ("cpus", command.cpus)):
         if number < 1:
             yield say("not-a-value", value=f"{name} {number}")
-        yield against_values(MACHINE_SETTINGS, [(name, str(number))])
+        yield values_refusal(MACHINE_SETTINGS, [(name, str(number))])
     yield from settings.memory_refusals(command.memory_mb, command.memory_min_mb, command.memory_max_mb)
     yield from settings.switch_refusals(state, command.switch)
     if command.source in SOURCES:

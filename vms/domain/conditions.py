@@ -12,7 +12,7 @@ from clusters.domain.state import State
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
-from vms.domain.libvirt_rules import PAUSED_BY_STORAGE, against_changing_definition
+from vms.domain.libvirt_rules import PAUSED_BY_STORAGE, definition_change_refusal
 from vms.domain.offline import refusal
 from vms.domain.sizing import shared_volumes
 from vms.domain.volumes import machines_on, unread_machines, volumes_of
@@ -94,7 +94,7 @@ has_checkpoints = machine_condition(
 )
 drifted = machine_condition(lambda machine: NOTHING if machine.drift else say("configuration-up-to-date"))
 """The machine must have changes that the cluster has not read yet (F21)."""
-changeable = machine_condition(against_changing_definition)
+changeable = machine_condition(definition_change_refusal)
 repairable = machine_condition(lambda machine: NOTHING if machine.repairs else say("nothing-to-repair"))
 
 

@@ -17,17 +17,17 @@ IN_CLUSTER = ("priority", "offline_action")
 """The settings that are not in that file."""
 
 
-def against_changing_definition(machine: VirtualMachine | None) -> Message:
+def definition_change_refusal(machine: VirtualMachine | None) -> Message:
     remarks = machine.remarks if machine else ()
     return next((remark for remark in remarks if remark.code == READ_ONLY), NOTHING)
 
 
-def against_settings(machine: VirtualMachine, command: SetMachine) -> Message:
+def settings_refusal(machine: VirtualMachine, command: SetMachine) -> Message:
     in_cluster = tuple((name, text) for name, text in command.values if name in IN_CLUSTER)
-    return NOTHING if command == SetMachine(command.role, in_cluster) else against_changing_definition(machine)
+    return NOTHING if command == SetMachine(command.role, in_cluster) else definition_change_refusal(machine)
 
 
-def against_monitoring(state: State, command: SetMachine) -> Message:
+def monitoring_refusal(state: State, command: SetMachine) -> Message:
     """Pacemaker watches only the process of a machine."""
     names = [name for name, _text in command.values if name in MONITORING and not has_monitoring(state)]
     return say("setting-not-with-pacemaker", name=names[0]) if names else NOTHING
@@ -37,11 +37,11 @@ def has_monitoring(state: State) -> bool:
     return Trait.MACHINE_FILES not in state.cluster.traits
 
 
-def against_storage_move(*, is_on_host: bool, has_checkpoints: bool) -> Message:
+def block_copy_refusal(*, is_on_host: bool, has_checkpoints: bool) -> Message:
     return say("storage-with-checkpoints") if is_on_host and has_checkpoints else NOTHING
 
 
-def against_checkpoint(power: Power, firmware: Firmware | None, *, is_on_host: bool) -> Message:
+def snapshot_refusal(power: Power, firmware: Firmware | None, *, is_on_host: bool) -> Message:
     if power is Power.SAVED:
         return say("checkpoint-of-saved-memory")
     return say("checkpoint-of-running-uefi") if is_on_host and firmware is Firmware.UEFI else NOTHING
@@ -51,9 +51,9 @@ def storage_move_refusal(state: State, machine: VirtualMachine) -> Message:
     """Return why the job would refuse to move the machine's disks, or NOTHING."""
     if Trait.MACHINE_FILES not in state.cluster.traits:
         return NOTHING
-    if reason := against_changing_definition(machine):
+    if reason := definition_change_refusal(machine):
         return reason
-    return against_storage_move(is_on_host=machine.power in ON_A_HOST, has_checkpoints=bool(machine.checkpoints))
+    return block_copy_refusal(is_on_host=machine.power in ON_A_HOST, has_checkpoints=bool(machine.checkpoints))
 
 
 def checkpoint_refusal(state: State, role: str) -> Message:
@@ -61,4 +61,4 @@ def checkpoint_refusal(state: State, role: str) -> Message:
     machine = state.find(VirtualMachine, role)
     if machine is None or Trait.MACHINE_FILES not in state.cluster.traits:
         return NOTHING
-    return against_checkpoint(machine.power, machine.firmware, is_on_host=machine.power in ON_A_HOST)
+    return snapshot_refusal(machine.power, machine.firmware, is_on_host=machine.power in ON_A_HOST)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from clusters.domain.commands import Command, Values
-from clusters.domain.commands.role_settings import against_values
+from clusters.domain.commands.role_settings import values_refusal
 from clusters.domain.items import Disk, Role
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
@@ -43,7 +43,7 @@ def refusal(state: State, command: Command) -> Message:
         return NOTHING
     if unknown := next((name for name, _text in command.values if name not in MACHINE_SETTINGS), ""):
         return say("no-such-property", name=unknown)
-    if wrong := against_values(MACHINE_SETTINGS, command.values):
+    if wrong := values_refusal(MACHINE_SETTINGS, command.values):
         return wrong
     wanted = {name: READERS[name](text) for name, text in command.values}
     return next(filter(None, _refusals(state, machine, command, wanted)), NOTHING)
@@ -60,8 +60,8 @@ def _refusals(
 ) -> Iterator[Message]:
     fields = {name: value for name, value in wanted.items() if name != "priority"}
     if not Refusals(state).everything:  # of a read-only cluster, the console stores the tags itself
-        yield libvirt_rules.against_settings(machine, command)
-    yield libvirt_rules.against_monitoring(state, command)
+        yield libvirt_rules.settings_refusal(machine, command)
+    yield libvirt_rules.monitoring_refusal(state, command)
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():

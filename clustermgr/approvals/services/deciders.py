@@ -67,15 +67,15 @@ def missing_right(user: User, audience: Audience, approval: Approval) -> Message
         return say("approval-has-ended")
     if approval.topic in FOR_SUPERUSERS:
         return NOTHING if permissions.may_configure(user) else say("approval-needs-superuser")
-    against_operator = permissions.refusal_for(audience, cluster)
-    if not against_operator or approval.topic != Topic.COMMANDS:
-        return against_operator
+    not_an_operator = permissions.refusal_for(audience, cluster)
+    if not not_an_operator or approval.topic != Topic.COMMANDS:
+        return not_an_operator
     state = snapshots.current(cluster.pk).state
     try:
         reasons = (permissions.command_refusal(audience, cluster, command, state) for command in commands_of(approval))
         return next(filter(None, reasons), NOTHING)
     except codec.Unreadable:
-        return against_operator
+        return not_an_operator
 
 
 def requester(approval: Approval, now: datetime) -> User:

@@ -65,7 +65,7 @@ def denial(approval: Approval, outcome: Outcome, user: User) -> Message:
     return NOTHING
 
 
-def against_decision(approval: Approval, now: datetime) -> Message:
+def decision_refusal(approval: Approval, now: datetime) -> Message:
     """Return why the request no longer waits, or NOTHING."""
     outcome = outcome_at(approval.outcome, approval.requested_at, now)
     if outcome is Outcome.EXPIRED:
@@ -88,7 +88,7 @@ def _decision(approval: Approval, outcome: Outcome, user: User, reason: str, now
         # Without a new number: after a rollback, a snapshot that was cached under it would lack the next commit.
         Ledger.objects.select_for_update().filter(cluster=approval.cluster_id).first()
         locked = Approval.objects.get(pk=approval.pk)
-        if ended := against_decision(locked, now):
+        if ended := decision_refusal(locked, now):
             raise Refused(ended)
         if denied := denial(locked, outcome, user):
             raise Denied(denied)

@@ -29,13 +29,13 @@ def change(cluster: Cluster, level: ApprovalLevel, user: User, reason: str = "")
                 raise Refused(say("approval-needs-two", cluster=cluster.name))
             store(cluster, level, user)
     if level.is_lower_than(before):
-        if refusal := against_lowering(cluster, level):
+        if refusal := lowering_refusal(cluster, level):
             raise Refused(refusal)
         proposal = approvals.Proposal(Topic.LOWER_LEVEL, Risk.DESTROYS, {"level": level.value}, [cluster.name])
         raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
 
 
-def against_lowering(cluster: Cluster, level: ApprovalLevel) -> Message:
+def lowering_refusal(cluster: Cluster, level: ApprovalLevel) -> Message:
     """Return that the level is below that of all clusters, or NOTHING."""
     is_below = not cluster.is_copy and level.is_lower_than(approvals.general_level())
     return say("approval-for-all-clusters") if is_below else NOTHING

@@ -51,7 +51,7 @@ def carry_out(case: Case) -> Result:
     return HANDLERS[Topic(case.approval.topic)].carry_out(case)
 
 
-def _against_commands(case: Case) -> Message:
+def _commands_refusal(case: Case) -> Message:
     commands = commands_of(case.approval)
     state = snapshots.current(case.cluster.pk).state
     confirmed = impact_of(case.approval)
@@ -101,7 +101,7 @@ def _cluster_time(case: Case) -> datetime:
     return clocks.present_time(case.cluster.pk, snapshots.current(case.cluster.pk), case.now)
 
 
-def _against_patching(case: Case) -> Message:
+def _patching_refusal(case: Case) -> Message:
     run = _patching_run(case)
     if run.begins_at < _cluster_time(case) - CLOCK_TOLERANCE:  # its maintenance window may be over
         return say("approval-time-passed")
@@ -115,7 +115,7 @@ def _start_patching(case: Case) -> Result:
     }
 
 
-def _against_schedule(case: Case) -> Message:
+def _schedule_refusal(case: Case) -> Message:
     return schedules.refusal(case.cluster, codec.decode(case.approval.content["routine"]))
 
 
@@ -134,7 +134,7 @@ def _validation_run(case: Case) -> Validation:
     return begin(state, frozenset(run.waiting), run.failover.disk if run.failover else "")
 
 
-def _against_validation(case: Case) -> Message:
+def _validation_refusal(case: Case) -> Message:
     cannot_move = _validation_run(case).failover is None
     return services.unavailable_reason(case.cluster) or (
         say("validation-disk-cannot-move", name=case.approval.names[0]) if cannot_move else NOTHING
@@ -147,7 +147,7 @@ def _start_validation(case: Case) -> Result:
     return {"run": validation.start(case.cluster, run, case.requester, reason, case.now, is_approved=True).pk}
 
 
-def _against_action_test(case: Case) -> Message:
+def _action_test_refusal(case: Case) -> Message:
     return action_tests.start_refusal(case.cluster)
 
 
@@ -156,7 +156,7 @@ def _start_action_test(case: Case) -> Result:
     return {}
 
 
-def _against_removal(case: Case) -> Message:
+def _removal_refusal(case: Case) -> Message:
     if registration.count_unfinished(case.cluster, case.now):
         return say("approval-unfinished-operations")
     return protections.cluster_refusal(snapshots.current(case.cluster.pk).state)
@@ -167,8 +167,8 @@ def _remove_cluster(case: Case) -> Result:
     return {}
 
 
-def _against_lowering(case: Case) -> Message:
-    return levels.against_lowering(case.cluster, ApprovalLevel(case.approval.content["level"]))
+def _lowering_refusal(case: Case) -> Message:
+    return levels.lowering_refusal(case.cluster, ApprovalLevel(case.approval.content["level"]))
 
 
 def _lower_level(case: Case) -> Result:
@@ -193,12 +193,12 @@ class Handler:
 
 
 HANDLERS = {
-    Topic.COMMANDS: Handler(_request_commands, _against_commands),
-    Topic.PATCHING: Handler(_start_patching, _against_patching),
-    Topic.PATCHING_SCHEDULE: Handler(_save_schedule, _against_schedule),
-    Topic.VALIDATION: Handler(_start_validation, _against_validation),
-    Topic.REMOVE_CLUSTER: Handler(_remove_cluster, _against_removal),
-    Topic.LOWER_LEVEL: Handler(_lower_level, _against_lowering),
+    Topic.COMMANDS: Handler(_request_commands, _commands_refusal),
+    Topic.PATCHING: Handler(_start_patching, _patching_refusal),
+    Topic.PATCHING_SCHEDULE: Handler(_save_schedule, _schedule_refusal),
+    Topic.VALIDATION: Handler(_start_validation, _validation_refusal),
+    Topic.REMOVE_CLUSTER: Handler(_remove_cluster, _removal_refusal),
+    Topic.LOWER_LEVEL: Handler(_lower_level, _lowering_refusal),
     Topic.UNPROTECT: Handler(_unprotect),
-    Topic.ACTION_TEST: Handler(_start_action_test, _against_action_test),
+    Topic.ACTION_TEST: Handler(_start_action_test, _action_test_refusal),
 }

@@ -53,7 +53,7 @@ from clusters.domain.commands import (
     StopNode,
     StopRole,
 )
-from clusters.domain.commands.latest_start import against_late_start
+from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import ENDINGS, RUNNING, Phase, Task
@@ -178,7 +178,7 @@ class Pacemaker(MovingCluster):
             await self.cancel(key)
         with contextlib.suppress(TransportError, Unreachable):
             await self._supervisor.settings.undo_failed(
-                view, partial(self.harm_checks.against_command, view=view, at=at)
+                view, partial(self.harm_checks.command_refusal, view=view, at=at)
             )
         await self._supervise(view, at)
         ended = self._operations.ended
@@ -198,7 +198,7 @@ class Pacemaker(MovingCluster):
         if command is PatchNode:
             return self._patch_commands.refusal()
         if not self._is_observed:
-            return commands.against_unsupported(command)
+            return commands.unsupported_refusal(command)
         return self.why_untrusted(command) or commands.refusal(command, key, self._trusted_view(command))
 
     async def submit(self, key: str, command: Command) -> None:
@@ -214,14 +214,14 @@ class Pacemaker(MovingCluster):
             command = settings.changed(command, self._state)
             role = settings.role_of(command.subject.id, view)
             self._event_reader.record_settings_change(role, key, self._cluster_time(view))
-        if reason := self.refusal(type(command), command.subject) or commands.against_values(command, view):
+        if reason := self.refusal(type(command), command.subject) or commands.values_refusal(command, view):
             raise Refused(reason)
-        if (reason := against_late_start(command, datetime.now(UTC))) and not has_begun(key, command, view):
+        if (reason := late_start_refusal(command, datetime.now(UTC))) and not has_begun(key, command, view):
             raise Refused(reason)
         for dropped in self._queue.drop_pauses(command):
             self._operations.end(dropped, Task(Phase.CANCELLED))
         if isinstance(command, PatchNode):
-            obstacle = await self.harm_checks.against_restart(command.node, view)
+            obstacle = await self.harm_checks.restart_refusal(command.node, view)
             self._operations.goals[key] = self._patch_commands.begin(command, view, obstacle)
             return
         if not self._has_to_wait(queued_request(key, command, view, partial(self.submit, key, command)), view):
@@ -238,7 +238,7 @@ class Pacemaker(MovingCluster):
             yield
             return
         async with self._checking:
-            if reason := await self.harm_checks.against_command(command, view, self._cluster_time(view), key=key):
+            if reason := await self.harm_checks.command_refusal(command, view, self._cluster_time(view), key=key):
                 raise Refused(reason)
             yield
 
@@ -283,7 +283,7 @@ class Pacemaker(MovingCluster):
         at = self._cluster_time(view)
         ended = self._operations.ended_keys()
         planned = drains.plan_failbacks(key, command, view, at)
-        refused = await self.harm_checks.against_failbacks(command, drains.unwritten(planned, view), ended, view, at)
+        refused = await self.harm_checks.failbacks_refusal(command, drains.unwritten(planned, view), ended, view, at)
         failbacks = [move for move in planned if move.role not in refused]
         async with self._draining.lock:
             await self._supervisor.protect(view, at)
@@ -356,7 +356,7 @@ class Pacemaker(MovingCluster):
             return
         self._queue.record_sent(key, *roles_moved_by(command, view))
         async with self._checking:
-            if reason := await self.harm_checks.against_command(command, view, self._cluster_time(view)):
+            if reason := await self.harm_checks.command_refusal(command, view, self._cluster_time(view)):
                 name = node_name(command.node, view)
                 why = to_parameter([reason])
                 self._operations.refuse({key: say("drain-ended-node-paused", node=name, why=why)})
@@ -367,7 +367,7 @@ class Pacemaker(MovingCluster):
         """Cancel the move of a role, as an operation of its own. Raises Refused or Unreachable."""
         if key in self._operations:
             return
-        if reason := self.against_cancelling(role):
+        if reason := self.cancel_refusal(role):
             raise Refused(reason)
         queued = self._queue.queued_move(role)
         move = queued.move if queued else self._open_move(role)

@@ -116,8 +116,8 @@ class Draining:
         if node is None or not programs:
             return NOTHING
         if programs == list(last_step(ban, node, view)):
-            return await self._checks.against_emptied_node(node.id, view)
+            return await self._checks.emptied_node_refusal(node.id, view)
         if programs == [emptying.write(emptying.updated(ban, view))] and emptying.released_roles(ban, view):
             # The dialog has said that these roles stay, so none may restart.
-            return await self._checks.against_command(PauseNode(node.id), view, at, may_restart=False)
+            return await self._checks.command_refusal(PauseNode(node.id), view, at, may_restart=False)
         return NOTHING

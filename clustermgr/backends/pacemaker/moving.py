@@ -35,11 +35,11 @@ class MovingCluster(ObservedCluster):
         self._cancellation_reasons: dict[str, Message] = {}  # of the moves that the console cancels by itself
         self._supervisor = Supervisor(own, self._executor, self._operations)
 
-    def against_moving(self, role: str, live: bool = True) -> Message:
+    def move_refusal(self, role: str, live: bool = True) -> Message:
         """Return why a role cannot be moved now, or NOTHING."""
         if not self._is_observed:
             return NOTHING
-        return self.why_untrusted() or commands.against_moving(role, self._trusted_view(), live)
+        return self.why_untrusted() or commands.move_refusal(role, self._trusted_view(), live)
 
     async def move_role(
         self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str] = MappingProxyType({})
@@ -66,10 +66,10 @@ class MovingCluster(ObservedCluster):
             message = say("already-on-node", node=target_node.name)
             self._operations.end(key, Task(Phase.SUCCEEDED, progress=1.0, message=message))
             return None
-        reason = commands.against_moving(role, view, kind is MoveKind.LIVE)
+        reason = commands.move_refusal(role, view, kind is MoveKind.LIVE)
         if reason or unit is None:
             raise Refused(reason)
-        if reason := targets.against_target(unit, target, self._operations.ended_keys(), view):
+        if reason := targets.target_refusal(unit, target, self._operations.ended_keys(), view):
             raise Refused(reason)
         self.harm_checks.confirmations.require(key)
         return targets.plan_move(key, unit, target, kind, view, self._cluster_time(view)), stopping
@@ -83,7 +83,7 @@ class MovingCluster(ObservedCluster):
         planned = await self.harm_checks.with_targets(planned, ended, view, self._cluster_time(view))
         planned_moves = [(move, stopping) for move, (_, stopping) in zip(planned, planned_moves, strict=True)]
         self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
-        refusals = await self.harm_checks.against_moves(planned, ended, view, self._cluster_time(view))
+        refusals = await self.harm_checks.moves_refusal(planned, ended, view, self._cluster_time(view))
         self._operations.refuse(refusals)
         changes = []
         for move, stopping in [move for move in planned_moves if move[0].key not in refusals]:
@@ -108,13 +108,13 @@ class MovingCluster(ObservedCluster):
         (docs/connect/pacemaker.md). Return the corrected tasks."""
         return self._operations.confirm_live_migrations(roles, read_moves(self.chosen.view.cib) if self.chosen else ())
 
-    def against_cancelling(self, role: str) -> Message:
+    def cancel_refusal(self, role: str) -> Message:
         """Return why the move of a role cannot be cancelled, or NOTHING."""
         if self.chosen is None or not self.chosen.trusted:
             return self.why_untrusted()
         if self._queue.queued_move(role):
             return NOTHING
-        return move_cancellation.against(role, self._open_move(role), self.chosen.view)
+        return move_cancellation.refusal(role, self._open_move(role), self.chosen.view)
 
     def migrations_to_abort(self) -> dict[str, str]:
         """Return the live migrations that the hypervisor has to abort: their roles by operation key."""
@@ -141,7 +141,7 @@ class MovingCluster(ObservedCluster):
         for move in self._supervisor.own_migrations(view).values():
             # Not the time of Pacemaker's record, which a new coordinator writes again after the fencing.
             nodes = ", ".join(fencing.lost_since(move.requested_at or at, view))
-            if nodes and move.key not in self._cancelled_moves and not move_results.against_aborting(move, view):
+            if nodes and move.key not in self._cancelled_moves and not move_results.abort_refusal(move, view):
                 self._cancelled_moves.add(move.key)
                 self._cancellation_reasons[move.key] = say("cancelled-for-fencing", nodes=nodes)
 

@@ -5,7 +5,7 @@ import json
 from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.requests.last_comparison import against_unconfirmed
+from clusters.domain.requests.last_comparison import unconfirmed_refusal
 from clusters.domain.values.impact import Impact, impact_json, stored_impact
 
 PREFIX = "confirmed:"
@@ -26,4 +26,4 @@ def of_task(engine: Engine, key: str) -> Impact | None:
 def objection(engine: Engine, key: str, command: Command) -> Message:
     """Return what the command of a task would now do beyond its impact, or NOTHING."""
     confirmed = of_task(engine, key)
-    return against_unconfirmed(confirmed, command, engine.state()) if confirmed else NOTHING
+    return unconfirmed_refusal(confirmed, command, engine.state()) if confirmed else NOTHING

@@ -10,7 +10,7 @@ from clustermgr.backends.simulator import confirmations
 from clustermgr.backends.simulator.engine.engine import Engine
 from clusters.domain import codec
 from clusters.domain.commands import Command
-from clusters.domain.commands.latest_start import against_late_start
+from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
 from clusters.domain.requests import announced_stops
@@ -94,11 +94,11 @@ def _refusal(engine: Engine, command: Command, announced: Collection[str]) -> Me
     """A node without power has no running machines, whatever the cluster still believes."""
     loss = announced_stops.loss_by(engine.facts, command)
     now = engine.moment()
-    if too_late := against_late_start(command, now):
+    if too_late := late_start_refusal(command, now):
         return too_late
     machines = announced_stops.machines_of(engine.facts, engine.world.powered.intersection(loss.nodes))
     proofs = (
         announced_stops.proof_of(node, (found for found in machines if found.node == node), now, loss, announced)
         for node in loss.nodes
     )
-    return announced_stops.against_leaving(engine.facts, command, ()) or announced_stops.refusal(loss, proofs, now)
+    return announced_stops.departure_refusal(engine.facts, command, ()) or announced_stops.refusal(loss, proofs, now)

@@ -221,7 +221,7 @@ class Windows:
                 known = self._rights
                 self._limited = (
                     state,
-                    limited(state, acting.handlers, acting.commands, known.rights, known.against_hops),
+                    limited(state, acting.handlers, acting.commands, known.rights, known.hops_refusal),
                 )
             else:
                 self._limited = state, refuse_all(state, READ_ONLY)

@@ -37,7 +37,7 @@ async def rights_in(session: Session, has_endpoint: bool) -> Rights:
     return Rights.OPERATOR_WITH_PROGRAMS if await _has_command(session, PROGRAMS_MARK) else Rights.OPERATOR
 
 
-async def _against_hops(session: Session, rights: Rights) -> Message:
+async def _hops_refusal(session: Session, rights: Rights) -> Message:
     """Return why an operator's session in the endpoint cannot reach the other nodes, or NOTHING."""
     is_operator = rights in (Rights.OPERATOR, Rights.OPERATOR_WITH_PROGRAMS)
     return (
@@ -68,12 +68,12 @@ async def _access(session: Session) -> Rights:
 class KnownRights:
     """The rights as they were last found. A session keeps the role with which it began, so each test opens a new one.
 
-    `against_hops` says why a node cannot reach the others for the console. `changed` is called when one is different.
+    `hops_refusal` says why a node cannot reach the others for the console. `changed` is called when one is different.
     """
 
     def __init__(self, account: Account, changed: Callable[[], None]) -> None:
         self.rights = Rights.UNKNOWN
-        self.against_hops = NOTHING if account.settings.endpoint else say("report-needs-endpoint")
+        self.hops_refusal = NOTHING if account.settings.endpoint else say("report-needs-endpoint")
         self._account = account
         self._changed = changed
         self._testing: asyncio.Task[None] | None = None
@@ -103,13 +103,13 @@ class KnownRights:
             async with short_session(address, self._account, defers_module=True) as session:
                 has_endpoint = bool(self._account.settings.endpoint)
                 found = await rights_in(session, has_endpoint)
-                against_hops = await _against_hops(session, found) if has_endpoint else self.against_hops
+                hops_refusal = await _hops_refusal(session, found) if has_endpoint else self.hops_refusal
         except RemotingError:
             return  # the reads of the cluster report why a node cannot be used
         if found is Rights.READ_ACCESS and self._account.settings.assumes_full_access:
             found = Rights.UNKNOWN  # Windows decides about each action
         self._due = clock.monotonic() + REFRESH_SECONDS
-        if (found, against_hops) != (self.rights, self.against_hops):
+        if (found, hops_refusal) != (self.rights, self.hops_refusal):
             self.rights = found
-            self.against_hops = against_hops
+            self.hops_refusal = hops_refusal
             self._changed()

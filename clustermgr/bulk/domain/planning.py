@@ -41,7 +41,7 @@ def read_selected(stored: list[Any]) -> Selected:
 def plain_line(values: PresentValues, selected: Selected) -> Line:
     """Return the line without changes. It is refused if the role is gone."""
     identity = identity_of(values.state, selected.role)
-    refusal = _against_role(values, selected.earlier or Line(selected.role, selected.name))
+    refusal = _role_refusal(values, selected.earlier or Line(selected.role, selected.name))
     return Line(selected.role, selected.name, identity, refusal=refusal)
 
 
@@ -146,9 +146,9 @@ def is_outdated(values: PresentValues, line: Line) -> bool:
     return False
 
 
-def against_line(values: PresentValues, line: Line) -> Message:
+def line_refusal(values: PresentValues, line: Line) -> Message:
     """Return that the role is not the one of the preview, or no longer has one of the settings. Else NOTHING."""
-    if refusal := _against_role(values, line):
+    if refusal := _role_refusal(values, line):
         return refusal
     for change in line.changes:
         present = values.of(change.setting, line.role)
@@ -157,7 +157,7 @@ def against_line(values: PresentValues, line: Line) -> Message:
     return NOTHING
 
 
-def _against_role(values: PresentValues, line: Line) -> Message:
+def _role_refusal(values: PresentValues, line: Line) -> Message:
     if values.role(line.role) is None:
         return GONE
     is_other = line.identity and identity_of(values.state, line.role) != line.identity

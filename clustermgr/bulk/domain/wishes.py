@@ -53,7 +53,7 @@ def wanted(kind: ValueKind, wish: Wish, present: str) -> str:
         step = int(wish.text) if wish.how is How.INCREASE else -int(wish.text)
         # Below the least value, the limit explains the refusal. 0 could mean "none".
         if (number := int(present) + step) < kind.least:
-            raise WrongValue(kind.against(kind.least - 1))
+            raise WrongValue(kind.limit_refusal(kind.least - 1))
         return str(number)
     if isinstance(kind, Names):
         change = _replaced_names if wish.how is How.REPLACE else _changed_names

@@ -113,7 +113,7 @@ class Sender:
             assessed = Assessment(commands, checks.values.state)
             shown = self._shown or from_accepted(self.part.accepted, line.role, assessed)
             impact = impact_of_line(shown, line, assessed)
-            refusal = line.refusal or planning.against_line(checks.values, line) or checks.refusal(commands)
+            refusal = line.refusal or planning.line_refusal(checks.values, line) or checks.refusal(commands)
             if not refusal and len(commands) > 1:  # storing compares each command by itself
                 refusal = beyond(impact, assessed)
             for place, command in enumerate(commands):

@@ -14,7 +14,7 @@ def own_machine(test: ActionTest, state: State) -> VirtualMachine | None:
     return next((machine for machine in state.all(VirtualMachine) if test.uuid and machine.uuid == test.uuid), None)
 
 
-def against_touching(test: ActionTest, machine: VirtualMachine) -> Message:
+def change_refusal(test: ActionTest, machine: VirtualMachine) -> Message:
     """Return that somebody may use the machine, or NOTHING. Its deletion would also delete a disk that they added."""
     if not machine.is_hardware_known:
         return say("machine-not-read")

@@ -11,7 +11,7 @@ from clustermgr.connections.domain.action_test import (
     StepResult,
     StepVerdict,
 )
-from clustermgr.connections.domain.own_machine import against_touching, named_like_tests, own_machine
+from clustermgr.connections.domain.own_machine import change_refusal, named_like_tests, own_machine
 from clusters.domain.commands import Command, MoveRole, StartRole
 from clusters.domain.incidents.trials import TEST_PRIORITY
 from clusters.domain.messages import Message, say
@@ -71,7 +71,7 @@ def next_command(test: ActionTest, state: State) -> Command | StepResult | Messa
         return _discard(test, state)
     if machine is None:
         return say("action-test-machine-missing")
-    return against_touching(test, machine) or _on_machine(step, machine)
+    return change_refusal(test, machine) or _on_machine(step, machine)
 
 
 def _is_needed(test: ActionTest, machine: VirtualMachine | None) -> bool:

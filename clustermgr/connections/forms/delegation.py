@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.connections.forms import windows_probes
 from clustermgr.connections.forms.windows import PasswordField
 from clustermgr.connections.services import drafts, registration
-from clusters.contract.delegation import METHODS, against_delegation
+from clusters.contract.delegation import METHODS, delegation_refusal
 from clusters.credentials.of_clusters import PASSWORD
 from clusters.models import Cluster
 from clusters.presenters.words.sentences import sentence
@@ -29,7 +29,7 @@ class DelegationForm(forms.Form):
 
     def clean_method(self) -> str:
         method = str(self.cleaned_data["method"])
-        if reason := against_delegation(self._cluster.options, method):
+        if reason := delegation_refusal(self._cluster.options, method):
             raise forms.ValidationError(sentence(reason))
         return method
 

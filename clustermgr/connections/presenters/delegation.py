@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from clusters.contract.access_checks import Options
-from clusters.contract.delegation import CREDSSP, against_delegation
+from clusters.contract.delegation import CREDSSP, delegation_refusal
 from clusters.contract.member_checks import KERBEROS
 from clusters.presenters.words.sentences import sentence
 
@@ -30,7 +30,7 @@ def choices(options: Options) -> list[DelegationChoice]:
         "console logs on without delegation to nodes where this is missing."
     )
     return [
-        DelegationChoice(method, title, description, sentence(against_delegation(options, method)))
+        DelegationChoice(method, title, description, sentence(delegation_refusal(options, method)))
         for method, title, description in ((KERBEROS, "Kerberos", kerberos), (CREDSSP, "CredSSP", credssp))
     ]
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from pydantic import Field
 
 from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN
-from clustermgr.maintenance.domain.patching.repairs import against_leaving
+from clustermgr.maintenance.domain.patching.repairs import departure_refusal
 from clustermgr.maintenance.services import checks_for_programs
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.finding import find
@@ -65,7 +65,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
             refusals=refusals,
             verdict=verdict_json(verdict, names),
             ask_again=ask_again,
-            waits_for_storage=bool(against_leaving(state, checked.id)),
+            waits_for_storage=bool(departure_refusal(state, checked.id)),
             needs_storage_maintenance=needs_maintenance_step(state),
         )
     )

@@ -31,7 +31,7 @@ from clusters.api.tasks.shared_fields import message_or_null
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.actions.definition import Risk
 from clusters.domain.messages import say
-from clusters.domain.requests.out_of_service import against_start
+from clusters.domain.requests.out_of_service import run_refusal
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
 from clusters.domain.verdicts.loses import OutageAnalysis
@@ -186,7 +186,7 @@ def _nodes(state: State, named: list[str] | None) -> list[str]:
     """Return the ids of the named nodes, or of those that the page selects."""
     if named is None:
         nodes = [node.id for node in usual_order(state)]
-        return [node for node in nodes if not against_start(state, [node])] or nodes
+        return [node for node in nodes if not run_refusal(state, [node])] or nodes
     finder = Finder(state)
     return list(dict.fromkeys(finder.find("node", name, field="nodes").id for name in named))
 

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from datetime import datetime
 from functools import cache
 
-from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN, against_node
-from clustermgr.maintenance.services.patching import against_other_updates, nodes_in_work
+from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN, node_refusal
+from clustermgr.maintenance.services.patching import nodes_in_work, other_updates_refusal
 from clusters.domain.commands import PatchNode, ShutDownNode, StopNode
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
@@ -29,11 +29,11 @@ def refusals(cluster: Cluster, snapshot: Snapshot, node: str, verdict: Verdict, 
 
     The snapshot must be current. `now` is wall time.
     """
-    updating = against_node(snapshot.state, clocks.present_time(cluster.pk, snapshot, now))
+    updating = node_refusal(snapshot.state, clocks.present_time(cluster.pk, snapshot, now))
     if updating in ASK_AGAIN:
         notify.patching_opened(cluster.pk)
     of_node = refusal(snapshot.state, node, _leaving(cluster) - {node}) or reason_to_wait(snapshot.state, node, verdict)
-    return list(dict.fromkeys(filter(None, (of_node, updating, against_other_updates(cluster, snapshot.state)))))
+    return list(dict.fromkeys(filter(None, (of_node, updating, other_updates_refusal(cluster, snapshot.state)))))
 
 
 def verdicts(cluster: Cluster, state: State, nodes: Iterable[str], now: datetime) -> dict[str, Verdict]:

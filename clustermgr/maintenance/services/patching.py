@@ -40,7 +40,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.approvals import Topic
-from clusters.domain.requests.out_of_service import against_command, against_start, version_without_drain
+from clusters.domain.requests.out_of_service import command_refusal, run_refusal, version_without_drain
 from clusters.domain.state import State
 from clusters.domain.times.periods import InvalidMoment, parse_moment
 from clusters.domain.values.traits import Trait
@@ -71,7 +71,7 @@ def start(
     """Store a run. It begins within seconds. `now` is wall time. Raises Denied, Refused or AwaitsApproval."""
     permissions.require_operator(user, cluster)
     state = snapshots.current(cluster.pk).state
-    if refusal := against_nodes(state, run):
+    if refusal := nodes_refusal(state, run):
         raise Refused(refusal)
     if not is_approved and approvals.is_needed(cluster, Risk.INTERRUPTS):
         if refusal := start_refusal(cluster, run, now):
@@ -83,7 +83,7 @@ def start(
         run = replace(run, at_once=1)
     with transaction.atomic():
         row = RUNS.start(cluster, run, user, reason, now)  # first, because its lock keeps new operations out
-        if refusal := _against_other_updates(cluster, state, run, now):
+        if refusal := _other_updates_refusal(cluster, state, run, now):
             raise Refused(refusal)
     return row
 
@@ -118,11 +118,11 @@ def start_refusal(cluster: Cluster, run: Run, now: datetime) -> Message:
     """Return why `start` would refuse the run, or NOTHING."""
     state = snapshots.current(cluster.pk).state
     is_open = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
-    against_second = RUNS.is_open if is_open else NOTHING
-    return against_nodes(state, run) or against_second or _against_other_updates(cluster, state, run, now)
+    second_run = RUNS.is_open if is_open else NOTHING
+    return nodes_refusal(state, run) or second_run or _other_updates_refusal(cluster, state, run, now)
 
 
-def against_updating(cluster: Cluster) -> Message:
+def updating_refusal(cluster: Cluster) -> Message:
     """Return that Cluster-Aware Updating must wait for the open run, or NOTHING."""
     is_patching = PatchingRun.objects.filter(cluster=cluster, ended_at=None).exists()
     return say("updating-during-patching") if is_patching else NOTHING
@@ -146,20 +146,20 @@ def waiting_runs(cluster_id: int) -> Iterator[ObjectProblem]:
         yield from machines_left_off.problems(row, run)
 
 
-def against_nodes(state: State, run: Run) -> Message:
+def nodes_refusal(state: State, run: Run) -> Message:
     """Return why these nodes cannot be patched in this way, or NOTHING."""
     nodes = [work.node for work in run.nodes]
     if not nodes:
         return say("patching-needs-nodes")
-    return against_start(state, nodes) or (against_command(state, nodes) if run.runs_command else NOTHING)
+    return run_refusal(state, nodes) or (command_refusal(state, nodes) if run.runs_command else NOTHING)
 
 
-def _against_other_updates(cluster: Cluster, state: State, run: Run, now: datetime) -> Message:
+def _other_updates_refusal(cluster: Cluster, state: State, run: Run, now: datetime) -> Message:
     # A run for a later time checks again before its first node.
-    return against_other_updates(cluster, state, lambda: _begins_now(cluster, run, now))
+    return other_updates_refusal(cluster, state, lambda: _begins_now(cluster, run, now))
 
 
-def against_other_updates(cluster: Cluster, state: State, begins_now: Callable[[], bool] = lambda: True) -> Message:
+def other_updates_refusal(cluster: Cluster, state: State, begins_now: Callable[[], bool] = lambda: True) -> Message:
     """Return that Cluster-Aware Updating or a node is known to be installing updates, or NOTHING."""
     starting = Operation.objects.filter(cluster=cluster, action=StartUpdating.name, status__in=list(OPEN))
     if (state.cluster.is_updating or starting.exists()) and begins_now():

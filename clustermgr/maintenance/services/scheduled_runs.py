@@ -10,7 +10,7 @@ from django.utils import timezone
 from clustermgr.maintenance.domain.patching.schedule import Schedule, after_run, at_time, next_run
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.services import audit, patching
-from clustermgr.maintenance.services.schedules import SCHEDULES, against_own_command, schedule_of
+from clustermgr.maintenance.services.schedules import SCHEDULES, own_command_refusal, schedule_of
 from clusters.access import permissions
 from clusters.access.permissions import Denied, User
 from clusters.domain.actions.definition import Risk
@@ -76,4 +76,4 @@ def _obstacle(row: PatchingSchedule, schedule: Schedule, now: datetime) -> Messa
         return say("schedule-needs-operator", user=row.requested_by_name)
     if not schedule.is_approved and approvals.is_needed(row.cluster, Risk.INTERRUPTS):
         return say("schedule-needs-approval")
-    return against_own_command(row.cluster, schedule.routine)
+    return own_command_refusal(row.cluster, schedule.routine)

@@ -13,9 +13,9 @@ from clustermgr.maintenance.domain.patching.schedule import (
     KIND,
     PatchingRoutine,
     Schedule,
-    against_later_nodes,
-    against_routine,
+    later_nodes_refusal,
     nodes_of,
+    routine_refusal,
     schedule_problems,
 )
 from clustermgr.maintenance.models import PatchingSchedule
@@ -24,7 +24,7 @@ from clusters.access import permissions
 from clusters.access.permissions import User
 from clusters.domain import codec
 from clusters.domain.actions.definition import Risk
-from clusters.domain.editing.patch_command import against_window
+from clusters.domain.editing.patch_command import window_refusal
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -54,13 +54,13 @@ def current(cluster_id: int) -> PatchingSchedule | None:
 def refusal(cluster: Cluster, routine: PatchingRoutine) -> Message:
     """Return why `save` would refuse the schedule, or NOTHING."""
     state = snapshots.current(cluster.pk).state
-    of_nodes = patching.against_nodes(state, routine.run) or against_later_nodes(routine, state)
-    return against_routine(routine) or of_nodes or against_own_command(cluster, routine)
+    of_nodes = patching.nodes_refusal(state, routine.run) or later_nodes_refusal(routine, state)
+    return routine_refusal(routine) or of_nodes or own_command_refusal(cluster, routine)
 
 
-def against_own_command(cluster: Cluster, routine: PatchingRoutine) -> Message:
+def own_command_refusal(cluster: Cluster, routine: PatchingRoutine) -> Message:
     """Return that the cluster's patch command could restart a node late, or NOTHING."""
-    return against_window(cluster.options.get("patch_command", "")) if routine.run.runs_command else NOTHING
+    return window_refusal(cluster.options.get("patch_command", "")) if routine.run.runs_command else NOTHING
 
 
 def save(

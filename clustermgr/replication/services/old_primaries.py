@@ -17,7 +17,7 @@ from vms.domain.replicas.guards import starts_machine
 TAKING_OVER = (ReplicationState.FAILING_OVER, *FAILED_OVER)
 
 
-def against_start(cluster: Cluster, command: Command, state: State) -> Message:
+def start_refusal(cluster: Cluster, command: Command, state: State) -> Message:
     """Clusters that the user may not read count too, so the refusal names none."""
     starts = isinstance(command, ResumeMachine) or starts_machine(state, type(command), command.subject)
     role = role_of(state, command.subject) if starts else None

@@ -52,7 +52,7 @@ def plan(moment: LatestMoment, action: Action, body: ActionBody, done: Container
     keys = [step.key for step in steps if step.key and step.is_needed]
     # `denials` checks the permission. This checks whether the cluster allows the action.
     reasons = dict(registry.check_action(action, moment.state, keys, action.tier).refuses)
-    if of_all := registry.against_series(action, moment.state, needed_commands(steps)):
+    if of_all := registry.series_refusal(action, moment.state, needed_commands(steps)):
         reasons = dict.fromkeys(keys, of_all) | reasons
     context = ActionContext(moment.state)
     checked = [

@@ -5,7 +5,7 @@ The check is necessary because a page may show an older state than that of the c
 
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.actions.registry import actions_sending, against_protections
+from clusters.domain.actions.registry import actions_sending, protections_refusal
 from clusters.domain.commands import CLUSTER, Command, role_in
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
@@ -14,7 +14,7 @@ from clusters.domain.versions.features import not_in_version
 
 def refusal(command: Command, context: ActionContext) -> Message:
     """Return why no action allows the command now, or NOTHING."""
-    if reason := against_protections(context.state, command):
+    if reason := protections_refusal(context.state, command):
         return reason
     actions = actions_sending(command.name)
     # Some actions exist for roles and for virtual machines. The object no longer exists if neither is found.

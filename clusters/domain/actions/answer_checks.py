@@ -19,10 +19,10 @@ def refusal(action: Action, context: ActionContext, key: Key, command: Command) 
         return quorum_settings.change_refusal(context.state, command)
     has_target = any(question.name == "target" for question in action.questions)
     target = target_in(command) if has_target else ""
-    return target_refusal(action, context, key, target) if target else _against_slots(action, context.state, key)
+    return target_refusal(action, context, key, target) if target else _slots_refusal(action, context.state, key)
 
 
-def _against_slots(action: Action, state: State, key: Key, target: str = "") -> Message:
+def _slots_refusal(action: Action, state: State, key: Key, target: str = "") -> Message:
     """Return the migrations because of which this version would refuse another one, or NOTHING."""
     role = state.find(Role, key.id) if action.uses_migration_slot else None
     if role is None or role.state in INACTIVE or not refuses_excess(state.cluster):
@@ -41,4 +41,4 @@ def target_refusal(action: Action, context: ActionContext, key: Key, target: str
         return say("target-is-drained-node") if key == Key(Node.kind, target) else node_refusal(node)
     if target == role.owner:
         return say("already-owner")
-    return placement.refusal(role, target, context.capacity) or _against_slots(action, state, key, target)
+    return placement.refusal(role, target, context.capacity) or _slots_refusal(action, state, key, target)

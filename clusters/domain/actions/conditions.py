@@ -164,11 +164,11 @@ def role_not_moving(role: Role) -> Message:
 
 @condition_of(Role)
 def role_not_backed_up(role: Role) -> Message:
-    return backups.against_moving(role)
+    return backups.move_refusal(role)
 
 
 def volume_not_backed_up(context: ActionContext, key: Key) -> Message:
-    return backups.against_moving_volume(context.state, key.id)
+    return backups.volume_move_refusal(context.state, key.id)
 
 
 def owner_in_service(context: ActionContext, key: Key) -> Message:

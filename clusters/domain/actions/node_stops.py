@@ -51,7 +51,7 @@ def stopped_other_machines(command: ShutDownNode, state: State) -> Iterator[Comm
         yield CommandEffect(Risk.INTERRUPTS, say("other-machines-stop-with-node", node=command.node), is_answer=True)
 
 
-def against_other_machines(state: State, command: Command) -> Message:
+def other_machines_refusal(state: State, command: Command) -> Message:
     """Return that machines outside the cluster are known to run on the node, unless the command accepts their stop.
 
     A command that needs proof can never accept it. The verdict has refused that one before.

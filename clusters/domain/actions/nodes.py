@@ -301,7 +301,7 @@ ACTIONS = (
         effects=node_effects.shutdown_effects,
         joint_effects=node_stops.joint_effects,
         questions=(OTHER_MACHINES,),
-        refuses=node_stops.against_other_machines,
+        refuses=node_stops.other_machines_refusal,
         submenu=POWER,
     ),
     Action(
@@ -319,7 +319,7 @@ ACTIONS = (
         effects=node_effects.restart_effects,
         joint_effects=node_stops.joint_effects,
         questions=(OTHER_MACHINES,),
-        refuses=node_stops.against_other_machines,
+        refuses=node_stops.other_machines_refusal,
         submenu=POWER,
     ),
     # Needs the node's name: an old configuration could replace the newer one (Q13).

@@ -77,8 +77,8 @@ class Question:
         """Return which limit of its spec an answer exceeds, or NOTHING."""
         text = self.read(text)
         if isinstance(self.kind, Number):
-            return self.kind.against(int(text)) if text.isdecimal() and len(text) < MAX_DIGITS else NOTHING
-        return self.kind.against(text) if isinstance(self.kind, Text) else NOTHING
+            return self.kind.limit_refusal(int(text)) if text.isdecimal() and len(text) < MAX_DIGITS else NOTHING
+        return self.kind.limit_refusal(text) if isinstance(self.kind, Text) else NOTHING
 
     def accepts(self, text: str) -> bool:
         """Return whether the text is a valid answer."""

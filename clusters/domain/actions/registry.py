@@ -95,7 +95,7 @@ def commands() -> tuple[tuple[type, str], ...]:
     return tuple(dict.fromkeys((*of_actions, (PatchNode, "node"))))
 
 
-def against_protections(state: State, command: Command) -> Message:
+def protections_refusal(state: State, command: Command) -> Message:
     """Return which protection forbids the command, or NOTHING."""
     if not protections.has_protections(state) or (deletes := spec_of(command).deletes) is None:
         return NOTHING
@@ -196,7 +196,7 @@ def series(action: Action, key: Key, answers: Mapping[str, str]) -> tuple[Comman
     return action.series.make(first, _read(action, answers)) if action.series else (first,)
 
 
-def against_series(action: Action, state: State, wanted: Sequence[Command]) -> Message:
+def series_refusal(action: Action, state: State, wanted: Sequence[Command]) -> Message:
     """Return why these commands of the action are not all possible, or NOTHING."""
     return action.series.refuses(state, wanted) if action.series else NOTHING
 
@@ -228,10 +228,10 @@ def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> 
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".
     limit = context.refusals.reason(action.command, key, in_console=action.in_console is not None)
     never = limit or missing_feature(context.state, action.command) or context.guard(action.command, key)
-    return never or _against_any_answers(action, context.state, key) or action.check(context, key)
+    return never or _unconditional_refusal(action, context.state, key) or action.check(context, key)
 
 
-def _against_any_answers(action: Action, state: State, key: Key) -> Message:
+def _unconditional_refusal(action: Action, state: State, key: Key) -> Message:
     """Return which protection forbids the action whatever the answers are. `admission` checks the answers."""
     if action.sends.deletes is None or not protections.has_protections(state):
         return NOTHING
@@ -239,7 +239,7 @@ def _against_any_answers(action: Action, state: State, key: Key) -> Message:
         unanswered = action.make(key, {question.name: "" for question in action.questions})
     except ValueError:
         return NOTHING
-    return against_protections(state, unanswered)
+    return protections_refusal(state, unanswered)
 
 
 def _entry(action: Action, context: ActionContext, keys: Sequence[Key], rights: Rights) -> OfferedAction:

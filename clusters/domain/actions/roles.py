@@ -40,7 +40,7 @@ POLICIES = (
 
 
 def _wrong_value(state: State, command: commands.Command) -> Message:
-    return role_settings.against_values(role_settings.ROLE_SETTINGS, commands.values_in(command))
+    return role_settings.values_refusal(role_settings.ROLE_SETTINGS, commands.values_in(command))
 
 
 def _number(name: str) -> Question:

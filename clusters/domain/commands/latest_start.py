@@ -8,7 +8,7 @@ from clusters.domain.messages import NOTHING, Message, say
 TOO_LATE = say("window-has-run-out")
 
 
-def against_late_start(command: Command, now: datetime) -> Message:
+def late_start_refusal(command: Command, now: datetime) -> Message:
     """Return TOO_LATE or NOTHING. `now` is cluster time."""
     latest = command.not_after if isinstance(command, PatchNode | PauseNode | ShutDownNode) else None
     return TOO_LATE if latest and now > latest else NOTHING

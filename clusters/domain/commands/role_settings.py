@@ -56,7 +56,7 @@ OF_THE_ROLE = tuple(name for name in ROLE_SETTINGS if name != POSSIBLE_OWNERS)
 RECORDED = tuple(name for name, spec in ROLE_SETTINGS.items() if spec.is_history)
 
 
-def against_values(specs: Mapping[str, SettingSpec], values: Iterable[tuple[str, str]]) -> Message:
+def values_refusal(specs: Mapping[str, SettingSpec], values: Iterable[tuple[str, str]]) -> Message:
     """Return why the first wrong one of these values is wrong, or NOTHING. Names without a spec are not checked."""
     for name, text in values:
         if name in specs and (why := specs[name].kind.refusal(text)):

@@ -41,7 +41,7 @@ class ValueKind:
     def refusal(self, text: str) -> Message:
         """Return why no command may contain this value, or NOTHING."""
         try:
-            return self.against(self.read(text))
+            return self.limit_refusal(self.read(text))
         except ValueError:
             return say("not-a-value", value=text)
 
@@ -59,7 +59,7 @@ class ValueKind:
         except ValueError:
             raise WrongValue(say("not-a-value", value=text.strip())) from None
 
-    def against(self, value: Any) -> Message:
+    def limit_refusal(self, value: Any) -> Message:
         """Return which limit the value exceeds, or NOTHING."""
         return NOTHING
 
@@ -72,8 +72,8 @@ class Text(ValueKind):
     def understood(self, text: str) -> str:
         return text.replace("\r\n", "\n").strip()
 
-    def against(self, value: str) -> Message:
-        return _against_length(value, self.max_characters)
+    def limit_refusal(self, value: str) -> Message:
+        return _length_refusal(value, self.max_characters)
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,7 +94,7 @@ class Number(ValueKind):
 
     def typed(self, text: str) -> str:
         plain = self.understood(text)
-        if refusal := self.against(int(plain) if plain else None):
+        if refusal := self.limit_refusal(int(plain) if plain else None):
             raise WrongValue(refusal)
         return plain
 
@@ -113,7 +113,7 @@ class Number(ValueKind):
     def _range(self) -> Message:
         return say("enter-a-number", least=self.least, most=self.most)
 
-    def against(self, value: int | None) -> Message:
+    def limit_refusal(self, value: int | None) -> Message:
         return NOTHING if value is None or self.least <= value <= self.most else self._range
 
 
@@ -133,7 +133,7 @@ class Megabytes(Number):
         except ValueError:
             raise WrongValue(say("enter-an-amount")) from None
 
-    def against(self, value: int | None) -> Message:
+    def limit_refusal(self, value: int | None) -> Message:
         if value is None or (self.may_be_zero and not value):
             return NOTHING
         if value < self.least:
@@ -193,8 +193,8 @@ class Names(ValueKind):
         """Return what is equal for two spellings of one name."""
         return name.casefold() if self.ignores_case else name
 
-    def against(self, value: tuple[str, ...]) -> Message:
-        return _against_length(",".join(value), self.max_characters)
+    def limit_refusal(self, value: tuple[str, ...]) -> Message:
+        return _length_refusal(",".join(value), self.max_characters)
 
 
 @dataclass(frozen=True, slots=True)
@@ -204,5 +204,5 @@ class Nodes(Names):
     max_characters: int = 64 * 256
 
 
-def _against_length(text: str, most: int) -> Message:
+def _length_refusal(text: str, most: int) -> Message:
     return say("setting-too-long", length=len(text), most=most) if len(text) > most else NOTHING

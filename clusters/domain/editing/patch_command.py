@@ -35,7 +35,7 @@ def arguments(text: object) -> tuple[str, ...]:
     return words
 
 
-def against_window(command: str) -> Message:
+def window_refusal(command: str) -> Message:
     """Return that this command could not keep to a maintenance window, or NOTHING."""
     return say("patch-command-needs-deadline", word=DEADLINE) if command and DEADLINE not in command else NOTHING
 

@@ -126,10 +126,10 @@ def lost_quorum(result: QuorumResult) -> Message:
 
 def invalid(state: State, command: SetWitness) -> Message:
     """Return why the cluster can never have these settings, whatever the votes are, or NOTHING."""
-    return not_in_version(state, command) or _against_witness(state, command) or _against_voters(state, command.voters)
+    return not_in_version(state, command) or _witness_refusal(state, command) or _voters_refusal(state, command.voters)
 
 
-def _against_witness(state: State, command: SetWitness) -> Message:
+def _witness_refusal(state: State, command: SetWitness) -> Message:
     kind = WitnessKind(command.type)
     if command.disk_only and kind is not WitnessKind.DISK:
         return say("disk-only-needs-disk")
@@ -152,7 +152,7 @@ def _is_own_server(state: State, share: str) -> bool:
     return bool(server) and server in {state.cluster.name.casefold(), *names_in_use(state)}
 
 
-def _against_voters(state: State, voters: Sequence[str] | None) -> Message:
+def _voters_refusal(state: State, voters: Sequence[str] | None) -> Message:
     if voters is None:
         return NOTHING
     if not voters:

@@ -82,12 +82,12 @@ def refusal(items: Collection[BackedUp]) -> Message:
     return say("being-backed-up", names=listed(items)) if items else NOTHING
 
 
-def against_moving(role: Role) -> Message:
+def move_refusal(role: Role) -> Message:
     """A backup that is only presumed refuses no move, so that a person can empty a node after a failed backup."""
     return refusal([role]) if role.backup is Backup.REPORTED else NOTHING
 
 
-def against_moving_volume(state: State, volume: str) -> Message:
+def volume_move_refusal(state: State, volume: str) -> Message:
     items = holding_volumes(state, {volume})
     return say("volume-is-backed-up", names=listed(items)) if items else NOTHING
 

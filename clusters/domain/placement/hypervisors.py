@@ -35,7 +35,7 @@ def fencing_risks(state: State) -> dict[str, Message]:
     return {node.id: say("hypervisor-may-be-tried", node=node.id) for node in accepting if is_down(node)}
 
 
-def against_leaving(node: str) -> Message:
+def departure_refusal(node: str) -> Message:
     return say("hypervisor-holds-machines", node=node)
 
 

@@ -19,7 +19,7 @@ def has_old_copy(role: Role) -> bool:
     return replication is not None and replication.stuck_at is not None and replication.state not in IN_FAILOVER
 
 
-def against_drain(state: State, node: str) -> Message:
+def drain_refusal(state: State, node: str) -> Message:
     """Return that a test machine cannot leave with its replica, or NOTHING. A node that is unread may be drained."""
     for role in state.roles_on(node):
         own = role.replication

@@ -55,7 +55,7 @@ class Mirror:
         unsettled = (copy for copy in self.copies if copy.state not in (CopyState.CURRENT, CopyState.DISKLESS))
         return next((copy.remark for copy in unsettled), NOTHING)
 
-    def against_leaving(self, node: str, absent: Collection[str] = ()) -> Message:
+    def departure_refusal(self, node: str, absent: Collection[str] = ()) -> Message:
         """Return why the node must stay in service, or NOTHING. The copies of `absent` nodes do not count."""
         if node not in self.sources:
             return NOTHING
@@ -87,4 +87,4 @@ def _copies(state: State) -> Iterator[MirrorCopy]:
 
 def why_mirrors_need(state: State, node: str) -> Message:
     """Return why a mirror cannot do without the node now, or NOTHING."""
-    return next(filter(None, (mirror.against_leaving(node) for mirror in mirrors_of(state))), NOTHING)
+    return next(filter(None, (mirror.departure_refusal(node) for mirror in mirrors_of(state))), NOTHING)

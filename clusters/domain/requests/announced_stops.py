@@ -126,7 +126,7 @@ def takes_turns(state: State, command: Command) -> bool:
     return isinstance(command, LEAVING) and is_serving(state, command.node)
 
 
-def against_leaving(state: State, command: Command, updating: Collection[str]) -> Message:
+def departure_refusal(state: State, command: Command, updating: Collection[str]) -> Message:
     """Return why a node must stay, or NOTHING. The `updating` ones can restart at any moment."""
     node = command.subject.id
     if not takes_turns(state, command) or is_cluster_stop(command) or stops_cluster(state, node):
@@ -180,7 +180,7 @@ def refusal(loss: AnnouncedLoss, proofs: Iterable[harm_gate.Proof], now: datetim
     """Return why the gate is closed, or NOTHING."""
     by_node = {proof.node: proof for proof in proofs}
     for node in loss.nodes:
-        if reason := harm_gate.against_stopping(node, by_node.get(node, harm_gate.Proof(node, None, now)), now):
+        if reason := harm_gate.stop_refusal(node, by_node.get(node, harm_gate.Proof(node, None, now)), now):
             machines = dict(reason.params).get("machines")
             return say("machines-still-use-disk", node=node, machines=machines) if loss.disks and machines else reason
     return NOTHING

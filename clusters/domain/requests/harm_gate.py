@@ -49,7 +49,7 @@ def check(
     return None
 
 
-def against_stopping(node: str, proof: Proof, now: datetime, announced: Collection[str] = ()) -> Message | None:
+def stop_refusal(node: str, proof: Proof, now: datetime, announced: Collection[str] = ()) -> Message | None:
     """Return why a step that would stop whatever runs on the node must not run, or None if it may."""
     closed = check([node], [proof], now, announced)
     if closed is None:

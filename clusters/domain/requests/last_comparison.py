@@ -13,7 +13,7 @@ KEPT_BY_CONSOLE = frozenset({"tags"})
 """Pages can show other values of these settings than a backend has."""
 
 
-def against_unconfirmed(confirmed: Impact | None, command: Command, state: State) -> Message:
+def unconfirmed_refusal(confirmed: Impact | None, command: Command, state: State) -> Message:
     """Return what the command would do beyond the impact in the backend's own state, or NOTHING."""
     if confirmed is None:
         return NOTHING

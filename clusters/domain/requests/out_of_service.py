@@ -32,7 +32,7 @@ def refusal(state: State, node: str, leaving: Collection[str] = (), analysis: Ou
         # A node that was drained before the run is ready, if its restart costs nothing.
         member = state.find(Node, node)
         is_empty = reason.code == NO_DRAIN and member is not None and is_emptied(state, member)
-        return against_restart(state, node, leaving) if is_empty or reason.code == "already-drained" else reason
+        return restart_refusal(state, node, leaving) if is_empty or reason.code == "already-drained" else reason
     return reason_to_wait(state, node, patching_verdict(state, node, leaving, analysis))
 
 
@@ -55,7 +55,7 @@ def _drain_and_restart(analysis: OutageAnalysis, node: str, leaving: Collection[
     return join((replace(restarted, reasons=reasons), drained))
 
 
-def against_restart(state: State, node: str, leaving: Collection[str] = ()) -> Message:
+def restart_refusal(state: State, node: str, leaving: Collection[str] = ()) -> Message:
     """Return what the cluster would lose without this node and the `leaving` ones, or NOTHING."""
     return reason_to_wait(state, node, loses(state, restart(node), after=[restart(*leaving)]))
 
@@ -85,12 +85,12 @@ def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     return first.message
 
 
-def against_restart_now(state: State, node: Node, verdict: Verdict) -> Message:
+def immediate_restart_refusal(state: State, node: Node, verdict: Verdict) -> Message:
     """Return why a person must not restart a drained node now, or NOTHING. `verdict` is that on its restart."""
     return reason_to_wait(state, node.id, verdict) if node.paused else say("patching-resumed", node=node.id)
 
 
-def against_start(state: State, nodes: Collection[str]) -> Message:
+def run_refusal(state: State, nodes: Collection[str]) -> Message:
     """Return why a run over these nodes could never continue, or NOTHING."""
     version = version_without_drain(state)
     can_begin = all(is_emptied(state, node) for node in state.nodes() if node.id in nodes)
@@ -103,7 +103,7 @@ def version_without_drain(state: State) -> str:
     return version.label if version and not version.drain else ""
 
 
-def against_command(state: State, nodes: Collection[str]) -> Message:
+def command_refusal(state: State, nodes: Collection[str]) -> Message:
     """Return why the patch command can run on none of these nodes, or NOTHING."""
     refusals = Refusals(state)
     reasons = [refusals.reason(PatchNode, Key("node", node)) for node in nodes]

@@ -280,7 +280,7 @@ class _RoleBounds:
                 role.id in failover.unmanaged for role in failover.hosted[node.id]
             )
             is_stuck = bool(failover.stuck) and any(role.id in failover.stuck for role in failover.hosted[node.id])
-            if is_held or is_stuck or plan_of(node) or recovery.against_recovery(failover.state, node, Manner.FAIL):
+            if is_held or is_stuck or plan_of(node) or recovery.recovery_refusal(failover.state, node, Manner.FAIL):
                 yield node.id
 
     def _doubts_about_cluster(self) -> Iterator[Reason]:

@@ -93,7 +93,7 @@ def limit_of(refusal: Message) -> Limit:
 
 
 def _starts(state: State, roles: Collection[str]) -> Verdict:
-    if refusal := recovery.against_starts(state):
+    if refusal := recovery.starts_refusal(state):
         return no(Limit.RECOVERY, refusal, roles)
     doubt = recovery.doubt_about_starts(state)
     return unknown(Limit.RECOVERY, doubt, roles) if doubt else YES

@@ -14,7 +14,7 @@ def risks_of_drain(state: State, command: PauseNode) -> tuple[str, ...]:
     return tuple(key for key, _message in _risks(state, command))
 
 
-def against_delayed_drain(state: State, command: PauseNode, accepted: Collection[str]) -> Message:
+def delayed_drain_refusal(state: State, command: PauseNode, accepted: Collection[str]) -> Message:
     """Return which risks the drain has besides the accepted ones, or NOTHING."""
     added = [*dict.fromkeys(message for key, message in _risks(state, command) if key not in accepted)]
     return say("drain-has-new-risks", why=to_parameter(added[:MAX_NAMED])) if added else NOTHING

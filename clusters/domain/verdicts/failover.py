@@ -237,7 +237,7 @@ class Failover:
         member = self.capacity.by_id[node]
         if unmonitored := self.unmonitored.get(node):
             findings.doubted[Limit.RECOVERY, say("verdict-role-state-unknown")] += unmonitored
-        refusal = recovery.against_recovery(self.state, member, manner)
+        refusal = recovery.recovery_refusal(self.state, member, manner)
         if roles and (doubt := self.doubt_about_starts or recovery.doubt_about_recovery(member, manner)):
             findings.doubted[Limit.RECOVERY, doubt] += roles
         leaving = []

@@ -8,7 +8,7 @@ from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups, hypervisors
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
-from clusters.domain.placement.replicas import against_drain
+from clusters.domain.placement.replicas import drain_refusal
 from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
@@ -115,7 +115,7 @@ class OutageAnalysis:
             if outage.manner is Manner.FAIL:
                 yield self.verdict_on_unsteered_starts()
             elif node in self._without_hypervisor:
-                yield no(Limit.RECOVERY, hypervisors.against_leaving(node))
+                yield no(Limit.RECOVERY, hypervisors.departure_refusal(node))
 
     def verdict_on_unsteered_starts(self) -> Verdict:
         """Return whether the cluster may try a machine on a node without a hypervisor, which can get that fenced."""
@@ -152,7 +152,7 @@ class OutageAnalysis:
             return
         if manner is not Manner.FAIL and member.state in OUT_OF_SIGHT:
             yield unknown(Limit.DATA, say("verdict-node-unknown", node=node))
-        if manner is Manner.DRAIN and (reason := against_drain(self.state, node)):
+        if manner is Manner.DRAIN and (reason := drain_refusal(self.state, node)):
             yield no(Limit.OTHER_MACHINES, reason)
         if manner is Manner.DRAIN or member.state is NodeState.DOWN:
             return

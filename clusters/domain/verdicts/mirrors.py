@@ -15,7 +15,7 @@ def verdicts_on_mirrors(mirrors: Iterable[Mirror], outage: Outage, before: froze
         if not leaving:
             continue
         if outage.manner is not Manner.FAIL:
-            if reason := mirror.against_leaving(min(leaving), absent):
+            if reason := mirror.departure_refusal(min(leaving), absent):
                 yield no(Limit.STORAGE, reason)
         elif mirror.nodes(CopyState.CURRENT) <= absent:
             if mirror.nodes(CopyState.DISCONNECTED, CopyState.UNREPORTED) - absent:

@@ -18,7 +18,7 @@ BLOCKED = frozenset({"migration-blocked", "resource-blocked"})
 """Information of a resource that could not be stopped or migrated. It has failed, and may still run."""
 
 
-def against_starts(state: State) -> Message:
+def starts_refusal(state: State) -> Message:
     """Return why the cluster starts no role anywhere, or NOTHING."""
     notes = (state.cluster.hint, *state.cluster.remarks)
     return next((note for note in notes if note.code in NOTHING_STARTS), NOTHING)
@@ -29,12 +29,12 @@ def doubt_about_starts(state: State) -> Message:
     return next((node.information for node in state.nodes() if node.information.code in UNCLEAN), NOTHING)
 
 
-def against_recovery(state: State, node: Node, manner: Manner) -> Message:
+def recovery_refusal(state: State, node: Node, manner: Manner) -> Message:
     """Return why the roles of the node would start nowhere else, or NOTHING."""
-    return against_starts(state) or (against_recovery_of(node) if manner is Manner.FAIL else NOTHING)
+    return starts_refusal(state) or (resource_recovery_refusal(node) if manner is Manner.FAIL else NOTHING)
 
 
-def against_recovery_of(node: Node) -> Message:
+def resource_recovery_refusal(node: Node) -> Message:
     """Return why the failure of just this node would not be recovered from, or NOTHING."""
     return _remark(node, NOT_FENCEABLE)
 

@@ -127,4 +127,4 @@ class SentDialog:
         target = state.find(Node, self._answers.get("target", ""))
         if target and target.state not in IN_SERVICE:  # it has failed since the dialog was opened
             return node_refusal(target)
-        return registry.against_series(self._action, state, self._assessed.commands)
+        return registry.series_refusal(self._action, state, self._assessed.commands)

@@ -70,7 +70,7 @@ def test_fencing_is_refused_for_every_spelling_of_disabled(name: str, value: str
     view = example_clusters.view("fencing-off-spelled-no")
     # Without the options from crm_mon, the configuration decides.
     view = replace(view, cib=read_cib(cib), monitor=replace(view.monitor, options=()))
-    assert maintenance.against_fencing("3", view).code == "fencing-disabled"
+    assert maintenance.fencing_refusal("3", view).code == "fencing-disabled"
 
 
 def test_a_stopped_role_is_offline_without_startup_probes() -> None:

@@ -200,7 +200,7 @@ def test_waiting_requests_end_with_their_machine(guarded, cluster, alice, items,
     see(guarded, items)
     for request in Approval.objects.exclude(pk=other.pk):
         assert request.outcome == outcome
-        assert bool(deciding.against_decision(request, timezone.now())) is (items is NEW)
+        assert bool(deciding.decision_refusal(request, timezone.now())) is (items is NEW)
         assert ("deleted or replaced" in outcome_mark(request, Outcome(outcome)).word) is (items is NEW)
     assert Approval.objects.get(pk=other.pk).outcome == "waiting"
 

@@ -15,7 +15,7 @@ from clusters.domain.incidents.requests import FailedOperation, without_incident
 from clusters.domain.items import Limits, Node, key_of
 from clusters.domain.limits import ANY, with_limits
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.requests.out_of_service import against_command
+from clusters.domain.requests.out_of_service import command_refusal
 from clusters.domain.states import DrainState, NodeState
 from tests.maintenance.domain.test_patching import MINUTE, NAMES, Site, run_of, stages
 
@@ -182,8 +182,8 @@ def test_a_node_is_not_resumed_while_its_command_is_running():
 def test_the_plan_says_why_no_node_can_run_the_command():
     why = say("patch-command-not-set")
     state = Site().state
-    assert against_command(state, NAMES) == NOTHING
-    assert against_command(with_limits(state, [Limits(ANY, refuses=((PatchNode.name, why),))]), NAMES) == why
+    assert command_refusal(state, NAMES) == NOTHING
+    assert command_refusal(with_limits(state, [Limits(ANY, refuses=((PatchNode.name, why),))]), NAMES) == why
 
 
 def test_runs_of_earlier_versions_have_no_patch_command():

@@ -11,7 +11,7 @@ from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.messages import NOTHING, say
-from clusters.domain.requests.out_of_service import against_start, refusal
+from clusters.domain.requests.out_of_service import refusal, run_refusal
 from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
@@ -268,8 +268,8 @@ def test_a_version_without_a_drain_patches_only_nodes_that_are_empty_and_paused(
     site.set("N1", paused=True, state=NodeState.PAUSED)
     site.set("N2", paused=True, state=NodeState.PAUSED)
     refused = say("patching-without-drain", version="Windows Server 2008 R2")
-    assert against_start(site.state, ["N1"]) == NOTHING
-    assert [against_start(site.state, nodes) for nodes in (["N2"], ["N3"], ["N1", "N3"])] == [refused] * 3
+    assert run_refusal(site.state, ["N1"]) == NOTHING
+    assert [run_refusal(site.state, nodes) for nodes in (["N2"], ["N3"], ["N1", "N3"])] == [refused] * 3
     run = replace(run_of(fails_back=False), nodes=(NodeWork("N1"),))
     run = site.pass_minutes(run, 2)
     assert stages(run) == ["drained"]

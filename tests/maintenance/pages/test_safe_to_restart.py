@@ -9,7 +9,7 @@ from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, 
 from clustermgr.maintenance.presenters.patching.questions import Buttons, present_question
 from clusters.domain.commands import StopNode
 from clusters.domain.items import Resource
-from clusters.domain.requests.out_of_service import against_restart
+from clusters.domain.requests.out_of_service import restart_refusal
 from clusters.domain.states import NodeState
 from clusters.models import Cluster, Source
 from clusters.operations import services
@@ -46,4 +46,4 @@ def test_a_role_that_runs_only_there_keeps_person_and_run_from_the_restart(clust
     state = three_votes(DRAINED, replace(WEB, owner="N2"), Resource("vm", "vm", "web", possible_owners=("N2",)))
     observe(cluster, state)
     assert mark(cluster) == "Do not restart yet"
-    assert against_restart(state, "N2").code == "patching-roles-without-target"
+    assert restart_refusal(state, "N2").code == "patching-roles-without-target"

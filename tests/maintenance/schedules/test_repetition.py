@@ -7,7 +7,7 @@ import pytest
 
 from clustermgr.maintenance.domain.patching.repetition import Repetition, Weekday, WeekOfMonth
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
-from clustermgr.maintenance.domain.patching.schedule import PatchingRoutine, Schedule, against_later_nodes, nodes_of
+from clustermgr.maintenance.domain.patching.schedule import PatchingRoutine, Schedule, later_nodes_refusal, nodes_of
 from tests.support.small_cluster import cluster
 
 AMSTERDAM = ZoneInfo("Europe/Amsterdam")
@@ -65,4 +65,4 @@ def test_only_a_schedule_that_says_so_includes_later_nodes(includes, nodes):
     run = Run((NodeWork("N2"), NodeWork("N1")), datetime(2027, 1, 1, tzinfo=UTC))
     routine = PatchingRoutine(run, Repetition(WeekOfMonth.EVERY, Weekday.SUNDAY, "22:00", "04:00"), 45, includes)
     assert nodes_of(Schedule(routine, "2027-01-03"), cluster()) == nodes
-    assert bool(against_later_nodes(routine, cluster())) is includes  # a new one must name all present nodes
+    assert bool(later_nodes_refusal(routine, cluster())) is includes  # a new one must name all present nodes

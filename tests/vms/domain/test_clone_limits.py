@@ -54,8 +54,8 @@ def test_a_clone_is_refused_only_for_what_it_needs(items, command, code):
 
 
 def test_windows_has_its_own_limits():
-    assert refusals.against_name(state(WINDOWS), "a:b")
-    assert refusals.against_original(state(WINDOWS, replace(OFF, has_tpm=True)), "web")
+    assert refusals.name_refusal(state(WINDOWS), "a:b")
+    assert refusals.original_refusal(state(WINDOWS, replace(OFF, has_tpm=True)), "web")
 
 
 def test_the_first_of_several_clones_is_refused_in_its_own_words_and_stopped_ones_need_no_memory():

@@ -58,7 +58,7 @@ def test_only_a_start_starts_the_machine():
     ],
 )
 def test_a_replica_keeps_its_disks_and_a_test_machine_gets_no_network(state, command, code):
-    assert guards.against_settings(state, command).code == code
+    assert guards.settings_refusal(state, command).code == code
 
 
 @pytest.mark.parametrize(
@@ -96,7 +96,7 @@ def test_a_goal_is_reached_only_in_a_state_that_was_read():
     ],
 )
 def test_a_test_machine_needs_proven_room_on_the_node_of_its_replica(items, replica, expected):
-    assert (failover_tests.against_start(Capacity(having(side(), *items)), replica) or "") == expected
+    assert (failover_tests.start_refusal(Capacity(having(side(), *items)), replica) or "") == expected
 
 
 def test_a_test_machine_belongs_only_to_the_replica_that_names_it():

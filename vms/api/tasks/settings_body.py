@@ -25,7 +25,7 @@ Vlan = Annotated[int, Field(ge=0, le=MAX_VLAN)]
 
 def _within(kind: ValueKind, value: object) -> object:
     """Refuse a value with the reason that the pages give."""
-    if type(value) is (int if isinstance(kind, Number) else str) and (refusal := kind.against(value)):
+    if type(value) is (int if isinstance(kind, Number) else str) and (refusal := kind.limit_refusal(value)):
         raise ValueError(sentence(refusal))
     return value
 

@@ -44,7 +44,7 @@ def _command(key: Key, answers: Mapping[str, str]) -> Command:
 
 def _effects(state: State, key: Key) -> tuple[Message, ...]:
     original = state.find(VirtualMachine, key.id)
-    if original is None or refusals.against_original(state, key.id):
+    if original is None or refusals.original_refusal(state, key.id):
         return ()
     has_sizes = original.disks and all(disk.size_mb or disk.used_mb for disk in original.disks)
     return (
@@ -106,7 +106,7 @@ ACTIONS = (
         ),
         make=_command,
         check=first(
-            when.has_quorum, when.role_not_moving, lambda context, key: refusals.against_original(context.state, key.id)
+            when.has_quorum, when.role_not_moving, lambda context, key: refusals.original_refusal(context.state, key.id)
         ),
         effects=_effects,
         together=lambda state, keys: say("clone-one-machine") if len(set(keys)) > 1 else NOTHING,

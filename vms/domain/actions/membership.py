@@ -66,7 +66,7 @@ def _config_of(state: State, text: str) -> str:
     return named[0].config if len(named) == 1 and named[0].config else text
 
 
-def _against_addition(state: State, command: Command) -> Message:
+def _addition_refusal(state: State, command: Command) -> Message:
     """Where files define the machines, the console does not know all paths, and "node:name" is possible, too."""
     if not isinstance(command, AddMachine):
         return NOTHING
@@ -156,7 +156,7 @@ ACTIONS = (
         check=first(when.has_quorum, vm.any_outside_cluster),
         effects=addition_effects,
         questions=(Question("config", AnswerKind.TEXT, value_for=_config_of),),
-        refuses=_against_addition,
+        refuses=_addition_refusal,
         applies=is_known,
         submenu=ADD,
     ),

@@ -30,7 +30,7 @@ PLANNED = first(when.has_quorum, when.owner_in_service, when.role_not_moving, wh
 LIVE_MIGRATABLE = first(PLANNED, vm.can_live_migrate, vm.has_migration_network, when.another_node_fits)
 
 
-def against_target(state: State, command: Command) -> Message:
+def target_refusal(state: State, command: Command) -> Message:
     """Return that no network for live migrations connects the machine's node with the target, or NOTHING."""
     if not isinstance(command, LiveMigrate):
         return NOTHING
@@ -118,7 +118,7 @@ ACTIONS = (
         letter="m",
         applies=is_machine,
         uses_migration_slot=True,
-        refuses=against_target,
+        refuses=target_refusal,
         together=one_at_a_time,
         submenu=MOVES,
     ),

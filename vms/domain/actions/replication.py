@@ -29,7 +29,7 @@ def _is_replicated(state: State, key: Key) -> bool:
 def _refusal(context: ActionContext, command: type[OfRole], role: Role) -> Message:
     if reason := rules.refusal(command, role):
         return reason
-    return failover_tests.against_start(context.capacity, role) if command is commands.StartTestFailover else NOTHING
+    return failover_tests.start_refusal(context.capacity, role) if command is commands.StartTestFailover else NOTHING
 
 
 def _fit_together(state: State, keys: Sequence[Key]) -> Message:
@@ -38,7 +38,7 @@ def _fit_together(state: State, keys: Sequence[Key]) -> Message:
     context = ActionContext(state)
     roles = filter(None, (state.find(Role, key.id) for key in keys))
     possible = [role for role in roles if not _refusal(context, commands.StartTestFailover, role)]
-    return failover_tests.against_start(context.capacity, *possible) if possible else NOTHING
+    return failover_tests.start_refusal(context.capacity, *possible) if possible else NOTHING
 
 
 def _has_replication(role: Role, command: Command) -> bool:

@@ -17,7 +17,7 @@ from clusters.domain.actions.goals import of_object
 from clusters.domain.actions.questions import AnswerKind, Question
 from clusters.domain.actions.submenus import PACEMAKER, PROPERTIES, REPORTS
 from clusters.domain.commands import Command, values_in
-from clusters.domain.commands.role_settings import against_values
+from clusters.domain.commands.role_settings import values_refusal
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -28,7 +28,7 @@ from vms.domain import conditions as vm
 from vms.domain.actions import cloning, goals, machine_losses
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.items import OfflineAction, VirtualMachine
-from vms.domain.libvirt_rules import against_changing_definition, has_monitoring
+from vms.domain.libvirt_rules import definition_change_refusal, has_monitoring
 from vms.domain.replicas import guards
 from vms.domain.setting_specs import MACHINE_SETTINGS, OFFLINE_ACTION
 
@@ -59,7 +59,7 @@ def repair_effects(state: State, key: Key) -> tuple[Message, ...]:
     if machine is None:
         return ()
     effects = [say(f"repair-{code}") for code in machine.repairs]
-    if obstacle := against_changing_definition(machine):  # the corrections in the cluster are possible nevertheless
+    if obstacle := definition_change_refusal(machine):  # the corrections in the cluster are possible nevertheless
         effects.append(obstacle)
     return (*effects, say("repair-needs-no-restart"))
 
@@ -128,7 +128,7 @@ ACTIONS = (
             Question(name, AnswerKind.TEXT, clears=True, kind=MACHINE_SETTINGS[name].kind, with_commas=name == "tags")
             for name in TEXTS
         ),
-        refuses=lambda state, command: guards.against_settings(state, command) or settings.refusal(state, command),
+        refuses=lambda state, command: guards.settings_refusal(state, command) or settings.refusal(state, command),
         in_console=lambda command: isinstance(command, commands.SetMachine) and command.changes_only_tags,
         applies=is_machine,
         submenu=PROPERTIES,
@@ -260,7 +260,7 @@ ACTIONS = (
         make=lambda key, answers: commands.ChangeOutside(key.id, values(answers, SETTINGS)),
         check=always,
         effects=lambda state, key: (say("changed-outside-cluster"),),
-        refuses=lambda state, command: against_values(MACHINE_SETTINGS, values_in(command)),
+        refuses=lambda state, command: values_refusal(MACHINE_SETTINGS, values_in(command)),
         questions=SIZES,
         applies=is_machine,
     ),

@@ -28,20 +28,20 @@ def refusal(state: State, command: Command) -> Message:
     """Return why the clone cannot be made now, or NOTHING."""
     if not isinstance(command, CloneMachine):
         return NOTHING
-    return against_original(state, command.role) or next(filter(None, _of_clone(state, command)), NOTHING)
+    return original_refusal(state, command.role) or next(filter(None, _of_clone(state, command)), NOTHING)
 
 
-def against_original(state: State, role: str) -> Message:
+def original_refusal(state: State, role: str) -> Message:
     """Return why the machine cannot be copied consistently now, or NOTHING."""
     original = state.find(VirtualMachine, role)
     if original is None:
         return GONE
     if (owner := state.find(Role, role)) and owner.replication_mode not in WITH_OWN_DISKS:
         return say("clone-of-replica")
-    return against_power(original) or next(filter(None, _of_original(state, original)), NOTHING)
+    return power_refusal(original) or next(filter(None, _of_original(state, original)), NOTHING)
 
 
-def against_power(original: VirtualMachine) -> Message:
+def power_refusal(original: VirtualMachine) -> Message:
     """Only the disks of a machine that is off contain all that it has written."""
     if original.power is Power.OFF:
         return NOTHING
@@ -50,7 +50,7 @@ def against_power(original: VirtualMachine) -> Message:
     return say("clone-of-saved" if original.power is Power.SAVED else "clone-needs-off")
 
 
-def against_name(state: State, name: str) -> Message:
+def name_refusal(state: State, name: str) -> Message:
     if not name.strip():
         return say("name-missing")
     if len(name) > MAX_NAME or legible(name) != name or {"/", "\\"} & set(name):
@@ -60,7 +60,7 @@ def against_name(state: State, name: str) -> Message:
     return windows_paths.name_refusal(name) if Trait.WINDOWS in state.cluster.traits else NOTHING
 
 
-def against_volume(state: State, command: CloneMachine) -> Message:
+def volume_refusal(state: State, command: CloneMachine) -> Message:
     """Return why the copies do not certainly fit on their volume, or NOTHING."""
     volume = plan.volume_for(state, command)
     if volume is None:
@@ -88,9 +88,9 @@ def _of_original(state: State, original: VirtualMachine) -> Iterator[Message]:
 
 
 def _of_clone(state: State, command: CloneMachine) -> Iterator[Message]:
-    yield against_name(state, command.machine)
+    yield name_refusal(state, command.machine)
     yield from _shared_disks(state, plan.original_of(state, command))
-    yield against_volume(state, command)
+    yield volume_refusal(state, command)
     node = state.find(Node, command.node)
     if command.node and node is None:
         yield say("no-such-node", node=command.node)

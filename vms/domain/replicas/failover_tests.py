@@ -24,7 +24,7 @@ def replica_under_test(state: State, role: Role) -> Role | None:
     return next((replica for replica, test in tests if test and test.role == role.id), None)
 
 
-def against_start(capacity: Capacity, *replicas: Role) -> Message:
+def start_refusal(capacity: Capacity, *replicas: Role) -> Message:
     """Return why the test machines cannot start on the nodes of their replicas.
 
     Without enough free memory, the cluster could stop other machines to make room.

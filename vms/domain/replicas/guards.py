@@ -41,7 +41,7 @@ def starts_machine(state: State, command: type, key: Key) -> bool:
     return not isinstance(resource, Resource) or resource.type == "virtual-machine"
 
 
-def against_settings(state: State, command: Command) -> Message:
+def settings_refusal(state: State, command: Command) -> Message:
     """Return why a replica or test machine cannot get these devices, or NOTHING."""
     if not isinstance(command, commands.SetMachine) or (role := state.find(Role, command.role)) is None:
         return NOTHING

@@ -39,10 +39,10 @@ def refusal(command: type[Command], role: Role) -> Message:
     if command in (StartTestFailover, StopTestFailover):
         if role.replication_mode not in RECEIVING:
             return say("only-on-replica")
-        return _against_test(command, replication)
+        return _test_refusal(command, replication)
     if command is Resynchronize and role.replication_mode is not ReplicationMode.PRIMARY:
         return say("only-on-primary")
-    return _against_change(command, replication.state)
+    return _change_refusal(command, replication.state)
 
 
 def is_reached(command: type[Command], role: Role) -> bool:
@@ -55,7 +55,7 @@ def is_reached(command: type[Command], role: Role) -> bool:
     return refusal(command, role).code in ("test-failover-in-progress", "no-test-failover")
 
 
-def _against_change(command: type[Command], state: ReplicationState) -> Message:
+def _change_refusal(command: type[Command], state: ReplicationState) -> Message:
     if command is PauseReplication:
         if state in PAUSED:
             return say("replication-is-paused")
@@ -67,7 +67,7 @@ def _against_change(command: type[Command], state: ReplicationState) -> Message:
     return NOTHING if state in (ReplicationState.PAUSED, ReplicationState.ERROR) else say("replication-is-not-paused")
 
 
-def _against_test(command: type[Command], replication: Replication) -> Message:
+def _test_refusal(command: type[Command], replication: Replication) -> Message:
     if replication.interval_s is None:
         return say("replication-not-read")
     if command is StopTestFailover:

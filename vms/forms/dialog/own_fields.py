@@ -57,8 +57,8 @@ class MachineFields:
         actions = {ACTION, *NARROWER_ACTIONS.values(), *OTHER_COMMANDS.values()}
         self._refusals = {name: refusal_text(name, shown.state, key_of(shown.role), rights) for name in actions}
         limit = Refusals(shown.state).reason(SetMachine, key_of(shown.role))
-        self._against_others = self._refusals[ACTION] or sentence(limit, names_of(shown.state))  # than tags
-        needs_form = not self._against_others and any(self._refusals[name] for name in OTHER_COMMANDS.values())
+        self._others_refusal = self._refusals[ACTION] or sentence(limit, names_of(shown.state))  # than tags
+        needs_form = not self._others_refusal and any(self._refusals[name] for name in OTHER_COMMANDS.values())
         has_all = "offline_action" in posted if posted else needs_form
         self._omitted = () if has_all else tuple(OTHER_COMMANDS)
         self._entries = entries = Entries(shown, posted, self._omitted)
@@ -78,7 +78,7 @@ class MachineFields:
         notes = []
         if self._shown.vm.pending:
             notes.append(_("Some settings are stored and applied at the next start. They are shown below."))
-        if self._shown.must_be_off_for_some and not self._against_others:
+        if self._shown.must_be_off_for_some and not self._others_refusal:
             notes.append(
                 _(
                     "Some settings can be changed only while the virtual machine is off, such as processors, Secure "
@@ -104,5 +104,5 @@ class MachineFields:
 
     def _refusal(self, field: str) -> str:
         if field in NARROWER_ACTIONS:
-            return self._against_others and self._refusals[NARROWER_ACTIONS[field]]
-        return self._refusals[ACTION] if field == "tags" else self._against_others
+            return self._others_refusal and self._refusals[NARROWER_ACTIONS[field]]
+        return self._refusals[ACTION] if field == "tags" else self._others_refusal

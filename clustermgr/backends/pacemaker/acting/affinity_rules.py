@@ -20,7 +20,7 @@ PREFERENCE = 10_000
 """Stronger than the usual stickiness and preferred owners, but never keeps a role stopped."""
 
 
-def against_values(command: AddAffinityRule | SetAffinityRule | RemoveAffinityRule, view: View) -> Message:
+def values_refusal(command: AddAffinityRule | SetAffinityRule | RemoveAffinityRule, view: View) -> Message:
     """Return why Pacemaker cannot have the rule, or NOTHING.
 
     Roles cannot be forced to stay together: if one of them stopped, Pacemaker would stop the others, too.

@@ -62,12 +62,12 @@ class CommandHandler(NamedTuple):
 
     programs: Callable[[Any, View], Iterable[Argv]]
     task: Callable[[Any, View], Task]
-    against: Callable[[str, View], Message]
+    refusal: Callable[[str, View], Message]
     node: Callable[[Any, View], str] = lambda command, view: ""  # id of the node that runs the programs; "": any
     deadline_s: float = DEADLINE_SECONDS
 
 
-def _against_setting(identity: str, view: View) -> Message:
+def _setting_refusal(identity: str, view: View) -> Message:
     return NOTHING if start_stop.members(identity, view) else say("role-unknown", role=identity)
 
 
@@ -106,7 +106,7 @@ def _finished_drain_task(node: ReportedNode, view: View) -> Task:
 
 def _has_missed_its_migration(unit: Unit, view: View) -> bool:
     """Return whether a role that may live migrate came to its node by a start. The console may not have seen that."""
-    if _against_kind(unit, view, live=True):
+    if _kind_refusal(unit, view, live=True):
         return False
     for member in unit.members:
         owners = {view.cib.node_names.get(node, node) for node in member.nodes}
@@ -122,15 +122,15 @@ def _resume_task(command: commands.ResumeNode, view: View) -> Task:
     return SUCCEEDED if node and node.standby is False and not node.is_paused else RUNNING
 
 
-def _against_node(identity: str, view: View) -> Message:
+def _node_refusal(identity: str, view: View) -> Message:
     node = find_node(identity, view)
     return NOTHING if node and node.online is True else say("node-not-online", node=node.name if node else identity)
 
 
-def _against_resuming(identity: str, view: View) -> Message:
+def _resume_refusal(identity: str, view: View) -> Message:
     """Return why a node cannot be resumed now. During a migration, Pacemaker would cancel it and restart the virtual
     machine."""
-    if reason := _against_node(identity, view):
+    if reason := _node_refusal(identity, view):
         return reason
     node = find_node(identity, view)
     if node and node.standby_onfail is True:
@@ -147,56 +147,56 @@ HANDLERS: dict[type, CommandHandler] = {
     commands.StartRole: CommandHandler(
         lambda c, v: start_stop.start(c.role, v),
         lambda c, v: start_stop.start_task(c.role, v),
-        start_stop.against_starting,
+        start_stop.start_refusal,
     ),
     commands.StopRole: CommandHandler(
         lambda c, v: start_stop.stop(c.role, v),
         lambda c, v: start_stop.stop_task(c.role, v),
-        start_stop.against_stopping,
+        start_stop.stop_refusal,
     ),
     commands.BringOnline: CommandHandler(
         lambda c, v: start_stop.start(c.resource, v),
         lambda c, v: start_stop.start_task(c.resource, v),
-        start_stop.against_starting,
+        start_stop.start_refusal,
     ),
     commands.TakeOffline: CommandHandler(
         lambda c, v: start_stop.stop(c.resource, v),
         lambda c, v: start_stop.stop_task(c.resource, v),
-        start_stop.against_stopping,
+        start_stop.stop_refusal,
     ),
     # The next steps of a pause, and those of a stopped node, are in `acting.emptying`.
     commands.PauseNode: CommandHandler(
-        lambda c, v: (drained_roles.store_roles(c.node, v),), _drain_task, _against_node
+        lambda c, v: (drained_roles.store_roles(c.node, v),), _drain_task, _node_refusal
     ),
-    commands.ResumeNode: CommandHandler(_resume, _resume_task, _against_resuming),
-    commands.MaintainNode: CommandHandler(maintenance.maintain_node, maintenance.node_maintenance_task, _against_node),
+    commands.ResumeNode: CommandHandler(_resume, _resume_task, _resume_refusal),
+    commands.MaintainNode: CommandHandler(maintenance.maintain_node, maintenance.node_maintenance_task, _node_refusal),
     commands.MaintainCluster: CommandHandler(
         maintenance.maintain_cluster, maintenance.cluster_maintenance_task, _always
     ),
     commands.ManageRole: CommandHandler(
-        maintenance.manage_role, maintenance.management_task, maintenance.against_managing
+        maintenance.manage_role, maintenance.management_task, maintenance.manage_refusal
     ),
-    commands.CleanUp: CommandHandler(maintenance.clean_up, maintenance.cleanup_task, _against_setting),
+    commands.CleanUp: CommandHandler(maintenance.clean_up, maintenance.cleanup_task, _setting_refusal),
     commands.FenceNode: CommandHandler(
         maintenance.fence,
         maintenance.node_down_task,
-        maintenance.against_fencing,
+        maintenance.fencing_refusal,
         maintenance.other_node,
         maintenance.FENCING_DEADLINE_SECONDS,
     ),
     commands.ConfirmNodeOff: CommandHandler(
-        maintenance.confirm_off, maintenance.node_down_task, maintenance.against_confirming, maintenance.other_node
+        maintenance.confirm_off, maintenance.node_down_task, maintenance.confirmation_refusal, maintenance.other_node
     ),
-    commands.StopNode: CommandHandler(lambda c, v: (), maintenance.node_stop_task, maintenance.against_stopping),
+    commands.StopNode: CommandHandler(lambda c, v: (), maintenance.node_stop_task, maintenance.stop_refusal),
     commands.StartNode: CommandHandler(
-        maintenance.start_node, maintenance.node_start_task, maintenance.against_starting, lambda c, v: c.node
+        maintenance.start_node, maintenance.node_start_task, maintenance.start_refusal, lambda c, v: c.node
     ),
-    commands.SetRole: CommandHandler(settings.role_settings, settings.role_settings_task, _against_setting),
-    commands.SetResource: CommandHandler(settings.resource_settings, settings.resource_settings_task, _against_setting),
+    commands.SetRole: CommandHandler(settings.role_settings, settings.role_settings_task, _setting_refusal),
+    commands.SetResource: CommandHandler(settings.resource_settings, settings.resource_settings_task, _setting_refusal),
     commands.AddAffinityRule: CommandHandler(affinity_rules.write_rule, affinity_rules.rule_task, _always),
     commands.SetAffinityRule: CommandHandler(affinity_rules.write_rule, affinity_rules.rule_task, _always),
     commands.RemoveAffinityRule: CommandHandler(affinity_rules.remove_rule, affinity_rules.removal_task, _always),
-    commands.SetSite: CommandHandler(maintenance.set_site, maintenance.site_task, _against_node),
+    commands.SetSite: CommandHandler(maintenance.set_site, maintenance.site_task, _node_refusal),
     **dict.fromkeys(
         (commands.AddStartSet, commands.ChangeStartSet, commands.RemoveStartSet),
         CommandHandler(start_sets.write_sets, start_sets.set_task, _always),
@@ -207,10 +207,10 @@ HANDLERS: dict[type, CommandHandler] = {
 def refusal(kind: type, key: Key, view: View) -> Message:
     """Return why that kind of command is not possible on an object, or NOTHING."""
     if kind is commands.MoveRole:
-        return against_moving(key.id, view, live=False)
+        return move_refusal(key.id, view, live=False)
     if kind is commands.MoveDisk:
-        return against_moving_disk(key.id, view)
-    return against_unsupported(kind) or HANDLERS[kind].against(key.id, view)
+        return disk_move_refusal(key.id, view)
+    return unsupported_refusal(kind) or HANDLERS[kind].refusal(key.id, view)
 
 
 OWN_TOOLS: dict[type, Message] = {
@@ -225,7 +225,7 @@ OWN_TOOLS: dict[type, Message] = {
 
 
 @cache  # asked for each command and object, in every observation
-def against_unsupported(kind: type) -> Message:
+def unsupported_refusal(kind: type) -> Message:
     """Return that the command is not available with Pacemaker, or NOTHING."""
     if kind in OWN_TOOLS:
         return OWN_TOOLS[kind]
@@ -241,14 +241,14 @@ def against_unsupported(kind: type) -> Message:
     return NOTHING if is_supported else say("not-with-pacemaker", command=getattr(kind, "name", kind.__name__))
 
 
-def against_values(command: Command, view: View) -> Message:
+def values_refusal(command: Command, view: View) -> Message:
     """Return why the command is not possible with its values, or NOTHING."""
     if isinstance(command, commands.SetRole | commands.SetResource):
-        return settings.against_values(command, view)
+        return settings.values_refusal(command, view)
     if isinstance(command, commands.AddAffinityRule | commands.SetAffinityRule | commands.RemoveAffinityRule):
-        return affinity_rules.against_values(command, view)
+        return affinity_rules.values_refusal(command, view)
     if isinstance(command, commands.AddStartSet | commands.ChangeStartSet | commands.RemoveStartSet):
-        return start_sets.against_values(command, view)
+        return start_sets.values_refusal(command, view)
     if isinstance(command, commands.StartNode) and (
         command.force_quorum or command.prevent_quorum or command.clear_quarantine
     ):
@@ -260,30 +260,30 @@ def against_values(command: Command, view: View) -> Message:
     return NOTHING
 
 
-def against_moving(role: str, view: View, live: bool) -> Message:
+def move_refusal(role: str, view: View, live: bool) -> Message:
     """Return why a role cannot be moved now, or NOTHING."""
     unit = find_unit(view, role)
     if unit is None:
         return say("role-unknown", role=role)
     return (
-        _against_kind(unit, view, live)
-        or _against_state(unit)
-        or _against_owner(unit, view)
+        _kind_refusal(unit, view, live)
+        or _state_refusal(unit)
+        or _owner_refusal(unit, view)
         or without_quorum(view)  # a move would only stop the role
     )
 
 
-def against_moving_disk(disk: str, view: View) -> Message:
+def disk_move_refusal(disk: str, view: View) -> Message:
     """Return why a disk cannot be moved, or NOTHING. Shared volumes have no owner."""
     unit = find_unit(view, settings.role_of(disk, view))
     if unit is None:
         return say("role-unknown", role=disk)
     if unit.kind in ("clone", "bundle"):
         return say("volume-has-no-owner", disk=disk)
-    return against_moving(unit.id, view, live=False)
+    return move_refusal(unit.id, view, live=False)
 
 
-def _against_kind(unit: Unit, view: View, live: bool) -> Message:
+def _kind_refusal(unit: Unit, view: View, live: bool) -> Message:
     if unit.kind in ("clone", "bundle"):
         return say("runs-on-many-nodes", role=unit.id)
     if any(member.agent.startswith("stonith:") for member in unit.members):
@@ -294,14 +294,14 @@ def _against_kind(unit: Unit, view: View, live: bool) -> Message:
     return say("migration-not-allowed", role=unit.id) if live and len(migratable) < len(unit.members) else NOTHING
 
 
-def _against_owner(unit: Unit, view: View) -> Message:
+def _owner_refusal(unit: Unit, view: View) -> Message:
     """Return that the owner node was lost, or NOTHING. Its roles start on other nodes after it is fenced (F04, F09)."""
     owners = [find_node(node, view) for node in unit.nodes]
     lost = next((node for node in owners if node and nodes.node_state(node, view)[0] in LOST), None)
     return say("owner-unclean", node=lost.name) if lost else NOTHING
 
 
-def _against_state(unit: Unit) -> Message:
+def _state_refusal(unit: Unit) -> Message:
     if any(member.orphaned for member in unit.members):
         return say("resource-orphaned")
     if any(member.blocked for member in unit.members):

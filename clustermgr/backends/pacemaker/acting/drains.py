@@ -41,7 +41,7 @@ def plan_failbacks(key: str, command: ResumeNode, view: View, now: datetime) -> 
     numbers = _numbers(view)
     moves = []
     for unit in roles_to_return(command.node, view):
-        kind = MoveKind.MOVE if commands.against_moving(unit.id, view, live=True) else MoveKind.LIVE
+        kind = MoveKind.MOVE if commands.move_refusal(unit.id, view, live=True) else MoveKind.LIVE
         moves.append(targets.plan_move(failback_key(numbers[unit.id], key), unit, command.node, kind, view, now))
     return moves
 
@@ -100,23 +100,23 @@ def roles_to_return(node: str, view: View) -> list[Unit]:
     """Return the roles that can fail back now. Virtual machines that cannot live migrate stay, to avoid another
     interruption."""
     drained = [unit for role in drained_roles.roles_to_fail_back(node, view) if (unit := find_unit(view, role))]
-    return [unit for unit in drained if not _against_returning(unit, node, view)]
+    return [unit for unit in drained if not _return_refusal(unit, node, view)]
 
 
-def _against_returning(unit: Unit, node: str, view: View) -> Message:
+def _return_refusal(unit: Unit, node: str, view: View) -> Message:
     """DRBD starts only when the node is resumed, and then has to catch up."""
     for mirror in mirrors_of(unit, view):
         if not any(copy.node == node and copy.state is not CopyState.BEHIND for copy in mirror.copies):
             return say("failback-without-copy", node=node_name(node, view))
-    return commands.against_moving(unit.id, view, live=any(is_virtual_machine(member.agent) for member in unit.members))
+    return commands.move_refusal(unit.id, view, live=any(is_virtual_machine(member.agent) for member in unit.members))
 
 
 def not_migratable(command: ResumeNode, view: View) -> dict[str, Message]:
     """Return the running roles that are left out of the failback, each with the reason."""
     drained = drained_roles.roles_to_fail_back(command.node, view) if command.failback is Failback.IMMEDIATE else []
     returning = {unit.id for unit in roles_to_return(command.node, view)}
-    staying = (role for role in drained if role not in returning and not commands.against_moving(role, view, False))
-    return {role: _against_returning(view.monitor.by_id[role], command.node, view) for role in staying}
+    staying = (role for role in drained if role not in returning and not commands.move_refusal(role, view, False))
+    return {role: _return_refusal(view.monitor.by_id[role], command.node, view) for role in staying}
 
 
 def with_staying_roles(

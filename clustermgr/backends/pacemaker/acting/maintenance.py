@@ -94,7 +94,7 @@ def management_task(command: commands.ManageRole, view: View) -> Task:
     return SUCCEEDED if (not any(are_unmanaged) if command.on else all(are_unmanaged)) else RUNNING
 
 
-def against_managing(identity: str, view: View) -> Message:
+def manage_refusal(identity: str, view: View) -> Message:
     """Return that the role is unmanaged because of maintenance mode, which has its own action, or NOTHING."""
     unit = find_unit(view, identity)
     if unit is None:
@@ -194,7 +194,7 @@ def confirm_off(command: commands.ConfirmNodeOff, view: View) -> Iterable[Argv]:
     yield ("stonith_admin", f"--confirm={node_name(command.node, view)}")
 
 
-def against_confirming(identity: str, view: View) -> Message:
+def confirmation_refusal(identity: str, view: View) -> Message:
     """Return why this cannot be confirmed, or NOTHING. A wrong confirmation can destroy data."""
     node = find_node(identity, view)
     if node is None:
@@ -234,7 +234,7 @@ def node_stop_task(command: commands.StopNode, view: View) -> Task:
     return Task(Phase.FAILED, message=blocked_on_target(node, roles)) if roles else task
 
 
-def against_stopping(identity: str, view: View) -> Message:
+def stop_refusal(identity: str, view: View) -> Message:
     """Return which roles cannot leave the node and would be harmed by the stop of its Cluster service, or NOTHING."""
     node = find_node(identity, view)
     roles = endangered_roles(identity, view)
@@ -245,7 +245,7 @@ def against_stopping(identity: str, view: View) -> Message:
     return blocked_on_target(node, roles) if roles else NOTHING
 
 
-def against_fencing(identity: str, view: View) -> Message:
+def fencing_refusal(identity: str, view: View) -> Message:
     if find_node(identity, view) is None:
         return say("no-such-node", node=identity)
     return NOTHING if fencing.is_enabled(view) else say("fencing-disabled")
@@ -262,7 +262,7 @@ def node_start_task(command: commands.StartNode, view: View) -> Task:
     return SUCCEEDED if node and node.online is True and node.pending is False else RUNNING
 
 
-def against_starting(identity: str, view: View) -> Message:
+def start_refusal(identity: str, view: View) -> Message:
     node = find_node(identity, view)
     if node is None:
         return say("no-such-node", node=identity)

@@ -31,7 +31,7 @@ def next_step(move: MoveConstraint, requested: bool, view: View, now: datetime) 
         return None
     if move_results.is_delayed(move, view, now):
         return commands.withdraw_move(move)
-    can_abort = move_results.has_started(move, view) and not move_results.against_aborting(move, view)
+    can_abort = move_results.has_started(move, view) and not move_results.abort_refusal(move, view)
     return overrides.cancel(move, view.cib) if can_abort else None
 
 
@@ -65,11 +65,11 @@ def _with_running_state(old: Role | Resource) -> Role | Resource:
     return replace(old, state=ResourceState.ONLINE, information=NOTHING)
 
 
-def against(role: str, move: MoveConstraint | None, view: View) -> Message:
+def refusal(role: str, move: MoveConstraint | None, view: View) -> Message:
     """Return why the move of a role cannot be cancelled, or NOTHING. `move` is None for those of other programs."""
     if move is None:
         return say("move-not-from-console", role=role)
-    return move_results.against_cancelling(move, view)
+    return move_results.cancel_refusal(move, view)
 
 
 def cancellable_task(move: MoveConstraint, requested: bool, view: View, now: datetime) -> Task:
@@ -78,7 +78,7 @@ def cancellable_task(move: MoveConstraint, requested: bool, view: View, now: dat
     if isinstance(task, Stalled):  # applies for a moment to every move that is not live
         return RUNNING
     continues = task.phase is Phase.RUNNING and not (move.cancelled or move.withdrawn)
-    reason = move_results.against_cancelling(move, view) if continues else NOTHING
+    reason = move_results.cancel_refusal(move, view) if continues else NOTHING
     return replace(task, message=reason if requested and reason else task.message, against_cancelling=reason)
 
 

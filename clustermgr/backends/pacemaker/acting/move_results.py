@@ -40,7 +40,7 @@ def move_task(move: MoveConstraint, view: View, now: datetime) -> Task:
         return Task(Phase.CANCELLED)
     if move.expiry and now >= move.expiry and (is_settled(unit) or not waiting.work_in_progress(unit.members, view)):
         return Task(Phase.FAILED, message=say("move-not-performed"))
-    if reason := _against_target(move, view):
+    if reason := _target_refusal(move, view):
         return Task(Phase.FAILED, message=reason)
     return _stopped_task(move, unit, view) or _pending_task(move, unit, view, now)
 
@@ -58,7 +58,7 @@ def is_aborted(move: MoveConstraint, view: View) -> bool:
     return move.cancelled and unit is not None and blocked and bool(_failure(move, unit, view))
 
 
-def against_aborting(move: MoveConstraint, view: View) -> Message:
+def abort_refusal(move: MoveConstraint, view: View) -> Message:
     """Return why a live migration in progress cannot be aborted, or NOTHING."""
     unit = find_unit(view, move.role)
     if unit is None or not move.live:
@@ -66,10 +66,10 @@ def against_aborting(move: MoveConstraint, view: View) -> Message:
     return NOTHING if keeps_guest_running(unit, view, "block") else say("cancel-would-reboot", role=move.role)
 
 
-def against_cancelling(move: MoveConstraint, view: View) -> Message:
+def cancel_refusal(move: MoveConstraint, view: View) -> Message:
     """Return why a move cannot be cancelled, or NOTHING. A role that was stopped must start on its target."""
     if has_started(move, view):
-        return against_aborting(move, view)
+        return abort_refusal(move, view)
     unit = find_unit(view, move.role)
     is_restarting = unit is not None and any(member.role not in ACTIVE_STATES for member in unit.members)
     return say("move-has-begun", role=move.role) if is_restarting else NOTHING
@@ -174,7 +174,7 @@ def _stopped_task(move: MoveConstraint, unit: Unit, view: View) -> Task | None:
     return Stalled(Phase.RUNNING, message=say("stopped-instead", role=move.role))
 
 
-def _against_target(move: MoveConstraint, view: View) -> Message:
+def _target_refusal(move: MoveConstraint, view: View) -> Message:
     """Return why the target no longer accepts roles."""
     if move.away:
         return NOTHING

@@ -24,8 +24,8 @@ from clusters.contract.ssh.errors import (
 )
 from clusters.contract.ssh.transport import Finished, Local, Transport
 from clusters.domain.commands import PatchNode
-from clusters.domain.commands.latest_start import against_late_start
-from clusters.domain.editing.patch_command import against_window, with_deadline
+from clusters.domain.commands.latest_start import late_start_refusal
+from clusters.domain.editing.patch_command import window_refusal, with_deadline
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import RUNNING, SUCCEEDED, Phase, Task
 from clusters.domain.states import DrainState
@@ -62,7 +62,7 @@ class PatchCommands:
         """Return that no command is set, or NOTHING."""
         return NOTHING if self._argv else say("patch-command-not-set")
 
-    def begin(self, command: PatchNode, view: View, against_restart: Message) -> Goal:
+    def begin(self, command: PatchNode, view: View, restart_refusal: Message) -> Goal:
         """Start the command on a node, and return the function that reports its result. Raises Refused."""
         node = find_node(command.node, view)
         if node is None:
@@ -71,10 +71,10 @@ class PatchCommands:
             raise Refused(say("patch-command-needs-drain", node=node.name))
         if node.name not in self._transports:
             raise Refused(say("node-address-missing", node=node.name))
-        if against_restart:
-            raise Refused(against_restart)
+        if restart_refusal:
+            raise Refused(restart_refusal)
         if command.not_after and (
-            reason := against_late_start(command, datetime.now(UTC)) or against_window(" ".join(self._argv))
+            reason := late_start_refusal(command, datetime.now(UTC)) or window_refusal(" ".join(self._argv))
         ):
             raise Refused(reason)
         started = StartedCommand(command, self._transports[node.name])
@@ -113,7 +113,7 @@ class StartedCommand:
         except TransportError as error:
             raise Refused(error.message) from error
         else:
-            if finished.code == RESTART_SKIPPED and (late := against_late_start(self._command, datetime.now(UTC))):
+            if finished.code == RESTART_SKIPPED and (late := late_start_refusal(self._command, datetime.now(UTC))):
                 raise Refused(late)
             if finished.code:
                 raise Refused(_failure(node, finished))

@@ -23,7 +23,7 @@ def constraints(role: str, cib: Cib) -> tuple[str, ...]:
     return tuple(reference.id for reference in cib.constraints.references.get(role, ()) if _is_deleted(reference, role))
 
 
-def against(role: str, cib: Cib) -> Message:
+def refusal(role: str, cib: Cib) -> Message:
     """Return which constraints an administrator must delete first, or NOTHING."""
     for reference in cib.constraints.references.get(role, ()):
         if not reference.kind.startswith(CONSTRAINT):

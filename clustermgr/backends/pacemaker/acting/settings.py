@@ -98,7 +98,7 @@ def _is_unchanged(item: object, value: tuple[str, str]) -> bool:
         return False
 
 
-def against_values(command: SetRole | SetResource, view: View) -> Message:
+def values_refusal(command: SetRole | SetResource, view: View) -> Message:
     """Return which value Pacemaker does not support, or NOTHING."""
     for name, value in command.values:
         if name not in SUPPORTED[type(command)]:
@@ -109,12 +109,12 @@ def against_values(command: SetRole | SetResource, view: View) -> Message:
             return reason
         if name in META and (member := _member_with_own_value(command.subject.id, META[name], view.cib)):
             return say("set-at-member", name=META[name], resource=member)
-        if name.endswith("_owners") and (reason := _against_owners(name, value, command.subject.id, view)):
+        if name.endswith("_owners") and (reason := _owners_refusal(name, value, command.subject.id, view)):
             return reason
     return NOTHING
 
 
-def _against_owners(name: str, value: str, resource: str, view: View) -> Message:
+def _owners_refusal(name: str, value: str, resource: str, view: View) -> Message:
     """Return why these preferred or possible owners cannot be set, or NOTHING."""
     role = role_of(resource, view)
     if is_opt_in(view.cib):

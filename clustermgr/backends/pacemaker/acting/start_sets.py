@@ -22,7 +22,7 @@ from clusters.domain.state import State
 SetCommand = AddStartSet | ChangeStartSet | RemoveStartSet
 
 
-def against_values(command: SetCommand, view: View) -> Message:
+def values_refusal(command: SetCommand, view: View) -> Message:
     """Return why Pacemaker cannot have the set, or NOTHING. It has no delay between the starts of roles."""
     state = _known_state(view)
     reason = start_sets.refusal(state, command)

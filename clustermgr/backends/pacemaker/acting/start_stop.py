@@ -89,7 +89,7 @@ def stop_task(identity: str, view: View) -> Task:
     return RUNNING
 
 
-def against_switching(identity: str, view: View) -> Message:
+def switchover_refusal(identity: str, view: View) -> Message:
     all_members = members(identity, view)
     if not all_members:
         return say("role-unknown", role=identity)
@@ -100,19 +100,19 @@ def against_switching(identity: str, view: View) -> Message:
     return NOTHING
 
 
-def against_starting(identity: str, view: View) -> Message:
+def start_refusal(identity: str, view: View) -> Message:
     stopped = _not_started(members(identity, view))
-    return against_switching(identity, view) or _against_unmanaged(stopped, view) or without_quorum(view)
+    return switchover_refusal(identity, view) or _unmanaged_refusal(stopped, view) or without_quorum(view)
 
 
-def against_stopping(identity: str, view: View) -> Message:
+def stop_refusal(identity: str, view: View) -> Message:
     all_members = members(identity, view)
     if any(member.blocked for member in all_members):
         return say("resource-blocked-now", role=identity)
-    return _against_unmanaged(all_members, view) or against_switching(identity, view)
+    return _unmanaged_refusal(all_members, view) or switchover_refusal(identity, view)
 
 
-def _against_unmanaged(concerned: Iterable[Instance], view: View) -> Message:
+def _unmanaged_refusal(concerned: Iterable[Instance], view: View) -> Message:
     """Return that one of these is not managed, or NOTHING. Blocked resources are reported as unmanaged too, but only
     need a clean-up."""
     if not any(member.managed is False and not member.blocked for member in concerned):
@@ -163,7 +163,7 @@ def _why_not_started(identity: str, not_started: tuple[Instance, ...], view: Vie
 
 def _reasons_against_start(not_started: tuple[Instance, ...], view: View) -> Iterator[Message]:
     """Return the reasons why roles do not start. Unclean nodes come first: nothing starts before they are fenced."""
-    if reason := _against_unmanaged(not_started, view):
+    if reason := _unmanaged_refusal(not_started, view):
         yield reason
         return
     yield from (say("node-unclean", node=node.name) for node in view.monitor.nodes if node.unclean is True)
@@ -194,7 +194,7 @@ def _preventing_reasons(reasons: tuple[Message, ...]) -> Iterator[Message]:
 
 def _reasons_against_stop(running: tuple[Instance, ...], view: View) -> Iterator[Message]:
     """Return why the role is not being stopped."""
-    if reason := _against_unmanaged(running, view):
+    if reason := _unmanaged_refusal(running, view):
         yield reason
     for unit in view.monitor.units:
         own = [member for member in unit.members if member in running]

@@ -25,9 +25,9 @@ def plan_move(key: str, unit: Unit, target: str, kind: MoveKind, view: View, now
     )
 
 
-def against_target(unit: Unit, target: str, ended: Container[str], view: View) -> Message:
+def target_refusal(unit: Unit, target: str, ended: Container[str], view: View) -> Message:
     """Return why the role cannot move there, or NOTHING. `ended` are keys of ended moves."""
-    if conflict := _against_other_moves(unit, ended, view):
+    if conflict := _other_moves_refusal(unit, ended, view):
         return conflict
     if not target:
         return NOTHING if _has_other_owner(unit, ended, view) else say("no-possible-owner", role=unit.id)
@@ -53,7 +53,7 @@ def _has_other_owner(unit: Unit, ended: Container[str], view: View) -> bool:
     return any(node.id not in unit.nodes and node.name not in excluded for node in available)
 
 
-def _against_other_moves(unit: Unit, ended: Container[str], view: View) -> Message:
+def _other_moves_refusal(unit: Unit, ended: Container[str], view: View) -> Message:
     """Return which other move or constraint conflicts with a move of this role, or NOTHING."""
     if any(move.role == unit.id and move.key not in ended and not move.withdrawn for move in read_moves(view.cib)):
         return say("role-is-moving", role=unit.id)

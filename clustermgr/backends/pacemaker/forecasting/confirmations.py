@@ -7,7 +7,7 @@ from typing import NamedTuple
 from clustermgr.backends.pacemaker.forecasting.side_effects import SideEffects
 from clusters.contract.backend import Refused
 from clusters.domain.commands import Command
-from clusters.domain.requests.last_comparison import against_unconfirmed, may_interrupt
+from clusters.domain.requests.last_comparison import may_interrupt, unconfirmed_refusal
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
 
@@ -42,7 +42,7 @@ class Confirmations:
     def require(self, key: str) -> None:
         """Raise Refused if the command would now do more than was confirmed."""
         confirmed = self._commands.get(key)
-        if confirmed and (difference := against_unconfirmed(confirmed.impact, confirmed.command, self.state)):
+        if confirmed and (difference := unconfirmed_refusal(confirmed.impact, confirmed.command, self.state)):
             raise Refused(difference)
 
     def unconfirmed(self, key: str, effects: SideEffects) -> dict[str, str]:

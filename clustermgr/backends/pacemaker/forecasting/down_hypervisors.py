@@ -9,11 +9,11 @@ from clustermgr.backends.pacemaker.forecasting.scheduler import Plan
 from clustermgr.backends.pacemaker.parsing.document import parse_xml
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, node_name
-from clustermgr.backends.pacemaker.state.exclusions import against_node
+from clustermgr.backends.pacemaker.state.exclusions import node_refusal
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint
 from clustermgr.backends.pacemaker.state.roles import role_type
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.placement.hypervisors import against_leaving
+from clusters.domain.placement.hypervisors import departure_refusal
 from clusters.domain.states import RoleType
 
 
@@ -36,20 +36,20 @@ def with_planned_target(move: MoveConstraint, plan: Plan, view: View) -> MoveCon
     return replace(move, node=nodes[0], away=False) if move.away and nodes and move.node not in nodes else move
 
 
-def against_move(move: MoveConstraint, down: Set[str], view: View) -> Message:
+def move_refusal(move: MoveConstraint, down: Set[str], view: View) -> Message:
     """Return that the move names such a node as the source or target of a machine, or NOTHING."""
     unit = view.monitor.by_id.get(move.role)
     if unit is None or role_type(unit) is not RoleType.VIRTUAL_MACHINE:
         return NOTHING
     for node in sorted(down):
         if node in unit.nodes:
-            return against_leaving(node)
+            return departure_refusal(node)
         if node_name(node, view) == move.node:
             return say("hypervisor-down", node=node)
     return NOTHING
 
 
-def against_plan(plan: Plan, down: Set[str], view: View) -> Message:
+def plan_refusal(plan: Plan, down: Set[str], view: View) -> Message:
     """Return that the plan takes a running machine to or from such a node, or NOTHING."""
     before = {unit.id: set(unit.nodes) for unit in _machines(view.monitor.units)} if down else {}
     for unit in plan.units:
@@ -57,20 +57,18 @@ def against_plan(plan: Plan, down: Set[str], view: View) -> Message:
         if len(owners) != 1:  # after a failed migration, Pacemaker also counts it on its target
             continue
         if left := owners.intersection(down).difference(unit.nodes):
-            return against_leaving(min(left))
+            return departure_refusal(min(left))
         if reached := set(unit.nodes).intersection(down) - owners:
             return say("hypervisor-would-be-chosen", role=unit.id, node=min(reached))
     return NOTHING
 
 
-def against_drain_without_plan(
-    leaving: Iterable[Unit], targets: Mapping[str, str], down: Set[str], view: View
-) -> Message:
+def unplanned_drain_refusal(leaving: Iterable[Unit], targets: Mapping[str, str], down: Set[str], view: View) -> Message:
     """Return the same for a drain without a plan. Pacemaker chooses the node of each machine that has no target."""
-    accepting = [node.id for node in view.monitor.nodes if node.id in down and not against_node(node)]
+    accepting = [node.id for node in view.monitor.nodes if node.id in down and not node_refusal(node)]
     for unit in _machines(leaving):
         if left := set(unit.nodes).intersection(down):
-            return against_leaving(min(left))
+            return departure_refusal(min(left))
         if accepting and unit.id not in targets:
             return say("hypervisor-may-be-tried", node=accepting[0])
     return NOTHING

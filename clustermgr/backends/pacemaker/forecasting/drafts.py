@@ -324,7 +324,7 @@ def _confirm_off(command: ConfirmNodeOff, draft: Draft) -> None:
 
 def _forget(command: Forget, draft: Draft) -> None:
     """Remove a role and its recorded operations. With these, the scheduler would stop it."""
-    if reason := removals.against(command.role, draft.view.cib):
+    if reason := removals.refusal(command.role, draft.view.cib):
         raise NotPredictable(reason)
     _resource(command.role, draft)
     deleted = {command.role, *removals.constraints(command.role, draft.view.cib)}
@@ -335,7 +335,7 @@ def _forget(command: Forget, draft: Draft) -> None:
 
 
 def _apply_settings(programs: Callable[[Any, View], Iterable[Argv]], command: Command, draft: Draft) -> None:
-    if reason := commands.against_values(command, draft.view):
+    if reason := commands.values_refusal(command, draft.view):
         raise NotPredictable(reason)
     for argv in programs(command, draft.view):
         _apply_program(argv, draft)

@@ -52,14 +52,14 @@ class HarmChecks:
         self._transports = transports
         self._now = now
 
-    async def against_command(
+    async def command_refusal(
         self, command: Command, view: View, at: datetime, may_restart: bool = True, *, key: str = ""
     ) -> Message:
         """Check a command. The dialog of a drain lists the machines that restart, unless `may_restart` is False. That
         of a stop lists all that stops with it. A forecast that was confirmed for `key` limits both."""
         draining = PauseNode(command.node) if isinstance(command, DRAINS) else None
         leaving = roles_on(draining.node, view) if draining else []
-        if draining and (reason := _against_stopping_mirrors(draining.node, view)):
+        if draining and (reason := _mirror_stop_refusal(draining.node, view)):
             return reason
         if draining and not leaving:
             return NOTHING
@@ -71,26 +71,26 @@ class HarmChecks:
                 cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out
                 steered = drafts.steered(targets, view)
                 _, plan = await plan_commands(cib, [draining or command, *steered], transport, view, at)
-                if reason := move_checks.against_draining(leaving, plan, view):
+                if reason := move_checks.drain_refusal(leaving, plan, view):
                     return reason
-                if reason := down_hypervisors.against_plan(plan, down, view):
+                if reason := down_hypervisors.plan_refusal(plan, down, view):
                     return reason
                 effects = await self._new_effects(plan, cib, view, at)
         except NO_PLAN:
             if draining:
-                reason = down_hypervisors.against_drain_without_plan(leaving, targets, down, view)
-                return reason or move_checks.against_draining_without_plan(leaving, view)
+                reason = down_hypervisors.unplanned_drain_refusal(leaving, targets, down, view)
+                return reason or move_checks.unplanned_drain_refusal(leaving, view)
             worst = side_effects.without_plan(command, view)
             machines = await self._running(worst.off)
-            return say("may-stop-machines", machines=machines) if machines else await self._against(worst)
+            return say("may-stop-machines", machines=machines) if machines else await self._refusal(worst)
         if key and isinstance(command, side_effects.SETTINGS):
             self.leaving = {key: effects.leaving}
         expected = _announced(command, effects, may_restart)
         if machines := await self._running(self.confirmations.unconfirmed(key, expected)):
             return say("more-than-confirmed", why=to_parameter([say("not-in-forecast", machines=machines)]))
-        return await self._against(effects.without(expected))
+        return await self._refusal(effects.without(expected))
 
-    async def against_programs(self, programs: Sequence[Argv], view: View) -> Message:
+    async def programs_refusal(self, programs: Sequence[Argv], view: View) -> Message:
         """Check a step of a job that must stop nothing. Only a plan proves that. Raises Unreachable."""
         transport = self._transports[view.node]
         at = cluster_time(view.monitor, self._now())
@@ -107,7 +107,7 @@ class HarmChecks:
             return say("would-stop-machines", machines=", ".join(sorted(effects.off)))
         if effects.restarted:
             return say("would-restart-machines", machines=", ".join(sorted(effects.restarted)))
-        return await self._against(effects)
+        return await self._refusal(effects)
 
     async def with_targets(
         self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
@@ -116,7 +116,7 @@ class HarmChecks:
         down = self.hypervisor.down_nodes()
         if down and any(move.away for move in planned):
             transport = self._transports[view.node]
-            with suppress(*NO_PLAN):  # `against_moves` then refuses those that would go there
+            with suppress(*NO_PLAN):  # `moves_refusal` then refuses those that would go there
                 async with asyncio.timeout(TARGET_SECONDS):
                     cib = (await transport.run(CIB, TARGET_SECONDS)).out
                     cib = await asyncio.to_thread(down_hypervisors.with_bans, cib, down, view)
@@ -125,7 +125,7 @@ class HarmChecks:
                     return [down_hypervisors.with_planned_target(move, plan, view) for move in planned]
         return list(planned)
 
-    async def against_moves(
+    async def moves_refusal(
         self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
     ) -> dict[str, Message]:
         """Return the moves that Pacemaker would not carry out, or only by stopping other machines, by operation key.
@@ -133,7 +133,7 @@ class HarmChecks:
         All are checked together. If some are refused, the others are checked again, because they may depend on them.
         """
         down = self.hypervisor.down_nodes()
-        refused = {move.key: why for move in planned if (why := down_hypervisors.against_move(move, down, view))}
+        refused = {move.key: why for move in planned if (why := down_hypervisors.move_refusal(move, down, view))}
         transport = self._transports[view.node]
         try:
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
@@ -150,10 +150,10 @@ class HarmChecks:
                     return refused
         except NO_PLAN:
             return move_checks.refusals_without_plan(planned) | refused
-        reason = down_hypervisors.against_plan(plan, down, view) or await self._against(effects)
+        reason = down_hypervisors.plan_refusal(plan, down, view) or await self._refusal(effects)
         return refused | {move.key: reason for move in remaining if reason}
 
-    async def against_failbacks(
+    async def failbacks_refusal(
         self, command: ResumeNode, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
     ) -> dict[str, Message]:
         """Return why roles must not return to the node that is being resumed, by role.
@@ -162,7 +162,7 @@ class HarmChecks:
         """
         accepted: list[MoveConstraint] = []
         down = self.hypervisor.down_nodes()
-        refused = {move.role: why for move in planned if (why := down_hypervisors.against_move(move, down, view))}
+        refused = {move.role: why for move in planned if (why := down_hypervisors.move_refusal(move, down, view))}
         possible = [move for move in planned if move.role not in refused]
         groups = [possible] if possible else []
         has_plan = False
@@ -175,7 +175,7 @@ class HarmChecks:
                     draft = await asyncio.to_thread(drafts.draft_moves, cib, moves, ended, view, at, [command])
                     plan = await run_scheduler(draft, self._transports[view.node], view, MOVE_CHECK_SECONDS)
                     has_plan = True
-                    if not (reason := await self._against_returning(moves, plan, cib, view, at)):
+                    if not (reason := await self._return_refusal(moves, plan, cib, view, at)):
                         accepted += group
                     elif half := len(group) // 2:
                         groups += [group[half:], group[:half]]
@@ -187,7 +187,7 @@ class HarmChecks:
             move.role: refused.get(move.role, say("failback-not-checked")) for move in planned if move not in accepted
         }
 
-    async def _against_returning(
+    async def _return_refusal(
         self, moves: Sequence[MoveConstraint], plan: Plan, cib: str, view: View, at: datetime
     ) -> Message:
         # The reasons are those after the resume, so the pause is not among them.
@@ -195,13 +195,13 @@ class HarmChecks:
         resumed = replace(view, monitor=replace(view.monitor, nodes=plan.nodes), cib=replace(view.cib, node_bans=bans))
         if refusals := move_checks.refusals(moves, plan, resumed):
             return next(iter(refusals.values()))
-        if reason := down_hypervisors.against_plan(plan, self.hypervisor.down_nodes(), view):
+        if reason := down_hypervisors.plan_refusal(plan, self.hypervisor.down_nodes(), view):
             return reason
-        return await self._against(await self._new_effects(plan, cib, view, at, {move.role for move in moves}))
+        return await self._refusal(await self._new_effects(plan, cib, view, at, {move.role for move in moves}))
 
-    async def against_emptied_node(self, node: str, view: View) -> Message:
+    async def emptied_node_refusal(self, node: str, view: View) -> Message:
         """Check the last step of a drain: standby, or the stop of the Cluster service of a node (by id)."""
-        if reason := _against_stopping_mirrors(node, view):
+        if reason := _mirror_stop_refusal(node, view):
             return reason
         name = node_name(node, view)
         staying = staying_roles(node, view)
@@ -215,16 +215,14 @@ class HarmChecks:
             others = await self.hypervisor.using(transport, folders, roles) if folders else frozenset[str]()
             return None if others is None else roles | others
 
-        return harm_gate.against_stopping(name, await self._proof(name, harmed), self._now()) or NOTHING
+        return harm_gate.stop_refusal(name, await self._proof(name, harmed), self._now()) or NOTHING
 
-    async def against_restart(self, node: str, view: View) -> Message:
+    async def restart_refusal(self, node: str, view: View) -> Message:
         """Check a step that may restart a node (by id), and so stops all that runs there."""
-        if reason := _against_stopping_mirrors(node, view):
+        if reason := _mirror_stop_refusal(node, view):
             return reason
         name = node_name(node, view)
-        return (
-            harm_gate.against_stopping(name, await self._proof(name, self.hypervisor.running), self._now()) or NOTHING
-        )
+        return harm_gate.stop_refusal(name, await self._proof(name, self.hypervisor.running), self._now()) or NOTHING
 
     async def _new_effects(
         self, plan: Plan, cib: str, view: View, at: datetime, moved: Collection[str] = ()
@@ -237,7 +235,7 @@ class HarmChecks:
         _, unchanged = await plan_commands(cib, [], self._transports[view.node], view, at)
         return effects.without(side_effects.of_plan(unchanged, view))
 
-    async def _against(self, effects: SideEffects) -> Message:
+    async def _refusal(self, effects: SideEffects) -> Message:
         """Return which running machines these effects would harm."""
         if machines := await self._running(effects.off):
             return say("would-stop-machines", machines=machines)
@@ -283,7 +281,7 @@ def _announced(command: Command, effects: SideEffects, may_restart: bool) -> Sid
     return SideEffects()
 
 
-def _against_stopping_mirrors(node: str, view: View) -> Message:
+def _mirror_stop_refusal(node: str, view: View) -> Message:
     """Return that other nodes still need the copy of this one (by id). The scheduler would promote them anyway."""
     shared = (mirror for mirror in view.mirrors if len(mirror.copies) > 1)
-    return next(filter(None, (mirror.against_leaving(node) for mirror in shared)), NOTHING)
+    return next(filter(None, (mirror.departure_refusal(node) for mirror in shared)), NOTHING)

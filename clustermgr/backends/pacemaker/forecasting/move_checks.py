@@ -33,17 +33,17 @@ def refusals_without_plan(planned: Iterable[MoveConstraint]) -> dict[str, Messag
     return {move.key: say("best-node-unknown", role=move.role) for move in planned if move.away}
 
 
-def against_draining(roles: Iterable[Unit], plan: Plan, view: View) -> Message:
+def drain_refusal(roles: Iterable[Unit], plan: Plan, view: View) -> Message:
     """Return which of these running roles a drain would stop, and why, or NOTHING."""
     after = {unit.id: {member.id for member in unit.members if member.nodes} for unit in plan.units}
     stopped = [unit for unit in roles if not _to_keep_running(unit, view) <= after.get(unit.id, set())]
     planned_view = replace(view, monitor=replace(view.monitor, units=plan.units))
-    return _would_stop({unit: _against_other_nodes(unit, view, planned_view) for unit in stopped})
+    return _would_stop({unit: _other_nodes_refusals(unit, view, planned_view) for unit in stopped})
 
 
-def against_draining_without_plan(roles: Iterable[Unit], view: View) -> Message:
+def unplanned_drain_refusal(roles: Iterable[Unit], view: View) -> Message:
     """Return the same without a plan: the roles that no other node can run according to the known rules."""
-    reasons = {unit: _against_other_nodes(unit, view, view) for unit in roles if _to_keep_running(unit, view)}
+    reasons = {unit: _other_nodes_refusals(unit, view, view) for unit in roles if _to_keep_running(unit, view)}
     stopped = {unit: why for unit, why in reasons.items() if not any(message.code in POSSIBLE for message in why)}
     return _would_stop(stopped)
 
@@ -61,7 +61,7 @@ def _would_stop(stopped: Mapping[Unit, Sequence[Message]]) -> Message:
     return say("drain-would-stop", roles=",".join(unit.id for unit in stopped), why=to_parameter(reasons))
 
 
-def _against_other_nodes(unit: Unit, view: View, planned_view: View) -> list[Message]:
+def _other_nodes_refusals(unit: Unit, view: View, planned_view: View) -> list[Message]:
     """Return the reasons why the other nodes cannot run the role."""
     others = [node for node in view.monitor.nodes if node.id not in unit.nodes]
     return list(dict.fromkeys(reason for node in others for reason in explain_refusal(unit, node, view, planned_view)))

@@ -20,7 +20,7 @@ async def expected_refusals(commands: Sequence[Command], checks: HarmChecks, vie
     need a run of the scheduler, after those before it have ended."""
     reasons = await _of_moves(commands, checks, view, at)
     if len(commands) == 1 and can_have_side_effects(commands[0], view):
-        reasons.append(await checks.against_command(commands[0], view, at))
+        reasons.append(await checks.command_refusal(commands[0], view, at))
     found = [*dict.fromkeys(filter(None, reasons))][:MAX_REASONS]
     return [say("would-be-refused", why=to_parameter(found))] if found else []
 
@@ -33,10 +33,10 @@ async def _of_moves(commands: Sequence[Command], checks: HarmChecks, view: View,
         unit = move_results.find_unit(view, command.subject.id)
         if not isinstance(command, MoveRole | MoveLive) or unit is None or command.target in unit.nodes:
             continue
-        if reason := targets.against_target(unit, command.target, earlier, view):
+        if reason := targets.target_refusal(unit, command.target, earlier, view):
             reasons.append(reason)
         else:
             kind = MoveKind.LIVE if isinstance(command, MoveLive) else MoveKind.MOVE
             planned.append(targets.plan_move(f"{ID_PREFIX}-{unit.id}", unit, command.target, kind, view, at))
     planned = await checks.with_targets(planned, earlier, view, at)
-    return [*reasons, *(await checks.against_moves(planned, earlier, view, at)).values()]
+    return [*reasons, *(await checks.moves_refusal(planned, earlier, view, at)).values()]

@@ -18,7 +18,7 @@ from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, job_ta
 from clustermgr.backends.pacemaker.libvirt.acting.actions import as_cluster_command
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
-from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command, against_request
+from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import command_refusal, request_refusal
 from clustermgr.backends.pacemaker.libvirt.acting.repairing import with_repairs
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import GuestShutdowns
@@ -26,7 +26,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import Shut
 from clustermgr.backends.pacemaker.libvirt.acting.unused_files import unused_files
 from clustermgr.backends.pacemaker.libvirt.checks import migration_addresses
 from clustermgr.backends.pacemaker.libvirt.checks.plans import Plans
-from clustermgr.backends.pacemaker.libvirt.checks.responses import against_stop
+from clustermgr.backends.pacemaker.libvirt.checks.responses import stop_refusal
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
 from clustermgr.backends.pacemaker.libvirt.host_queries import EVENTS, HostQueries, is_relevant, with_present_machines
 from clustermgr.backends.pacemaker.libvirt.machines import (
@@ -139,7 +139,7 @@ class Libvirt:
             self._needs.with_volumes(observation.state), self._cluster.view, self._storage, readers
         )
         self._host_queries.migrating = migrating_away(subjects, observation.state)
-        self._cannot_save = {subject.role.id: subject.against_saving for subject in subjects if subject.against_saving}
+        self._cannot_save = {subject.role.id: subject.save_refusal for subject in subjects if subject.save_refusal}
         ids = {node.name: node.id for node in observation.state.all(Node)}
         hosts, errors, misplaced = await self._hosts(subjects, unreachable, ids)
         by_id = _by_id(hosts, ids)
@@ -302,9 +302,9 @@ class Libvirt:
 
     def refusal(self, command: type, key: Key) -> Message:
         """Return why the command is not possible for that object, or NOTHING."""
-        if reason := against_command(command, key, self._state, self._misplaced):
+        if reason := command_refusal(command, key, self._state, self._misplaced):
             return reason
-        if reason := against_stop(command, key, self._state):
+        if reason := stop_refusal(command, key, self._state):
             return reason
         if command in KEEPS_MEMORY and key.id in self._cannot_save:
             return self._cannot_save[key.id]
@@ -323,9 +323,9 @@ class Libvirt:
     async def submit(self, key: str, command: Command, confirmed: Impact | None = None) -> None:
         if confirmed:
             self._cluster.harm_checks.confirmations.add(key, command, confirmed)
-        if reason := against_request(command, self._state, self._misplaced):
+        if reason := request_refusal(command, self._state, self._misplaced):
             raise Refused(reason)
-        if reason := await self._plans.against_drain(key, command, self._state, self._cluster.view):
+        if reason := await self._plans.drain_refusal(key, command, self._state, self._cluster.view):
             raise Refused(reason)
         sets_save = isinstance(command, SetOfflineAction) and command.action is OfflineAction.SAVE
         if sets_save and command.subject.id in self._cannot_save:

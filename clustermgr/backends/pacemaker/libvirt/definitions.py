@@ -38,7 +38,7 @@ SHARED_PARAMETERS = (
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]{0,127}")  # valid ids in Pacemaker's configuration
 
 
-def against_joining(name: str, path: str, view: View) -> Message:
+def join_refusal(name: str, path: str, view: View) -> Message:
     """Return why a machine of that name cannot become a resource, or NOTHING."""
     if not NAME.fullmatch(name):
         return say("name-not-valid-for-role", name=name)

@@ -70,7 +70,7 @@ class Subject:
     domain: Domain | None
     saved: bool | None = False  # its memory is saved on shared storage; None if that is unknown
     started: datetime | None = None  # when the cluster started it on its present owner
-    against_saving: Message = NOTHING  # why its agent shuts it down instead of saving it
+    save_refusal: Message = NOTHING  # why its agent shuts it down instead of saving it
     others: tuple["Subject", ...] = ()  # the further machines of a group
 
     @property
@@ -140,7 +140,7 @@ def _offline_action(subject: Subject) -> OfflineAction:
     if subject.others:
         return max((_offline_action(replace(one, others=())) for one in subject.members), key=GENTLE_FIRST.index)
     action = offline_action(subject.definition)
-    return OfflineAction.SHUT_DOWN if action is OfflineAction.SAVE and subject.against_saving else action
+    return OfflineAction.SHUT_DOWN if action is OfflineAction.SAVE and subject.save_refusal else action
 
 
 def _stats(subject: Subject, host: Host | None, hosts: Mapping[str, Host]) -> Stats | None:

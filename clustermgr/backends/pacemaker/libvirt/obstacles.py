@@ -25,7 +25,7 @@ SHARED_FILE_SYSTEMS = frozenset({
 """File systems that several nodes can use at the same time. The agent has the same list."""
 
 
-async def against_forgetting(name: str, nodes: Mapping[str, Transport]) -> Message:
+async def forget_refusal(name: str, nodes: Mapping[str, Transport]) -> Message:
     """Return why a host cannot delete its definition of the machine, or NOTHING. Raises Unreachable."""
     queries = [(node, option) for node in nodes for option in STATE_OPTIONS]
     results = await asyncio.gather(*(_listed(nodes[node], option) for node, option in queries))
@@ -35,7 +35,7 @@ async def against_forgetting(name: str, nodes: Mapping[str, Transport]) -> Messa
     return NOTHING
 
 
-async def against_old_memory(name: str, file: str, nodes: Mapping[str, Transport]) -> Message:
+async def old_memory_refusal(name: str, file: str, nodes: Mapping[str, Transport]) -> Message:
     """Return an error if there is saved memory from an earlier time in the cluster, or NOTHING.
 
     The first start would restore it, although the disks may have changed since. Raises Unreachable.
@@ -44,7 +44,7 @@ async def against_old_memory(name: str, file: str, nodes: Mapping[str, Transport
     return say("old-memory-there", name=name, file=file, nodes=", ".join(found)) if found else NOTHING
 
 
-async def against_losing_tpm(domain: Domain, nodes: Mapping[str, Transport]) -> Message:
+async def tpm_loss_refusal(domain: Domain, nodes: Mapping[str, Transport]) -> Message:
     """Return why the state of an emulated TPM would be lost, or NOTHING. Raises Unreachable."""
     if domain.tpm is None:
         return NOTHING

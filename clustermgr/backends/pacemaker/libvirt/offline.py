@@ -57,7 +57,7 @@ def offline_action(definition: Definition | None) -> OfflineAction:
     return OfflineAction.SAVE if params.get("snapshot") else OfflineAction.SHUT_DOWN_FORCED
 
 
-def against(definition: Definition | None, *actions: OfflineAction) -> Message:
+def refusal(definition: Definition | None, *actions: OfflineAction) -> Message:
     """Return why the agent can do none of these actions, or NOTHING."""
     able = has_choice(definition) or offline_action(definition) in actions
     return NOTHING if able else say("agent-lacks-support", agent=definition.agent if definition else "")
@@ -81,7 +81,7 @@ def state_file(definition: Definition | None, domain: str) -> str:
     return f"{folder}/{domain}.state" if folder else ""
 
 
-def against_saving(definition: Definition | None, is_local: Callable[[str], bool]) -> Message:
+def save_refusal(definition: Definition | None, is_local: Callable[[str], bool]) -> Message:
     """Return why the agent shuts the guest down instead of saving its memory, or NOTHING.
 
     `is_local` says whether a folder is on a disk of the node itself. A configured `state_dir` is always accepted.

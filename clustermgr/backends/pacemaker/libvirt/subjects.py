@@ -6,7 +6,7 @@ from dataclasses import replace
 from clustermgr.backends.pacemaker.libvirt import offered_items
 from clustermgr.backends.pacemaker.libvirt.machines import Subject, memory_file, start_time
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
-from clustermgr.backends.pacemaker.libvirt.offline import against_saving, definitions_of
+from clustermgr.backends.pacemaker.libvirt.offline import definitions_of, save_refusal
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -45,9 +45,9 @@ def _subject(role: Role, definitions: Sequence[Definition], view: View, storage:
     first, *further = definitions
     others = tuple(Subject(role, one, storage.configuration(one.params.get("config", ""))) for one in further)
     domain = storage.configuration(first.params.get("config", ""))
-    reason = against_saving(first, storage.is_local)
+    reason = save_refusal(first, storage.is_local)
     for other in further:
-        reason = reason or against_saving(other, storage.is_local)
+        reason = reason or save_refusal(other, storage.is_local)
     subject = Subject(role, first, domain, False, start_time(first, role.owner, view), reason, others)
     file = memory_file(subject)
     return replace(subject, saved=storage.is_saved(file)) if file else subject

@@ -8,7 +8,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_bans import is_node_ban
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.affinity_rules import PREFIX as RULE_PREFIX
-from clustermgr.backends.pacemaker.state.exclusions import SPREAD, against_node, names_of
+from clustermgr.backends.pacemaker.state.exclusions import SPREAD, names_of, node_refusal
 from clustermgr.backends.pacemaker.state.owners import is_opt_in
 from clustermgr.backends.pacemaker.state.promotions import PROMOTED
 from clusters.domain.messages import Message, say
@@ -37,7 +37,7 @@ def _colocations(names: frozenset[str], view: View) -> Iterator[Message]:
             # A further instance may start there or not, for example because of clone-max.
             if clone.id not in view.without_instance:
                 present = set(clone.nodes)
-                absent = (node for node in view.monitor.nodes if node.id not in present and not against_node(node))
+                absent = (node for node in view.monitor.nodes if node.id not in present and not node_refusal(node))
                 view.without_instance[clone.id] = tuple(node.name for node in absent)
             yield from (say("why-clone-absent", node=node, role=clone.id) for node in view.without_instance[clone.id])
 
@@ -54,7 +54,7 @@ def _unpromotable(clone: Unit, view: View) -> Iterator[str]:
     attributes = {f"master-{name}" for name in names_of(clone)}
     for node in view.monitor.nodes:
         scores = (parse_number(value) or 0 for name, value in view.attributes[node.id].items() if name in attributes)
-        if not against_node(node) and not (node.id in clone.nodes and any(score > 0 for score in scores)):
+        if not node_refusal(node) and not (node.id in clone.nodes and any(score > 0 for score in scores)):
             yield node.name
 
 

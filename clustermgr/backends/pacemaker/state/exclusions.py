@@ -1,6 +1,6 @@
 """The nodes that cannot run a role, by everything that Pacemaker considers for a single node. Pure.
 
-The reasons of stopped roles, the targets of moves, drains and forecasts use this. `against_node` tells whether a node
+The reasons of stopped roles, the targets of moves, drains and forecasts use this. `node_refusal` tells whether a node
 accepts roles at all.
 """
 
@@ -66,7 +66,7 @@ def mirrors_of(unit: Unit, view: View) -> list[Mirror]:
     return [mirror for mirror in view.mirrors if any(copy.mirror in needed for copy in mirror.copies)]
 
 
-def against_node(node: ReportedNode) -> Message:
+def node_refusal(node: ReportedNode) -> Message:
     """Return why the node accepts no roles, or NOTHING."""
     if node.online is not True or node.unclean is not False or node.pending is not False:
         return say("why-node-offline", node=node.name)
@@ -154,7 +154,7 @@ def _deciding_partners(unit: Unit, view: View, excluded: Container[str]) -> list
         return partners
     shared = dict(_reasons_of_partners(partners, view))
     left = (node for node in view.monitor.nodes if node.name not in excluded and node.name not in shared)
-    return list(_partners(unit, view, with_stopped_followers=False)) if all(map(against_node, left)) else partners
+    return list(_partners(unit, view, with_stopped_followers=False)) if all(map(node_refusal, left)) else partners
 
 
 def _reasons_of_partners(partners: Iterable[Unit], view: View) -> Reasons:

@@ -88,7 +88,7 @@ def unusable_nodes(unit: Unit, view: View) -> tuple[Message, ...]:
     return tuple(say("role-failed-there", role=unit.id, node=ids[node], cause=cause) for node, cause in causes.items())
 
 
-def against_failover(refusals: Iterable[Message]) -> Message:
+def failover_refusal(refusals: Iterable[Message]) -> Message:
     """Return that a running role cannot fail over to the nodes where it failed, or NOTHING. `refusals` are the reasons
     of all nodes."""
     failed = [dict(refusal.params) for refusal in refusals if refusal.code == "role-failed-there"]

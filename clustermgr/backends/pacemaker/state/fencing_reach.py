@@ -19,7 +19,7 @@ ONLY_LISTENS = "fence_kdump"
 NO_TIMEOUT = ("", "0", "0s")
 
 
-def against_fencing(node: ReportedNode, view: View) -> Message:
+def fencing_refusal(node: ReportedNode, view: View) -> Message:
     """Return that no device can fence the node, or that this is unknown; otherwise NOTHING.
 
     A cluster without any device says so itself. A guest node is fenced by a restart of its machine.

@@ -17,7 +17,7 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.state import capacity, doubts, fencing, promotions
 from clustermgr.backends.pacemaker.state.allowed_nodes import scores
-from clustermgr.backends.pacemaker.state.exclusions import against_node, bans, exclusions, names_of
+from clustermgr.backends.pacemaker.state.exclusions import bans, exclusions, names_of, node_refusal
 from clustermgr.backends.pacemaker.state.moves import is_console_move
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.scores import INFINITY, score_text
@@ -123,7 +123,7 @@ def _refusals(unit: Unit, view: View, explained: bool) -> Iterator[tuple[Reporte
         reason = excluded.get(node.name) or _negative_score(node, unit, view)
         if not reason or reason.code == "why-node-too-small":
             reason = capacity.missing_capacity(unit, node, view) or reason
-        reason = against_node(node) or reason
+        reason = node_refusal(node) or reason
         yield node, reason or say("why-node-possible" if explained else "why-node-unknown", node=node.name)
 
 

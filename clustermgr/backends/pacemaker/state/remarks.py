@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Attribute, Mo
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.state import capacity, fencing, quorum_device
-from clustermgr.backends.pacemaker.state.fencing_reach import against_fencing
+from clustermgr.backends.pacemaker.state.fencing_reach import fencing_refusal
 from clusters.domain.messages import Message, say
 
 CHANGING_STATES = frozenset({"Starting", "Stopping", "Migrating", "Promoting", "Demoting"})
@@ -37,7 +37,7 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
     yield from failed_fencing(node, view)
     if fencing.is_awaited(node, view) and (busy := _busy_elsewhere(node, view.monitor)):
         yield say("fencing-waits", node=node.name, roles=",".join(busy))
-    if node.online is True and (reach := against_fencing(node, view)):
+    if node.online is True and (reach := fencing_refusal(node, view)):
         yield reach
     yield from capacity.of_node(node, view)
     yield from capacity.lack_of_room(node, view)

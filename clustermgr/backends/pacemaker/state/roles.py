@@ -120,7 +120,7 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
         information = say("no-instance-promoted")
     failed_nodes = exclusions.refusing_nodes(unit, chosen.view) if chosen.trusted and not spread else ()
     if state is RoleState.ONLINE and not information:
-        information = failure_policy.against_failover(failed_nodes)
+        information = failure_policy.failover_refusal(failed_nodes)
     migrating = any(part.instance.role == MIGRATING for part in parts) and state is RoleState.PENDING
     limits = failure_policy.limits(unit.id, cib)
     type_ = role_type(unit)

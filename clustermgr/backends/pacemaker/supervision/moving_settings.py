@@ -59,7 +59,7 @@ class MovingSettings:
         key, setting = failed[-1]
         result = say("setting-undone", why=to_parameter([setting.failure]))
         try:
-            if reason := commands.against_values(setting.undo, view) or await against(setting.undo):
+            if reason := commands.values_refusal(setting.undo, view) or await against(setting.undo):
                 raise Refused(reason)
             for program in commands.HANDLERS[type(setting.undo)].programs(setting.undo, view):
                 await self._executor.change(program)

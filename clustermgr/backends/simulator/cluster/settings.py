@@ -99,7 +99,7 @@ def set_cluster(engine: Engine, key: str, command: SetCluster) -> None:
     info = engine.facts.cluster
     after = votes.votes_with(engine, dynamic=bool(number(changed, "DynamicQuorum", 0)))
     # Static votes also count nodes that are down, so this change may cost a cluster its majority.
-    if info.has_quorum and after.dynamic is not info.dynamic_quorum and (refused := votes.against(engine, after)):
+    if info.has_quorum and after.dynamic is not info.dynamic_quorum and (refused := votes.refusal(engine, after)):
         engine.finish(key, refused)
         return
     with engine.caused_by(ChangeReason(Cause.USER, NOTHING, key)):

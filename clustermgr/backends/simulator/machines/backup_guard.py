@@ -14,7 +14,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
 from clusters.domain.placement import backups
 from clusters.domain.requests.announced_stops import movable_roles
-from clusters.domain.verdicts.delayed_drains import against_delayed_drain, risks_of_drain
+from clusters.domain.verdicts.delayed_drains import delayed_drain_refusal, risks_of_drain
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import MoveStorage
 
@@ -41,7 +41,7 @@ def check(engine: Engine, key: str, text: str, until: int, was_paused: bool) -> 
     roles = _awaited(engine, command)
     if was_paused and not _is_paused(engine, command):  # resuming a node ends its drain
         engine.report(key, Phase.CANCELLED, say("cancelled-by-user"))
-    elif not roles and isinstance(command, PauseNode) and (why := against_delayed_drain(engine.facts, command, risks)):
+    elif not roles and isinstance(command, PauseNode) and (why := delayed_drain_refusal(engine.facts, command, risks)):
         engine.finish(key, why)
     elif not roles and (difference := confirmations.objection(engine, key, command)):
         engine.finish(key, difference)
@@ -63,7 +63,7 @@ def cancel(engine: Engine, key: str) -> None:
 
 def _refusal(engine: Engine, command: Command) -> Message:
     if isinstance(command, MoveDisk):
-        return backups.against_moving_volume(engine.facts, command.disk)
+        return backups.volume_move_refusal(engine.facts, command.disk)
     if isinstance(command, ShutDownNode) and movable_roles(engine.facts, command):
         return backups.refusal(backups.holding_node(engine.facts, command.node))
     if needs_proof(command) and not isinstance(command, PauseNode):

@@ -42,7 +42,7 @@ def clone(engine: Engine, key: str, command: CloneMachine) -> None:
         engine.finish(key, reason)
         return
     node = _node_for(engine, command)
-    if reason := _against_name(engine, command.machine, volume.id) if node else say("no-node-can-host"):
+    if reason := _name_refusal(engine, command.machine, volume.id) if node else say("no-node-can-host"):
         engine.finish(key, reason)
         return
     disks = machine_of(engine, command.role).disks
@@ -70,7 +70,7 @@ def advance(engine: Engine, role: str) -> None:
         _remove(engine, job, obstacle)
     elif engine.now < job.began + job.ms:
         _report(engine, job)
-    elif taken := _against_name(engine, _command_of(job).machine, job.volume):
+    elif taken := _name_refusal(engine, _command_of(job).machine, job.volume):
         _remove(engine, job, taken)
     else:
         with engine.caused_by(by_user(job.task)):
@@ -106,12 +106,12 @@ def _obstacle(engine: Engine, job: SimulatedJob, access: list[AccessState]) -> M
     return next(filter(None, (creation.obstacle(engine, job, one) for one in access)), NOTHING)
 
 
-def _against_name(engine: Engine, name: str, volume: str) -> Message:
+def _name_refusal(engine: Engine, name: str, volume: str) -> Message:
     """Return that a role has the name, an incomplete machine, or a folder with files. Or NOTHING."""
     folder = f"{files.folder(engine, volume)}\\{name}"
     has_files = any(windows_paths.is_in(file.id, folder) for file in engine.facts.all(StoredFile))
     is_taken = has_files or f"creation:{name}" in engine.memo
-    return refusals.against_name(engine.facts, name) or (
+    return refusals.name_refusal(engine.facts, name) or (
         say("clone-name-incomplete", name=name) if is_taken else NOTHING
     )
 

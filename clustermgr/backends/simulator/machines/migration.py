@@ -72,7 +72,7 @@ class MachineMigration:
     def refusal(self, engine: Engine, role: Role, target: str) -> Message:
         """Return which files cannot be read on the target node, or which settings that were changed outside the cluster
         may be missing there (F21)."""
-        if reason := backups.against_moving(role):
+        if reason := backups.move_refusal(role):
             return reason
         if disks := unusable_volumes(engine, machine_of(engine, role.id), target):
             return say("volume-not-reached-there", disk=disks[0])

@@ -169,7 +169,7 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
     if _is_changing(engine, role.id):
         drain.awaited.append(role.id)
         return
-    if drain.gentle and (locked := backups.against_moving(role)):
+    if drain.gentle and (locked := backups.move_refusal(role)):
         _role_left(engine, drain, role.id, locked)
         return
     # Stopping the service (D14) takes roles offline with their offline action, as it does without a drain.

@@ -97,7 +97,7 @@ def forget_drained(engine: Engine, node: str) -> None:
 
 
 def _return(engine: Engine, role: Role, node: str, evidence: Message, operation: str = "") -> None:
-    if backups.against_moving(role):
+    if backups.move_refusal(role):
         return
     busy = {*engine.role_changes, *engine.awaiting_providers, *engine.transfers, *engine.waiting}
     up = engine.facts.node(node).state is NodeState.UP

@@ -171,7 +171,7 @@ def evict(engine: Engine, key: str, command: commands.EvictNode) -> None:
     elif refused := _first_refusal(engine, command.node, when.has_quorum):
         engine.finish(key, refused)
     elif engine.services[command.node] is Service.MEMBER:
-        if refused := votes.against_evicting(engine, command.node):
+        if refused := votes.eviction_refusal(engine, command.node):
             engine.finish(key, refused)
         else:
             _leave(engine, key, command.node, "evict", drained=False)
@@ -198,7 +198,7 @@ def set_node(engine: Engine, key: str, command: commands.SetNode) -> None:
             engine.finish(key, say("no-such-property", name=name))
             return
         after = quorum.assign(votes.present_votes(engine), command.node, int(value))
-        if refused := votes.against(engine, after):
+        if refused := votes.refusal(engine, after):
             engine.finish(key, refused)
             return
         with engine.caused_by(ChangeReason(Cause.USER, NOTHING, key)):

@@ -96,7 +96,7 @@ def votes_with(engine: Engine, *, dynamic: bool) -> Ballot:
     return quorum.adjust(replace(ballot, dynamic=dynamic, model=model_for(dynamic, ballot.witness.kind, disk_only)))
 
 
-def against(engine: Engine, votes: Ballot, new_disk: str | None = None) -> Message:
+def refusal(engine: Engine, votes: Ballot, new_disk: str | None = None) -> Message:
     """Return that the cluster would lose quorum with these votes, or NOTHING. `new_disk` is that of a new witness, ""
     if it has none."""
     # The known state of the witness may be old, so it is checked now.
@@ -107,13 +107,13 @@ def against(engine: Engine, votes: Ballot, new_disk: str | None = None) -> Messa
     return lost_quorum(quorum.decide(votes, members(engine), has_witness))
 
 
-def against_evicting(engine: Engine, node: str) -> Message:
+def eviction_refusal(engine: Engine, node: str) -> Message:
     """Return that the others would lose quorum without the node, or NOTHING. It may be the only one with a vote."""
     if engine.facts.cluster.forced:
         return NOTHING  # the votes do not count yet
     ballot = present_votes(engine)
     others = tuple(voter for voter in ballot.voters if voter.id != node)
-    return against(engine, quorum.adjust(replace(ballot, voters=others)))
+    return refusal(engine, quorum.adjust(replace(ballot, voters=others)))
 
 
 def would_form(engine: Engine, group: Sequence[str]) -> bool:

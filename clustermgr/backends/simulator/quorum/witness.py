@@ -79,7 +79,7 @@ def _refusal(engine: Engine, command: SetWitness) -> Message:
         return refused
     if not engine.facts.cluster.has_quorum:
         return say("no-quorum")
-    return votes.against(engine, quorum_settings.votes_after(votes.present_votes(engine), command), command.disk)
+    return votes.refusal(engine, quorum_settings.votes_after(votes.present_votes(engine), command), command.disk)
 
 
 def _set_votes(engine: Engine, command: SetWitness) -> None:

@@ -109,7 +109,7 @@ class Executor:
     def reading_run(self, like: Command) -> Run:
         """Return a run that can only read, and is no operation. Refusals are explained like those of this command."""
         job = Job("", like, Journal(), self._store, lambda: None)
-        job.against_calls = say("cluster-read-only")
+        job.call_refusal = say("cluster-read-only")
         return Run(job, (), self._inspector, self._sender, self._timing, no_password, self._temporary)
 
     async def cancel(self, key: str) -> None:
@@ -152,14 +152,14 @@ class Executor:
             self._add(operation.key, operation.command, Journal()).end(Phase.UNKNOWN, say("outcome-unknown"))
             return
         if operation.is_overdue or (operation.deadline is not None and operation.deadline <= clock.now()):
-            job.against_calls = say("windows-interrupted-too-long")
-        job.against_calls = job.against_calls if self._may_send else say("windows-made-read-only")
+            job.call_refusal = say("windows-interrupted-too-long")
+        job.call_refusal = job.call_refusal if self._may_send else say("windows-made-read-only")
         job.may_clean_up = self._may_send
         if job.journal.end:
             return
         if operation.cancel_requested and not job.has_begun:
             job.end(Phase.CANCELLED, CANCELLED_EARLY)
-        elif not job.has_begun and (operation.command.replay is Replay.ONCE or job.against_calls):
+        elif not job.has_begun and (operation.command.replay is Replay.ONCE or job.call_refusal):
             job.end(Phase.FAILED, say("windows-never-sent"))
         elif body:
             self._start(job)

@@ -30,8 +30,8 @@ class Job:
         self.key = key
         self.command = command
         self.journal = journal
-        self.against_calls = NOTHING  # why it may only read the results of earlier calls, and cancel them
-        self.may_clean_up = False  # in spite of `against_calls`
+        self.call_refusal = NOTHING  # why it may only read the results of earlier calls, and cancel them
+        self.may_clean_up = False  # in spite of `call_refusal`
         self.was_interrupted = self.has_begun
         self.cancel_requested = asyncio.Event()
         self.has_looked = asyncio.Event()  # it has ended, or has read that the cluster is still at work
@@ -77,8 +77,8 @@ class Job:
     async def note_sending(self, call: str, is_sent: bool) -> None:
         """Store that a call leaves now, or that the last try had no effect. Raises Abandoned or Failed."""
         is_exempt = self.journal.is_cancel_requested or (self.may_clean_up and self._cleaning_blocks > 0)
-        if is_sent and self.against_calls and not is_exempt:
-            raise Failed(self.against_calls)
+        if is_sent and self.call_refusal and not is_exempt:
+            raise Failed(self.call_refusal)
         sent = self.journal.sent
         self._sent_at = min(self._sent_at, clock.now())
         sent[call] = sent.get(call, 0) + (1 if is_sent else -1)

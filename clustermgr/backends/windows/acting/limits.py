@@ -45,16 +45,16 @@ def limited(
     handlers: Handlers,
     commands: Iterable[type[Command]],
     rights: Rights = Rights.UNKNOWN,
-    against_hops: Message = NOTHING,
+    hops_refusal: Message = NOTHING,
 ) -> State:
-    """Return the state with its limits. `commands` are all that the console has. `against_hops` says why a node cannot
+    """Return the state with its limits. `commands` are all that the console has. `hops_refusal` says why a node cannot
     reach the others for the console."""
     refused: defaultdict[str, list[tuple[str, Message]]] = defaultdict(list)
     for command in commands:
         if reason := _of_the_cluster(state, handlers, command):
             refused[ANY].append((command.name, reason))
-        elif command is CreateWindowsReport and against_hops:
-            refused[ANY].append((command.name, against_hops))
+        elif command is CreateWindowsReport and hops_refusal:
+            refused[ANY].append((command.name, hops_refusal))
         elif rights not in OF_READERS:
             for key, reason in handlers[command].object_limits(state):
                 refused[str(key)].append((command.name, reason))

@@ -24,7 +24,7 @@ from clusters.contract.access_checks import Secrets
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.requests.harm_gate import FRESH_FOR
-from clusters.domain.requests.last_comparison import against_unconfirmed
+from clusters.domain.requests.last_comparison import unconfirmed_refusal
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
 
@@ -94,7 +94,7 @@ class Run:
 
     def require_confirmed(self) -> None:
         """Raise Failed if the command would now do more than was confirmed. Every first call checks this itself."""
-        if difference := against_unconfirmed(self.confirmed, self._job.command, self.state):
+        if difference := unconfirmed_refusal(self.confirmed, self._job.command, self.state):
             raise Failed(difference)
 
     def steps_of_others(self, name: str, *, until: str) -> list[Any]:

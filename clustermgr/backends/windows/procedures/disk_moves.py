@@ -67,7 +67,7 @@ async def move_disk(run: Run, command: MoveDisk) -> None:
 async def _refuse_backups(run: Run, volume: str) -> datetime:
     unread_state = await read_volumes(run, {volume})
     unread = await read_users(run, {volume})
-    refuse(backups.against_moving_volume(run.state, volume))
+    refuse(backups.volume_move_refusal(run.state, volume))
     if unread:
         raise Failed(say("volume-backups-unread", nodes=",".join(unread)))
     refuse(unread_state)

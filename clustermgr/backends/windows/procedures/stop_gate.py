@@ -17,7 +17,7 @@ from clustermgr.backends.windows.procedures.pool_health import read_pools
 from clustermgr.backends.windows.state.records import NO_RECORD
 from clustermgr.backends.windows.state.shares import MAX_PATH, Folders
 from clusters.domain.commands import Command
-from clusters.domain.commands.latest_start import against_late_start
+from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.commands.proof import needs_proof
 from clusters.domain.editing.disk_changes import WORKING
 from clusters.domain.items import Disk, Item, key_of
@@ -104,8 +104,8 @@ async def _pass(run: Run, command: Command, announced: frozenset[str]) -> dateti
         await require_proof(run, command.subject.id)
     elif isinstance(command, LEAVING) and not view.errors:
         await read_pools(run, with_drives=False)  # a person may stop a node whose storage cannot be read
-    refuse(against_late_start(command, clock.now()))
-    refuse(announced_stops.against_leaving(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
+    refuse(late_start_refusal(command, clock.now()))
+    refuse(announced_stops.departure_refusal(run.state, command, run.steps_of_others(UPDATING, until=LEFT)))
     run.require_confirmed()
     state = await _with_possible_owners(run, command, announced)
     return await _require(run, command, announced_stops.still_announced(state, command, announced, run.confirmed))

@@ -8,7 +8,7 @@ from clustermgr.backends.windows.acting.endings import Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.cluster_reads import require
-from clustermgr.backends.windows.state.editions import against_windows_update
+from clustermgr.backends.windows.state.editions import windows_update_refusal
 from clusters.domain.commands import StartUpdating
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -24,7 +24,7 @@ def without_role(state: State) -> Message:
     return NOTHING if HAS_ROLE in state.cluster.remarks else say("updating-needs-role")
 
 
-@handles(StartUpdating, limit=lambda state: against_windows_update(state) or without_role(state))
+@handles(StartUpdating, limit=lambda state: windows_update_refusal(state) or without_role(state))
 async def start_updating(run: Run, command: StartUpdating) -> Message:
     await require(run, without_role)
     was_running, last_report = await run.step("before", partial(_before, run))

@@ -38,7 +38,7 @@ def edition_remarks(facts: Facts) -> tuple[Message, ...]:
     return (MAY_BE_AZURE_LOCAL,) if not is_older and _has_storage_spaces_direct(facts) else ()
 
 
-def against_windows_update(state: State) -> Message:
+def windows_update_refusal(state: State) -> Message:
     remarks = (remark for node in state.nodes() for remark in node.remarks)
     return next((remark for remark in remarks if remark in (AZURE_LOCAL, MAY_BE_AZURE_LOCAL)), NOTHING)
 

@@ -11,7 +11,7 @@ from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.outage import drain
 from vms.domain.actions.interruptions import RUNS_SOON
 from vms.domain.actions.machine_losses import is_drained_live
-from vms.domain.actions.moves import against_target
+from vms.domain.actions.moves import target_refusal
 from vms.domain.commands import LiveMigrate
 from vms.domain.items import VirtualMachine
 
@@ -58,4 +58,4 @@ def live_targets(state: State, node: str, leaving: Collection[str]) -> dict[str,
 def _can_take(context: ActionContext, role: Role, target: str) -> bool:
     if target == role.owner or choice.refusal(role, target, context.capacity, Way.LIVE):
         return False
-    return not against_target(context.state, LiveMigrate(role.id, target))
+    return not target_refusal(context.state, LiveMigrate(role.id, target))

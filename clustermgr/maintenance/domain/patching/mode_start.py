@@ -11,7 +11,7 @@ from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
 from clusters.domain.messages import NOTHING
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
-from clusters.domain.requests.out_of_service import against_restart
+from clusters.domain.requests.out_of_service import restart_refusal
 from clusters.domain.state import State
 
 
@@ -46,12 +46,12 @@ def start_mode(
     work = replace(work, refused_at=None)
     if not result.succeeded:
         return ask(run, work.with_mode(ModePhase.DUE), result.message, now)
-    if reason := against_restart(state, work.node, leaving):
+    if reason := restart_refusal(state, work.node, leaving):
         return replace(work, message=reason)
     return work.at(run.after_drain, now)
 
 
 def _when_ready(run: Run, work: NodeWork, state: State, leaving: Collection[str], now: datetime) -> NodeWork:
-    if reason := repairs.storage_wait(run, state, work.node, now) or against_restart(state, work.node, leaving):
+    if reason := repairs.storage_wait(run, state, work.node, now) or restart_refusal(state, work.node, leaving):
         return work.at(PatchingStage.RETURNING, now) if run.stopping else replace(work, message=reason)
     return replace(work.with_mode(ModePhase.ON), attempt=work.attempt + 1, message=NOTHING)

@@ -19,7 +19,7 @@ READ_WITHIN = timedelta(minutes=2)
 """A check may fail for so long, for example after the restart of a node. Then the run pauses."""
 
 
-def against_node(state: State, now: datetime, since: datetime | None = None) -> Message:
+def node_refusal(state: State, now: datetime, since: datetime | None = None) -> Message:
     """Return why no node may begin now, or NOTHING. A check from before `since` does not count."""
     updating = state.cluster.updating
     if Trait.WINDOWS not in state.cluster.traits:
@@ -35,7 +35,7 @@ def against_node(state: State, now: datetime, since: datetime | None = None) -> 
 
 def held_back(run: Run, work: NodeWork, state: State, now: datetime) -> Run | None:
     """Return the run in which this node does not begin yet, or None if it may begin."""
-    reason = against_node(state, now, _last_event(run))
+    reason = node_refusal(state, now, _last_event(run))
     if not reason or (run.has_warned_of_updating and reason in (STILL_FAILING, UNREAD)):
         return None
     if reason in ASK_AGAIN:

@@ -22,7 +22,7 @@ DEGRADED = say("storage-degraded")
 WAITS = "patching-waits-for-storage"
 
 
-def against_leaving(state: State, node: str) -> Message:
+def departure_refusal(state: State, node: str) -> Message:
     """Return why the storage is not known to be ready for the drain or restart of the node, or NOTHING.
 
     No repair can end while the node's own drives are in maintenance mode. The verdict decides then.
@@ -43,7 +43,7 @@ def waiting_for(why: Message) -> Message:
 
 def storage_wait(run: Run, state: State, node: str, now: datetime) -> Message:
     """Return that the node has to wait for the storage, or NOTHING."""
-    if why := against_leaving(state, node):
+    if why := departure_refusal(state, node):
         return waiting_for(why)
     for work in run.nodes:
         if work.refused_at and abs(now - work.refused_at) < RETRY_AFTER:

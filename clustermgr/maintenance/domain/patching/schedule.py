@@ -69,7 +69,7 @@ class Schedule:
         return replace(self, next_day=self.routine.repetition.day_after(self.day).isoformat(), delay=NOTHING)
 
 
-def against_routine(routine: PatchingRoutine) -> Message:
+def routine_refusal(routine: PatchingRoutine) -> Message:
     """Return why such runs could not keep to their window, or NOTHING."""
     if not (routine.run.restarts or routine.run.runs_command):
         return say("schedule-needs-method")
@@ -130,7 +130,7 @@ def nodes_of(schedule: Schedule, state: State) -> list[str]:
     return [*(node for node in order if state.find(Node, node)), *added]
 
 
-def against_later_nodes(routine: PatchingRoutine, state: State) -> Message:
+def later_nodes_refusal(routine: PatchingRoutine, state: State) -> Message:
     """Otherwise, a node that was left out on purpose would count as added."""
     left_out = {node.id for node in state.nodes()} - {work.node for work in routine.run.nodes}
     return say("schedule-needs-all-nodes") if routine.includes_later_nodes and left_out else NOTHING

@@ -47,7 +47,7 @@ from clusters.domain.placement import hypervisors
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
-from clusters.domain.requests.out_of_service import against_restart, refusal
+from clusters.domain.requests.out_of_service import refusal, restart_refusal
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.emptied_nodes import keeps_only_offline_roles
@@ -221,7 +221,7 @@ def _drain(run: Run, work: NodeWork, node: Node, state: State, result: RequestRe
         return work.at(PatchingStage.STORAGE_MAINTENANCE, now)
     if work.storage_mode.is_ending:  # the node is about to be resumed
         return work
-    if reason := against_restart(state, node.id, others):
+    if reason := restart_refusal(state, node.id, others):
         return replace(work, message=reason)
     return work.at(run.after_drain, now)
 

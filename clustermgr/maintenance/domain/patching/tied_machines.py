@@ -59,11 +59,11 @@ def plan_for_node(
         return (), refusal(state, node, leaving, analysis)
     roles = {machine.role for machine in machines}
     after = state.with_changes((key_of(item), item) for item in _turned_off(state, roles))
-    reason = _against_shutdowns(state, roles) or refusal(after, node, leaving) or _against_staying(after, node)
+    reason = _shutdowns_refusal(state, roles) or refusal(after, node, leaving) or _staying_refusal(after, node)
     return ((), reason) if reason else (machines, NOTHING)
 
 
-def _against_shutdowns(state: State, roles: set[str]) -> Message:
+def _shutdowns_refusal(state: State, roles: set[str]) -> Message:
     if others := depending_on(state, roles):
         return say("verdict-dependents-stop", roles=listed(others))
     for machine in filter(None, (state.find(VirtualMachine, role) for role in sorted(roles))):
@@ -76,7 +76,7 @@ def not_shut_down(name: str, why: Message) -> Message:
     return say("patching-machine-keeps-running", name=name, why=to_parameter([why] if why else []))
 
 
-def _against_staying(state: State, node: str) -> Message:
+def _staying_refusal(state: State, node: str) -> Message:
     """From Windows Server 2022 on, only a complete drain prepares the drives of a pool."""
     if not has_direct_storage(state) or needs_maintenance_step(state):
         return NOTHING

@@ -49,7 +49,7 @@ class UpdatingPanel:
     last_run: LastRun | None
     without_report: str
     start_href: str
-    against_start: str
+    start_refusal: str
 
 
 def present_updating(cluster: Cluster) -> UpdatingPanel | None:
@@ -72,7 +72,7 @@ def present_updating(cluster: Cluster) -> UpdatingPanel | None:
         last_run=_last_run(found.report) if found and found.report else None,
         without_report=_without_report(found) if found else "",
         start_href=dialog_address(cluster.slug, StartUpdating.name, CLUSTER.kind, CLUSTER.id) if has_role else "",
-        against_start=_against_start(cluster, state) if has_role else "",
+        start_refusal=_start_refusal(cluster, state) if has_role else "",
     )  # fmt: skip
 
 
@@ -108,7 +108,7 @@ def _without_report(found: Updating) -> str:
     return f"{text} {reason}".strip()
 
 
-def _against_start(cluster: Cluster, state: State) -> str:
+def _start_refusal(cluster: Cluster, state: State) -> str:
     context = ActionContext(state)
     reason = context.refusals.reason(StartUpdating, CLUSTER) or ACTIONS[StartUpdating.name].check(context, CLUSTER)
     return sentence(reason or services.unavailable_reason(cluster) or services.against_updating(cluster))

@@ -21,7 +21,7 @@ from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING
 from clusters.domain.pools.resilience import has_direct_storage
-from clusters.domain.requests.out_of_service import against_command, against_start, patching_verdict
+from clusters.domain.requests.out_of_service import command_refusal, patching_verdict, run_refusal
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
@@ -83,12 +83,12 @@ class EarlierRun:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The content of `maintenance/patching/plan.html`. `against_command` says why the patch command cannot run, and
+    """The content of `maintenance/patching/plan.html`. `command_refusal` says why the patch command cannot run, and
     `lacks_command` whether none is set. `uses_windows_update`: the command is a scheduled task of the nodes."""
 
     nodes: tuple[PlannedNode, ...]
     can_restart: bool
-    against_command: str
+    why_no_command: str
     lacks_command: bool
     uses_windows_update: bool
     earlier: tuple[EarlierRun, ...]
@@ -112,7 +112,7 @@ def present_plan(
     if selected:
         nodes.sort(key=lambda node: node.id not in selected)
     analysis = OutageAnalysis(state)
-    why_no_command = against_command(state, [node.id for node in nodes])
+    why_no_command = command_refusal(state, [node.id for node in nodes])
     rows = PatchingRun.objects.filter(cluster=cluster)[:MAX_EARLIER]
     before = earlier_patching(cluster)
     planned = tuple(
@@ -121,7 +121,7 @@ def present_plan(
     return Plan(
         planned,
         can_restart=can_restart(state),
-        against_command=sentence(why_no_command, names),
+        why_no_command=sentence(why_no_command, names),
         lacks_command=why_no_command.code == "patch-command-not-set",
         uses_windows_update=Trait.WINDOWS in state.cluster.traits,
         earlier=tuple(
@@ -177,7 +177,7 @@ def _planned(
     patched_at: datetime | None,
 ) -> PlannedNode:
     state = analysis.state
-    is_selected = node.id in selected if selected else node.state in IN_SERVICE and not against_start(state, [node.id])
+    is_selected = node.id in selected if selected else node.state in IN_SERVICE and not run_refusal(state, [node.id])
     roles = state.roles_on(node.id)
     count = len(roles)
     text = ngettext("%(count)s role", "%(count)s roles", count) % {"count": count}

@@ -12,7 +12,7 @@ from clusters.domain.items import Node
 from clusters.domain.messages import say
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
 from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
-from clusters.domain.requests.out_of_service import against_restart_now
+from clusters.domain.requests.out_of_service import immediate_restart_refusal
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -97,7 +97,7 @@ def _install(cluster: Cluster, work: NodeWork, node: Node | None, buttons: Butto
     mark = _mark(node)  # of a node that is restarting already
     if node and node.state in IN_SERVICE:
         verdict = verdict_on_restart(cluster, node.id)
-        if reason := against_restart_now(state_of(cluster), node, verdict):
+        if reason := immediate_restart_refusal(state_of(cluster), node, verdict):
             text = sentence(reason, buttons.names)
             mark = StateMark("warn", "warn", _("Do not restart yet"))
         elif needs_maintenance_step(state_of(cluster)) and node.id not in nodes_in_maintenance(state_of(cluster)):

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting.commands import against_moving, create_moves, withdraw_move
+from clustermgr.backends.pacemaker.acting.commands import create_moves, move_refusal, withdraw_move
 from clustermgr.backends.pacemaker.acting.move_results import is_delayed, move_task
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.parsing.cib import ResourceOperation, read_cib
@@ -262,7 +262,7 @@ async def test_a_role_that_another_console_moves_cannot_be_moved() -> None:
     with pytest.raises(Refused) as caught:
         await backend.move_role("op-other-1", "big", "3", MoveKind.LIVE)
     assert caught.value.message.code == "role-is-moving"
-    assert backend.against_cancelling("big").code == "move-not-from-console"
+    assert backend.cancel_refusal("big").code == "move-not-from-console"
     assert change_programs(nodes) == []
 
 
@@ -329,7 +329,7 @@ def test_every_spelling_that_allows_migration_is_read(value: str) -> None:
     allowed = text("healthy.cib.xml").replace(
         'name="allow-migrate" value="true"', f'name="allow-migrate" value="{value}"'
     )
-    assert not against_moving("vm1", replace(recorded_view("healthy"), cib=read_cib(allowed)), live=True)
+    assert not move_refusal("vm1", replace(recorded_view("healthy"), cib=read_cib(allowed)), live=True)
 
 
 async def test_a_delayed_move_can_be_cancelled() -> None:

@@ -74,7 +74,7 @@ def test_a_node_is_confirmed_to_be_off_only_where_fencing_failed(
 ) -> None:
     view = pacemaker_programs.read_view(LOST, tmp_path)
     view = replace(view, monitor=replace(view.monitor, fencings=fencing_attempts(*fencings)))
-    assert maintenance.against_confirming(node, view).code == code
+    assert maintenance.confirmation_refusal(node, view).code == code
 
 
 @needs_pacemaker

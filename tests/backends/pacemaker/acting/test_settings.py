@@ -118,7 +118,7 @@ def test_a_constraint_on_several_roles_is_not_changed() -> None:
     both = f'<constraints><rsc_location id="both" node="node3" score="-INFINITY">{refs}</rsc_location>'
     view = replace(recorded_view("healthy"), cib=read_cib(text("healthy.cib.xml").replace("<constraints>", both)))
     command = SetResource("vm1", (("possible_owners", "1,2,3"),))
-    assert settings.against_values(command, view).code == "constraint-shared"
+    assert settings.values_refusal(command, view).code == "constraint-shared"
     assert not any("both" in " ".join(argv) for argv in commands.HANDLERS[SetResource].programs(command, view))
 
 
@@ -183,7 +183,7 @@ def test_unchanged_values_of_a_form_are_ignored() -> None:
 def test_all_nodes_can_be_possible_owners_again() -> None:
     all_nodes = SetResource("vm1", (("possible_owners", "all"),))
     assert programs(all_nodes) == []
-    assert not settings.against_values(all_nodes, recorded_view("healthy"))
+    assert not settings.values_refusal(all_nodes, recorded_view("healthy"))
     assert settings.resource_settings_task(all_nodes, recorded_view("healthy")).phase is Phase.SUCCEEDED
 
 
@@ -220,7 +220,7 @@ def test_possible_owners_cannot_be_set_in_an_opt_in_cluster(
         recorded_view("healthy"), cib=read_cib(text("healthy.cib.xml").replace("</cluster_property_set>", option, 1))
     )
     assert allowed_nodes.possible_owners("vm1", view) == ("1",)  # the preferred node is the only possible owner
-    assert settings.against_values(command, view).code == "owners-opt-in"
+    assert settings.values_refusal(command, view).code == "owners-opt-in"
 
 
 @pytest.mark.parametrize(("score", "level"), [
@@ -255,7 +255,7 @@ def test_a_resource_set_without_a_ban_does_not_prevent_a_setting() -> None:
     both = f'<rsc_location id="looks" node="node3" score="0" resource-discovery="never">{refs}</rsc_location>'
     cib = text("healthy.cib.xml").replace("<constraints>", f"<constraints>{both}")
     view = replace(recorded_view("healthy"), cib=read_cib(cib))
-    assert not settings.against_values(SetResource("vm1", (("possible_owners", "1,3"),)), view)
+    assert not settings.values_refusal(SetResource("vm1", (("possible_owners", "1,3"),)), view)
 
 
 @pytest.mark.parametrize(("command", "program"), [
@@ -270,7 +270,7 @@ def test_maintenance_runs_these_programs(command: Command, program: str) -> None
 
 def test_a_single_role_cannot_be_managed_during_maintenance() -> None:
     left = {
-        role: maintenance.against_managing(role, recorded_view("orphan-unmanaged-maintenance")).code
+        role: maintenance.manage_refusal(role, recorded_view("orphan-unmanaged-maintenance")).code
         for role in ("vm3", "unmanaged")
     }
     assert left == {"vm3": "unmanaged-during-maintenance", "unmanaged": ""}

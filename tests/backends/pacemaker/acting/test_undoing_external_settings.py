@@ -29,7 +29,7 @@ TEMPLATE = f'<template id="t" class="ocf" provider="pacemaker" type="Dummy">{met
 def view_after(command: Command, cib: str, folder: Path) -> View:
     """Return the view after the programs of a command have run."""
     before = read_view(cib, folder)
-    assert not commands.HANDLERS[type(command)].against(command.subject.id, before)
+    assert not commands.HANDLERS[type(command)].refusal(command.subject.id, before)
     for argv in commands.HANDLERS[type(command)].programs(command, before):
         run_program(cib, folder, *argv)
         cib = (folder / "cib.xml").read_text()
@@ -81,7 +81,7 @@ def test_a_standby_caused_by_a_failure_ends_with_a_clean_up(tmp_path: Path) -> N
     )
     view = read_view(cib.replace(
         "</lrm_resource>", f"{failed}</lrm_resource>", 1), tmp_path)  # fmt: skip
-    assert commands.HANDLERS[ResumeNode].against("1", view).code == "node-standby-after-failure"
+    assert commands.HANDLERS[ResumeNode].refusal("1", view).code == "node-standby-after-failure"
 
 
 @pytest.mark.slow_variants

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import against_command
+from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import command_refusal
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine
 from clusters.contract.backend import Refused
 from clusters.domain.commands import PauseNode, StartRole, StopNode
@@ -29,22 +29,22 @@ def outside(machine: VirtualMachine) -> State:
 
 @pytest.mark.parametrize("command", [PauseNode, StopNode])
 def test_a_node_with_a_machine_outside_the_cluster_is_not_emptied(command: type) -> None:
-    assert against_command(command, Key("node", "1"), outside(RUNNING), {}) == REASON
-    assert not against_command(command, Key("node", "2"), outside(RUNNING), {})
+    assert command_refusal(command, Key("node", "1"), outside(RUNNING), {}) == REASON
+    assert not command_refusal(command, Key("node", "2"), outside(RUNNING), {})
 
 
 @pytest.mark.parametrize("change", [{"power": Power.OFF}, {"disks": (VirtualDisk("d", "d"),)}])
 def test_a_machine_that_uses_no_volume_prevents_nothing(change: dict[str, object]) -> None:
-    assert not against_command(PauseNode, Key("node", "1"), outside(replace(RUNNING, **change)), {})
+    assert not command_refusal(PauseNode, Key("node", "1"), outside(replace(RUNNING, **change)), {})
 
 
 def test_a_role_that_runs_where_the_cluster_does_not_run_it_is_protected_too() -> None:
     role = Role("lone", "lone", RoleType.VIRTUAL_MACHINE, RoleState.ONLINE, owner="2")
     state = State.of([Node("1", "node1"), Node("2", "node2"), role, replace(RUNNING, role="lone", owner="2")])
     misplaced = {"lone": MisplacedMachine(RoleStatus.RUNNING_OUTSIDE, ("1",), say("running-outside"))}
-    assert against_command(PauseNode, Key("node", "1"), state, misplaced) == REASON
-    assert not against_command(PauseNode, Key("node", "2"), state, misplaced)
-    assert against_command(StartRole, Key("role", "lone"), state, misplaced) == say("running-outside")
+    assert command_refusal(PauseNode, Key("node", "1"), state, misplaced) == REASON
+    assert not command_refusal(PauseNode, Key("node", "2"), state, misplaced)
+    assert command_refusal(StartRole, Key("role", "lone"), state, misplaced) == say("running-outside")
 
 
 async def test_the_pause_is_refused_before_anything_changes() -> None:

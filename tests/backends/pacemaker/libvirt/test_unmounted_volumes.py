@@ -13,7 +13,7 @@ from clustermgr.backends.simulator.copies.from_state import engine_from_state
 from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions.definition import ActionContext
-from clusters.domain.actions.registry import against_protections
+from clusters.domain.actions.registry import protections_refusal
 from clusters.domain.items import Disk, key_of
 from clusters.domain.keys import Key
 from clusters.domain.protections import Protection, with_protections
@@ -76,7 +76,7 @@ def on_volume(state):
 
 def refuses_deletion(state):
     protected = with_protections(state, [Protection(str(STORAGE), "storage", "alice")])
-    return bool(against_protections(protected, DeleteMachine("vm1")))
+    return bool(protections_refusal(protected, DeleteMachine("vm1")))
 
 
 @pytest.mark.slow_variants

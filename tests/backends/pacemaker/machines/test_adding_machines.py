@@ -203,7 +203,7 @@ async def test_no_machine_is_added_while_a_node_is_unreachable() -> None:
 
 async def test_a_machine_that_is_a_role_already_is_not_added_again() -> None:
     path = recorded_view("healthy").cib.definitions["vm1"].params["config"]
-    assert definitions.against_joining("twin", path, recorded_view("healthy")).code == "machine-is-a-role"
+    assert definitions.join_refusal("twin", path, recorded_view("healthy")).code == "machine-is-a-role"
 
 
 def added(view: View, transport: MigrationTransport | None = None) -> tuple[str, ...]:

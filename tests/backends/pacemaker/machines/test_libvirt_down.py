@@ -118,7 +118,7 @@ async def test_nothing_is_sent_without_libvirt_on_source_and_target(hosts, down,
 async def test_a_machine_is_not_stopped_without_its_libvirt(hosts):
     state = await hosts.state_with(node1=CRASHED)
     reason = hosts.backend.refusal(StopRole, Key("role", "web"))
-    assert reason == loses(state, drain("1")).reasons[0].message == hypervisors.against_leaving("1")
+    assert reason == loses(state, drain("1")).reasons[0].message == hypervisors.departure_refusal("1")
 
 
 async def test_the_incident_opens_after_a_minute_and_ends_with_an_answer(hosts):

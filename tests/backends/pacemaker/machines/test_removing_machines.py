@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting.removals import against, constraints, ignores_option
+from clustermgr.backends.pacemaker.acting.removals import constraints, ignores_option, refusal
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.definitions import remove_commands
@@ -66,7 +66,7 @@ async def test_a_removed_machine_that_is_off_stays_off(tmp_path: Path) -> None:
 def test_constraints_that_name_only_the_machine_are_removed_with_it() -> None:
     cib = read_cib(build_cib(TWO, CONSTRAINTS))
     assert constraints("vm", cib) == ("wish", "t", "set", "console-apart-vm--web")
-    assert not against("vm", cib)
+    assert not refusal("vm", cib)
 
 
 @pytest.mark.parametrize("constraint", [
@@ -76,7 +76,7 @@ def test_constraints_that_name_only_the_machine_are_removed_with_it() -> None:
     '<resource_ref id="web"/></resource_set></rsc_location>',
 ])  # fmt: skip
 def test_a_machine_with_constraints_to_other_roles_is_not_removed(constraint: str) -> None:
-    reason = against("vm", read_cib(build_cib(TWO, constraint)))
+    reason = refusal("vm", read_cib(build_cib(TWO, constraint)))
     assert reason.code == "role-has-constraint"
     assert dict(reason.params) == {"role": "vm", "roles": "web", "constraint": "tie"}
 
@@ -86,7 +86,7 @@ def test_a_machine_with_constraints_to_other_roles_is_not_removed(constraint: st
     '<acls><acl_role id="r"><acl_permission id="mine" kind="read" reference="vm"/></acl_role></acls>',
 ])  # fmt: skip
 def test_a_machine_that_a_tag_or_access_rule_names_is_not_removed(reference: str) -> None:
-    reason = against("vm", read_cib(build_cib(TWO, defaults=reference)))
+    reason = refusal("vm", read_cib(build_cib(TWO, defaults=reference)))
     assert (reason.code, dict(reason.params)["by"]) == ("role-is-referenced", "mine")
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
-from clustermgr.backends.pacemaker.acting.targets import against_target, forbidden_nodes
+from clustermgr.backends.pacemaker.acting.targets import forbidden_nodes, target_refusal
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind
@@ -43,7 +43,7 @@ def cib_with_ban(folder: Path, role: str, resources: str, end: str, *nodes: str)
 def move_refusal(view: View, target: str, *ended_moves: str) -> Message:
     unit = find_unit(view, "a")
     assert unit
-    return against_target(unit, target, ended_moves, view)
+    return target_refusal(unit, target, ended_moves, view)
 
 
 @pytest.mark.parametrize(("end", "code", "excluded"), [(FUTURE, "target-forbidden", {"node3"}), (PAST, "", set())])

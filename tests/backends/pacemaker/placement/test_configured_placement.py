@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting.affinity_rules import against_values, rule_task
+from clustermgr.backends.pacemaker.acting.affinity_rules import rule_task, values_refusal
 from clustermgr.backends.pacemaker.acting.commands import HANDLERS
 from clustermgr.backends.pacemaker.acting.maintenance import site_task
-from clustermgr.backends.pacemaker.acting.start_sets import against_values as against_set
+from clustermgr.backends.pacemaker.acting.start_sets import values_refusal as against_set
 from clustermgr.backends.pacemaker.state.affinity_rules import read_rules
 from clustermgr.backends.pacemaker.state.start_sets import read_sets
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
@@ -129,7 +129,7 @@ def test_a_rule_is_read_as_it_was_written_and_can_be_changed_and_removed(tmp_pat
 @needs_pacemaker
 def test_pacemaker_cannot_force_roles_to_stay_together(tmp_path: Path) -> None:
     view = read_view(build_cib(dummy("a") + dummy("b")), tmp_path)
-    assert against_values(rule("same-node", strength="enforced"), view).code == "pacemaker-together-is-preferred"
+    assert values_refusal(rule("same-node", strength="enforced"), view).code == "pacemaker-together-is-preferred"
 
 
 def start_set(name: str, members: str, after: str = "", **values: str) -> AddStartSet:

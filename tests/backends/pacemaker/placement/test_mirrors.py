@@ -76,10 +76,10 @@ def test_a_node_that_catches_up_may_go_but_is_no_target(tmp_path):
 async def test_each_step_that_stops_the_good_copy_is_refused(tmp_path):
     view = read_view(mirrored(tmp_path, 10), tmp_path)
     checks = HarmChecks({}, lambda: AT)
-    reasons = [await checks.against_command(command, view, AT) for command in (PauseNode("1"), StopNode("1"))]
-    reasons += [await checks.against_emptied_node("1", view), await checks.against_restart("1", view)]
+    reasons = [await checks.command_refusal(command, view, AT) for command in (PauseNode("1"), StopNode("1"))]
+    reasons += [await checks.emptied_node_refusal("1", view), await checks.restart_refusal("1", view)]
     assert {reason.code for reason in reasons} == {"mirror-needs-node"}
-    assert not await checks.against_command(PauseNode("2"), view, AT)
+    assert not await checks.command_refusal(PauseNode("2"), view, AT)
 
 
 def test_a_run_waits_for_the_mirror_and_pauses_after_two_hours(tmp_path):

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting.commands import against_moving
-from clustermgr.backends.pacemaker.acting.start_stop import against_starting, against_stopping
+from clustermgr.backends.pacemaker.acting.commands import move_refusal
+from clustermgr.backends.pacemaker.acting.start_stop import start_refusal, stop_refusal
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.observing.queries import QUORUM
 from clustermgr.backends.pacemaker.parsing.node_views import View, choose_view
@@ -122,9 +122,9 @@ def test_nodes_that_will_be_fenced_say_so(policy: str, tmp_path: Path) -> None:
 def test_a_frozen_cluster_starts_no_roles(tmp_path: Path) -> None:
     view = lone_view("freeze", tmp_path)
     state, _ = shown(view)
-    assert against_starting("db", view).code == "why-no-quorum"
-    assert not against_stopping("web", view)
-    assert against_moving("web", view, live=False).code == "why-no-quorum"
+    assert start_refusal("db", view).code == "why-no-quorum"
+    assert not stop_refusal("web", view)
+    assert move_refusal("web", view, live=False).code == "why-no-quorum"
     db = state.find(Role, "db")
     assert db
     assert db.placement_reasons[0].code == "why-no-quorum"

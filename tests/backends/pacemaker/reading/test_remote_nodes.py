@@ -2,7 +2,7 @@
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting.commands import against_moving
+from clustermgr.backends.pacemaker.acting.commands import move_refusal
 from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_services
 from clusters.domain.commands import StopRole
 from clusters.domain.items import Node, Role
@@ -56,7 +56,7 @@ def test_a_remote_node_behind_an_unclean_node_is_unknown_with_its_roles(
 @pytest.mark.parametrize("kind", ["guest", "remote"])
 def test_roles_are_not_moved_from_an_unknown_remote_node(kind: str) -> None:
     view = chosen_view(RECORDING).view
-    assert against_moving(f"on-{kind}-unclean", view, False) == say("owner-unclean", node=f"{kind}-unclean")
+    assert move_refusal(f"on-{kind}-unclean", view, False) == say("owner-unclean", node=f"{kind}-unclean")
 
 
 def test_a_remote_node_without_a_connection_is_unknown() -> None:

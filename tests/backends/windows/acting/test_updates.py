@@ -11,7 +11,7 @@ from clustermgr.backends.windows.procedures import stop_gate
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.maintenance.domain.patching.updates import UpdateOutcome, UpdateStep, separated
 from clusters.domain.commands import PatchNode, PauseNode
-from clusters.domain.commands.latest_start import against_late_start
+from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.items import Node
 from clusters.domain.log import Cause
 from clusters.domain.operations import Phase
@@ -243,9 +243,9 @@ async def test_no_round_or_restart_begins_after_the_maintenance_window(monkeypat
     async with drained(rounds) as console:
 
         def with_slow_rounds(command, now):
-            return against_late_start(command, now + 2 * hour * starts(console))
+            return late_start_refusal(command, now + 2 * hour * starts(console))
 
-        monkeypatch.setattr(stop_gate, "against_late_start", with_slow_rounds)
+        monkeypatch.setattr(stop_gate, "late_start_refusal", with_slow_rounds)
         task = await console.carry_out(replace(console.command, not_after=clock.now() + hour), STEP_SECONDS)
     assert (task.phase, task.message.code, starts(console)) == (Phase.FAILED, "window-has-run-out", 1)
     assert installation(task).updates

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from clustermgr.backends.windows.reads import Part, Read
-from clustermgr.backends.windows.state.editions import AZURE_LOCAL, MAY_BE_AZURE_LOCAL, against_windows_update
+from clustermgr.backends.windows.state.editions import AZURE_LOCAL, MAY_BE_AZURE_LOCAL, windows_update_refusal
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING
 from tests.backends.windows.lab_reader import LabReader
@@ -29,7 +29,7 @@ class OlderEndpoint(LabReader):
 
     def refusal(self):
         self.read(Read(Part.CLUSTER), Read(Part.HOST, "N1"), Read(Part.HOST, "N2"))
-        return against_windows_update(self.state)
+        return windows_update_refusal(self.state)
 
 
 @pytest.mark.parametrize(

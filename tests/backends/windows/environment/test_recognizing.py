@@ -15,7 +15,7 @@ from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import PatchNode, StartUpdating
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.operations import Phase
-from clusters.domain.requests.out_of_service import against_command
+from clusters.domain.requests.out_of_service import command_refusal
 from clusters.domain.state import State
 from clusters.domain.text.role_names import find_roles
 from clusters.presenters.words.names import machine_text, names_of
@@ -66,7 +66,7 @@ async def test_azure_local_gets_no_windows_update():
     lab.set(is_azure_local=True)
     async with controlled(lab) as console:
         node = console.id(Node, "N3")
-        assert against_command(console.state, [node]) == AZURE_LOCAL
+        assert command_refusal(console.state, [node]) == AZURE_LOCAL
         for command in (PatchNode(node), StartUpdating()):
             with pytest.raises(Refused, match=AZURE_LOCAL.code):
                 await console.backend.submit("key", command)

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from clusters.domain.messages import say
-from clusters.domain.requests.harm_gate import FRESH_FOR, Closed, Proof, against_stopping, check
+from clusters.domain.requests.harm_gate import FRESH_FOR, Closed, Proof, check, stop_refusal
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 TOO_LONG = FRESH_FOR + timedelta(seconds=1)
@@ -38,6 +38,6 @@ def test_only_announced_machines_may_be_harmed():
 
 def test_the_reason_names_the_machines_or_the_missing_answer():
     running = Proof("a", frozenset({"web", "db"}), NOW)
-    assert against_stopping("a", running, NOW) == say("machines-still-run", node="a", machines="db, web")
-    assert against_stopping("a", Proof("a", None, NOW), NOW) == say("no-proof-of-empty-node", node="a")
-    assert against_stopping("a", Proof("a", frozenset(), NOW), NOW) is None
+    assert stop_refusal("a", running, NOW) == say("machines-still-run", node="a", machines="db, web")
+    assert stop_refusal("a", Proof("a", None, NOW), NOW) == say("no-proof-of-empty-node", node="a")
+    assert stop_refusal("a", Proof("a", frozenset(), NOW), NOW) is None

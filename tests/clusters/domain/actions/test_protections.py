@@ -7,7 +7,7 @@ import pytest
 from clusters.domain import commands, protections
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Group, Risk, Tier
-from clusters.domain.actions.registry import against_protections
+from clusters.domain.actions.registry import protections_refusal
 from clusters.domain.items import ClusterInfo, Disk, Resource, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.protections import Protection, shares_objects, with_protections
@@ -58,7 +58,7 @@ def protected(*keys, state=STATE):
 
 @pytest.mark.parametrize("command", REFUSED_BY, ids=repr)
 def test_a_command_is_refused_by_exactly_these_protections(command):
-    assert {key for key in OBJECTS if against_protections(protected(key), command)} == set(REFUSED_BY[command].split())
+    assert {key for key in OBJECTS if protections_refusal(protected(key), command)} == set(REFUSED_BY[command].split())
 
 
 def test_every_dangerous_action_is_covered_or_removes_nothing():
@@ -75,7 +75,7 @@ def test_every_dangerous_action_is_covered_or_removes_nothing():
 
 def test_a_machine_with_unknown_disks_may_be_on_every_disk():
     state = STATE.with_changes([(key_of(MACHINE), replace(MACHINE, is_hardware_known=False))])
-    assert against_protections(protected("disk/free", state=state), machines.DeleteMachine("vm"))
+    assert protections_refusal(protected("disk/free", state=state), machines.DeleteMachine("vm"))
 
 
 @pytest.mark.parametrize(

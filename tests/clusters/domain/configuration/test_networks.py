@@ -13,7 +13,7 @@ from clusters.domain.requests.undo import undo_command
 from clusters.domain.states import NetworkState, NetworkUse
 from tests.support.small_cluster import cluster
 from tests.support.small_cluster import refusal as action_refusal
-from vms.domain.actions.moves import against_target
+from vms.domain.actions.moves import target_refusal
 from vms.domain.commands import LiveMigrate
 
 LAN = Network("lan", "LAN", use=NetworkUse.CLUSTER_AND_CLIENT, metric=70_384)
@@ -72,8 +72,8 @@ def test_networks_for_live_migration_are_in_the_chosen_order() -> None:
 def test_a_live_migration_is_refused_without_a_chosen_network_to_the_target() -> None:
     state = cluster(*connected(LAN, FAST, down=("N2@fast",)))
     assert migration_refusal(state, "N1", "N2").code == "no-migration-network-between"
-    assert against_target(state, LiveMigrate("web", "N2")).code == "no-migration-network-between"
-    assert not against_target(state, LiveMigrate("web", "N3"))
+    assert target_refusal(state, LiveMigrate("web", "N2")).code == "no-migration-network-between"
+    assert not target_refusal(state, LiveMigrate("web", "N3"))
     assert without_migration_network(state) == {"N2"}
     assert not action_refusal("live-migrate", state, "role", "web")
     alone = cluster(*connected(LAN, FAST, down=("N1@fast",)))

@@ -8,8 +8,8 @@ from clusters.domain.pools.copies import current_copies
 from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StoragePool
 from clusters.domain.pools.settling import settling
 from clusters.domain.pools.states import FaultDomain, StorageHealth, StorageJobState
-from clusters.domain.requests.announced_stops import against_leaving
-from clusters.domain.requests.out_of_service import against_restart, refusal
+from clusters.domain.requests.announced_stops import departure_refusal
+from clusters.domain.requests.out_of_service import refusal, restart_refusal
 from clusters.domain.states import RoleState
 from clusters.domain.verdicts.age import marked_as_old
 from clusters.domain.verdicts.loses import loses
@@ -88,7 +88,7 @@ def test_missing_data_gives_no_promise_and_holds_a_restart(case):
     state = UNKNOWN[case]
     assert answers(state) == "unknown unknown unknown"
     assert margin(state).for_one_node.answer == "unknown"
-    assert against_restart(state, "N2")
+    assert restart_refusal(state, "N2")
 
 
 def test_old_data_is_not_settled():
@@ -146,6 +146,6 @@ def test_maintenance_mode_starts_only_on_a_paused_node_that_the_pool_can_spare()
 @pytest.mark.parametrize("command", [StopNode("N2"), ShutDownNode("N2", restart=True)])
 @pytest.mark.parametrize("state", [repairing(TWO), paused(TWO, "N3"), pool_cluster(drives=(2, 8, 2, 2))])
 def test_the_gate_keeps_a_node_whose_copies_running_roles_need(state, command):
-    assert against_leaving(state, command, ()).code == "pool-needs-node"
-    assert not against_leaving(changed(state, "files", state=RoleState.OFFLINE), command, ())
-    assert not against_leaving(pulled(TWO, "N2-1"), command, ())
+    assert departure_refusal(state, command, ()).code == "pool-needs-node"
+    assert not departure_refusal(changed(state, "files", state=RoleState.OFFLINE), command, ())
+    assert not departure_refusal(pulled(TWO, "N2-1"), command, ())

@@ -127,16 +127,16 @@ ONE_PATH = access("N1", reason=NO_PATH), access("N3", reason=NO_PATH)
     ],
 )
 def test_a_node_stays_if_running_roles_would_lose_their_pool(state, command, code):
-    assert stops.against_leaving(state, command, ()).code == code
+    assert stops.departure_refusal(state, command, ()).code == code
 
 
 def test_a_node_stays_if_it_is_needed_only_while_another_one_restarts_for_updates():
     assert (
-        stops.against_leaving(pool_cluster("two-way-mirror"), StopNode("N1"), ["N2"]).code
+        stops.departure_refusal(pool_cluster("two-way-mirror"), StopNode("N1"), ["N2"]).code
         == "other-node-installs-updates"
     )
-    assert not stops.against_leaving(pool_cluster(), StopNode("N1"), ())
-    assert not stops.against_leaving(cluster(*ONE_PATH), StopNode("N2"), ["N3"])  # its dialog has said that
+    assert not stops.departure_refusal(pool_cluster(), StopNode("N1"), ())
+    assert not stops.departure_refusal(cluster(*ONE_PATH), StopNode("N2"), ["N3"])  # its dialog has said that
 
 
 def test_a_missing_answer_closes_the_gate_and_one_of_another_node_does_not_count():

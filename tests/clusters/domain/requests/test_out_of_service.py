@@ -8,7 +8,7 @@ from clusters.domain.affinity import RuleType
 from clusters.domain.items import Limits, Resource, Role
 from clusters.domain.messages import say
 from clusters.domain.requests import out_of_service
-from clusters.domain.requests.out_of_service import against_restart_now, patching_verdict, refusal, stranded_roles
+from clusters.domain.requests.out_of_service import immediate_restart_refusal, patching_verdict, refusal, stranded_roles
 from clusters.domain.states import NodeState, RoleState, RoleType
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import failure
@@ -39,12 +39,12 @@ def codes(verdict):
     ],
 )
 def test_a_restart_waits_for_what_no_later_step_finds_out(verdict, code):
-    assert against_restart_now(cluster(), PAUSED, verdict).code == code
+    assert immediate_restart_refusal(cluster(), PAUSED, verdict).code == code
 
 
 def test_a_restart_needs_quorum_and_a_node_that_is_still_paused():
-    assert against_restart_now(cluster(replace(WINDOWS, has_quorum=None)), PAUSED, YES).code == "no-quorum"
-    assert against_restart_now(cluster(), node("N2"), YES).code == "patching-resumed"
+    assert immediate_restart_refusal(cluster(replace(WINDOWS, has_quorum=None)), PAUSED, YES).code == "no-quorum"
+    assert immediate_restart_refusal(cluster(), node("N2"), YES).code == "patching-resumed"
 
 
 @pytest.mark.parametrize(
@@ -73,8 +73,8 @@ def test_a_run_says_why_the_node_must_stay(parts, code):
 
 
 def test_a_run_cannot_begin_in_a_version_without_drains_unless_its_nodes_are_empty():
-    assert out_of_service.against_start(cluster(OLD), ["N1"]).code == "patching-without-drain"
-    assert not out_of_service.against_start(cluster(OLD, PAUSED), ["N2"])
+    assert out_of_service.run_refusal(cluster(OLD), ["N1"]).code == "patching-without-drain"
+    assert not out_of_service.run_refusal(cluster(OLD, PAUSED), ["N2"])
 
 
 def test_nodes_that_may_restart_count_as_down():
@@ -96,7 +96,7 @@ def test_the_outages_of_a_given_judge_count():
 @pytest.mark.parametrize(("nodes", "is_refused"), [([], False), (["N1"], True), (["N1", "N2"], False)])
 def test_a_run_needs_the_patch_command_on_one_of_its_nodes(nodes, is_refused):
     state = cluster(Limits("node/N1", refuses=(("patch-node", say("node-down")),)))
-    assert bool(out_of_service.against_command(state, nodes)) is is_refused
+    assert bool(out_of_service.command_refusal(state, nodes)) is is_refused
 
 
 def test_a_role_is_stranded_if_it_fits_only_by_taking_another_one_offline():

@@ -143,9 +143,9 @@ def test_without_its_volume_a_role_only_gets_another_owner_while_it_is_offline(r
 def test_a_drain_that_has_waited_is_refused_for_each_new_risk():
     command, before = PauseNode("N1"), cluster(*SMALL)
     accepted = delayed_drains.risks_of_drain(before, command)
-    assert not delayed_drains.against_delayed_drain(before, command, accepted)
+    assert not delayed_drains.delayed_drain_refusal(before, command, accepted)
     for later in (cluster(*SMALL, LARGE[1]), cluster(replace(WINDOWS, has_quorum=None))):
-        assert delayed_drains.against_delayed_drain(later, command, accepted).code == "drain-has-new-risks"
+        assert delayed_drains.delayed_drain_refusal(later, command, accepted).code == "drain-has-new-risks"
 
 
 def test_the_margin_is_calculated_again_if_a_kind_that_matters_comes_or_goes():

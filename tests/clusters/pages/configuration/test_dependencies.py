@@ -6,7 +6,7 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
-from clustermgr.backends.pacemaker.acting.commands import against_unsupported
+from clustermgr.backends.pacemaker.acting.commands import unsupported_refusal
 from clusters.domain import codec
 from clusters.domain.commands import (
     AddShare,
@@ -92,7 +92,7 @@ def test_the_resources_of_a_pacemaker_group_can_be_drawn() -> None:
 
 
 def test_pacemaker_clusters_say_why_they_refuse_these_commands(alice: Client, files: Cluster) -> None:
-    refuses = tuple((command.name, against_unsupported(command)) for command in commands_in(vars(role_configuration)))
+    refuses = tuple((command.name, unsupported_refusal(command)) for command in commands_in(vars(role_configuration)))
     assert all(reason for _name, reason in refuses)
     sample_cluster.store(files, instead=(ROLE, DATA, *RESOURCES, Limits(ANY, refuses=refuses)))
     assert "with its own tools, for example with pcs" in alice.get("/clusters/ams/new-role/").content.decode()

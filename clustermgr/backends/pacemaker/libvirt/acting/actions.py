@@ -39,33 +39,33 @@ STOPS: Mapping[type, OfflineAction] = {
 def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
     """Return why the command is not possible for that machine, or NOTHING."""
     if command is commands.LiveMigrate:
-        return cluster.against_moving(role)
+        return cluster.move_refusal(role)
     if command is commands.QuickMigrate:
-        return cluster.against_moving(role, live=False) or _against_all(role, cluster, OfflineAction.SAVE)
+        return cluster.move_refusal(role, live=False) or _agents_refusal(role, cluster, OfflineAction.SAVE)
     if command is commands.TurnOffMachine and cluster.view and is_going_off(role, cluster.view):
         return cluster.why_untrusted()
     if command in (*STOPS, commands.ShutDownMachine):
-        of_agent = _against_all(role, cluster, STOPS[command]) if command in STOPS else NOTHING
+        of_agent = _agents_refusal(role, cluster, STOPS[command]) if command in STOPS else NOTHING
         return cluster.refusal(StopRole, Key("role", role)) or of_agent
     if command is commands.CancelMigration:
-        return cluster.against_cancelling(role)
+        return cluster.cancel_refusal(role)
     if command is commands.AddMachine:
         return cluster.why_untrusted()
     if command is commands.RemoveMachine:
-        return cluster.why_untrusted() or membership.against_removing(role, cluster)
+        return cluster.why_untrusted() or membership.removal_refusal(role, cluster)
     if command is commands.RefreshConfiguration:
-        return cluster.why_untrusted() or membership.against_refreshing(role, cluster)
+        return cluster.why_untrusted() or membership.refresh_refusal(role, cluster)
     if command is commands.SetOfflineAction:
         definition = offline.definition_of(role, cluster.view) if cluster.view else None
-        return cluster.refusal(StopRole, Key("role", role)) or offline.against(definition)
+        return cluster.refusal(StopRole, Key("role", role)) or offline.refusal(definition)
     return say("not-with-pacemaker", command=getattr(command, "name", ""))
 
 
-def _against_all(role: str, cluster: PacemakerPort, action: OfflineAction) -> Message:
+def _agents_refusal(role: str, cluster: PacemakerPort, action: OfflineAction) -> Message:
     """Return why the agent of any machine of the role cannot stop it like that, or NOTHING."""
     definitions = offline.definitions_of(role, cluster.view) if cluster.view else []
-    reasons = (offline.against(definition, action) for definition in definitions)
-    return next(filter(None, reasons), NOTHING) if definitions else offline.against(None, action)
+    reasons = (offline.refusal(definition, action) for definition in definitions)
+    return next(filter(None, reasons), NOTHING) if definitions else offline.refusal(None, action)
 
 
 async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
@@ -82,12 +82,12 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
         return
     definition = offline.definition_of(role, trusted_view(cluster))
     if isinstance(command, commands.QuickMigrate):
-        require(_against_all(role, cluster, OfflineAction.SAVE))
+        require(_agents_refusal(role, cluster, OfflineAction.SAVE))
         stopping = offline.stop_attributes(definition, OfflineAction.SAVE)
         await cluster.move_role(key, role, command.target, MoveKind.QUICK, stopping)
     elif type(command) in STOPS:
         action = STOPS[type(command)]
-        require(_against_all(role, cluster, action))
+        require(_agents_refusal(role, cluster, action))
         await cluster.stop_role(key, role, offline.stop_attributes(definition, action))
     elif isinstance(command, commands.SetOfflineAction):
         require(refusal(commands.SetOfflineAction, role, cluster))
@@ -126,7 +126,7 @@ async def _require_no_restart(role: str, programs: Sequence[Argv], cluster: Pace
     """
     view = trusted_view(cluster)
     if any(member.nodes for member in start_stop.members(role, view)):
-        reason = await cluster.harm_checks.against_programs(programs, view)
+        reason = await cluster.harm_checks.programs_refusal(programs, view)
         require(say("offline-action-would-restart", role=role) if reason.code == "would-restart-machines" else reason)
 
 

@@ -91,29 +91,29 @@ async def _examine(config: str, cluster: ManagedCluster) -> Candidate:
     """
     view = cluster.view()
     nodes = cluster.transports
-    require(_against_unknown_hosts(view, nodes))
+    require(_unknown_hosts_refusal(view, nodes))
     readers = nodes_with_file(config, nodes, view)
     reader = readers.get(view.node) or next(iter(readers.values()), nodes[view.node])
     text = await hosts.output_of(reader, ("cat", "--", config))
     domain = domain_in(text, config)
-    require(definitions.against_joining(domain.name, config, view))
-    require(_against_copies(config, text, await hosts.read_file(readers, config)))
+    require(definitions.join_refusal(domain.name, config, view))
+    require(_copies_refusal(config, text, await hosts.read_file(readers, config)))
     running_on = await hosts.nodes_running(nodes, domain.name)
     defining_nodes = await hosts.nodes_defining(nodes, domain.name)
-    require(_against_hosts(domain.name, running_on, view))
+    require(_hosts_refusal(domain.name, running_on, view))
     for node in dict.fromkeys((*running_on, *defining_nodes)):
         await _require_same(domain, nodes[node])
     # `undefine` on a host deletes the files in the host's own definition, which may differ from the shared one.
     dump = (*hosts.VIRSH_READ, "dumpxml", "--inactive", domain.name)
     host_definitions = [await hosts.output_of(nodes[node], dump) for node in defining_nodes]
     for defined in (domain, *(domain_in(definition, domain.name) for definition in host_definitions)):
-        require(await obstacles.against_losing_tpm(defined, nodes))
-    require(await obstacles.against_forgetting(domain.name, {node: nodes[node] for node in defining_nodes}))
+        require(await obstacles.tpm_loss_refusal(defined, nodes))
+    require(await obstacles.forget_refusal(domain.name, {node: nodes[node] for node in defining_nodes}))
     has_own_agent = len(await hosts.nodes_where(nodes.values(), ("test", "-x", definitions.AGENT_FILE))) == len(nodes)
     values = definitions.parameters(config, view, cluster.pacemaker.migration_transport)
     if has_own_agent and not running_on and domain.name not in view.cib.definitions:
         folder = offline.state_folder(values)
-        require(await obstacles.against_old_memory(domain.name, f"{folder}/{domain.name}.state", nodes))
+        require(await obstacles.old_memory_refusal(domain.name, f"{folder}/{domain.name}.state", nodes))
     creation = partial(definitions.add_command, domain.name, values, has_own_agent, bool(running_on), domain.memory_mb)
     return Candidate(config, domain, next(iter(running_on), ""), defining_nodes, creation)
 
@@ -177,7 +177,7 @@ async def _manage(machine: Candidate, cluster: ManagedCluster, job: Job) -> None
     view = await view_without_migrations(cluster, job)
     programs = definitions.manage_commands(name, bool(machine.host), view.cib)
     if definitions.is_being_added(name, view.cib):
-        require(await cluster.pacemaker.harm_checks.against_programs(programs, view))
+        require(await cluster.pacemaker.harm_checks.programs_refusal(programs, view))
     programs += _end_of_hold(name, view)
     start = partial(cluster.pacemaker.start_operation, programs=programs, goal=partial(_is_managed, name))
     await job.in_cluster("manage", start)
@@ -197,14 +197,14 @@ def _is_managed(name: str, view: View) -> Task:
     return Stalled(Phase.RUNNING, message=say("resource-unmanaged")) if is_held else SUCCEEDED
 
 
-def _against_unknown_hosts(view: View, nodes: Mapping[str, Transport]) -> Message:
+def _unknown_hosts_refusal(view: View, nodes: Mapping[str, Transport]) -> Message:
     """Return an error if the console cannot reach a member, which might be running the machine."""
     members = (node.name for node in view.monitor.nodes if node.type == "member")
     unreachable = next((name for name in members if name not in nodes), "")
     return say("node-address-missing", node=unreachable) if unreachable else NOTHING
 
 
-def _against_hosts(name: str, running_on: Sequence[str], view: View) -> Message:
+def _hosts_refusal(name: str, running_on: Sequence[str], view: View) -> Message:
     """Return an error unless Pacemaker will find the running machine once. Otherwise it would start a second copy."""
     if len(running_on) > 1:
         return say("several-owners", nodes=", ".join(running_on))
@@ -213,7 +213,7 @@ def _against_hosts(name: str, running_on: Sequence[str], view: View) -> Message:
     return say("host-without-pacemaker", machine=name, node=absent) if absent else NOTHING
 
 
-def _against_copies(path: str, text: str, texts: Mapping[str, str | None]) -> Message:
+def _copies_refusal(path: str, text: str, texts: Mapping[str, str | None]) -> Message:
     """Return an error if the nodes do not all have the same file."""
     if missing := [node for node, content in texts.items() if content is None]:
         return say("file-not-everywhere", file=path, nodes=", ".join(sorted(missing)))

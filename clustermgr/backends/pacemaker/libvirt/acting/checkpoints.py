@@ -146,9 +146,9 @@ async def _create(role: str, label: str, key: str, cluster: ManagedCluster, job:
     hardware = await read_disks(top, cluster)
     if any(checkpoint.id == identity for checkpoint in hardware.checkpoints):
         return
-    if reason := libvirt_rules.against_checkpoint(machine.vm.power, hardware.firmware, is_on_host=bool(machine.host)):
+    if reason := libvirt_rules.snapshot_refusal(machine.vm.power, hardware.firmware, is_on_host=bool(machine.host)):
         raise Refused(reason)
-    if reason := against_disks(hardware):
+    if reason := disks_refusal(hardware):
         raise Refused(reason)
     require_paths(hardware.disks)
     at = datetime.now(UTC)
@@ -321,7 +321,7 @@ async def _change_images(hardware: Hardware, option: str, identity: str, cluster
             )
 
 
-def against_disks(hardware: Hardware) -> Message:
+def disks_refusal(hardware: Hardware) -> Message:
     """Return why these disks cannot have a checkpoint, or NOTHING."""
     for disk in hardware.disks:
         if disk.format != "qcow2":

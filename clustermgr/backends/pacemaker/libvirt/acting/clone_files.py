@@ -91,7 +91,7 @@ async def begin(command: CloneMachine, uuid: str, volume: str, cluster: ManagedC
     clone = Clone(command, folder, Mark(uuid, fingerprint, copies, sizes_mb, original.machine.vm.offline_action))
     top = clone.definition(original)
     await _require_virtual_networks(top, host)
-    require(await obstacles.against_losing_tpm(read_domain(write_definition(top)), cluster.transports))
+    require(await obstacles.tpm_loss_refusal(read_domain(write_definition(top)), cluster.transports))
     if not await open_folder(host, folder, asdict(clone.mark), cluster):
         raise Refused(say("folder-exists", folder=folder.path))
     return clone
@@ -160,7 +160,7 @@ async def _is_changed(clone: Clone, original: Original, cluster: ManagedCluster)
 
 async def _require_free_name(folder: MachineFolder, cluster: ManagedCluster) -> None:
     name = folder.machine
-    require(definitions.against_joining(name, folder.definition, cluster.view()))
+    require(definitions.join_refusal(name, folder.definition, cluster.view()))
     if nodes := await hosts.nodes_defining(cluster.transports, name) or await cluster.nodes_running(name):
         raise Refused(say("another-machine-there", name=name, node=nodes[0]))
     if await exists(folder.mark, cluster):

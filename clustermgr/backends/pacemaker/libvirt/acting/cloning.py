@@ -58,7 +58,7 @@ async def _is_complete(name: str, uuid: str, cluster: ManagedCluster) -> bool:
 async def _begin(command: CloneMachine, uuid: str, cluster: ManagedCluster, job: Job) -> Clone:
     _allow_cancelling(job)
     if command.role not in cluster.view().cib.definitions:
-        require(refusals.against_original(cluster.state(), command.role))
+        require(refusals.original_refusal(cluster.state(), command.role))
     if refusals.refusal(cluster.state(), command):  # a console that has just started has not read the volumes yet
         await cluster.offers.finish()
         await _fresh_observation(job)

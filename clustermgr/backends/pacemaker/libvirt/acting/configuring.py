@@ -45,7 +45,7 @@ from clusters.domain.commands import SetRole
 from clusters.domain.messages import NOTHING, Message, say
 from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
-from vms.domain.libvirt_rules import IN_CLUSTER, against_settings
+from vms.domain.libvirt_rules import IN_CLUSTER, settings_refusal
 from vms.domain.setting_specs import READERS
 from vms.domain.vlans import OPEN_VSWITCH
 
@@ -62,7 +62,7 @@ async def configure(command: SetMachine, cluster: ManagedCluster, job: Job) -> M
     """Change a machine. A repeated command changes only what is not changed yet."""
     wanted = _wanted(command)
     machine = cluster.machine(command.role)
-    require(against_settings(machine.vm, command))
+    require(settings_refusal(machine.vm, command))
     change = _Change(machine, cluster, await read_definition(machine, cluster), await read_running(machine))
     if wanted.keys() & {*IN_DEFINITION}:  # they come last, and must not fail after the devices have changed
         await accepted_text(machine, change.with_values(wanted), cluster)

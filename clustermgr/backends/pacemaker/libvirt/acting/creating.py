@@ -83,7 +83,7 @@ async def _create(command: commands.CreateMachine, cluster: ManagedCluster, job:
     if not await exists(folder.mark, cluster):
         if await _is_complete(host, folder, identity, cluster):
             return
-        require(definitions.against_joining(name, folder.definition, cluster.view()))
+        require(definitions.join_refusal(name, folder.definition, cluster.view()))
         if name in cluster.view().cib.definitions:
             raise Refused(say("name-used-in-cluster", name=name))
     await _require_files(command, cluster, host)

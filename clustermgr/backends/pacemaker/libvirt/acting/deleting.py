@@ -46,7 +46,7 @@ async def delete(command: DeleteMachine, cluster: ManagedCluster, job: Job) -> M
         if f"{KEEP_PREFIX}{job.part_key(REMOVE)}" in labels(cluster.view().cib):
             return NOTHING  # this command has deleted it already
         raise Refused(say("role-unknown", role=command.role))
-    require(membership.against_removing(command.role, cluster.pacemaker))
+    require(membership.removal_refusal(command.role, cluster.pacemaker))
     machine = cluster.machine(command.role)
     text = await text_of(machine.config, cluster)  # None: an earlier attempt has deleted all
     top = None if text is None else parsed(text, machine.config)

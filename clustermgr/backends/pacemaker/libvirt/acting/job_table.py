@@ -43,10 +43,10 @@ def refusal(command: type, role: str, cluster: ManagedCluster) -> Message:
     if reason := cluster.pacemaker.why_untrusted():
         return reason
     if command is commands.DeleteMachine:
-        return membership.against_removing(role, cluster.pacemaker)
+        return membership.removal_refusal(role, cluster.pacemaker)
     if command is commands.CreateCheckpoint and (definition := definition_of(role, cluster.view())):
         domain = cluster.storage.configuration(definition.params.get("config", ""))
-        if domain and (reason := checkpoints.against_disks(domain.hardware)):
+        if domain and (reason := checkpoints.disks_refusal(domain.hardware)):
             return reason
     needs_machine = command not in (commands.CreateMachine, commands.DiscardMachine, commands.EvacuateVolume)
     is_unknown = needs_machine and cluster.state().find(VirtualMachine, role) is None

@@ -37,7 +37,7 @@ async def remove(key: str, command: RemoveMachine, cluster: PacemakerPort) -> No
     if _is_removed(command.role, view) is SUCCEEDED and f"{KEEP_PREFIX}{key}" in labels(view.cib):
         await cluster.start_operation(key, (), partial(_is_removed, command.role))
         return
-    require(against_removing(command.role, cluster))
+    require(removal_refusal(command.role, cluster))
     unit = find_unit(view, command.role)
     definition = definition_of(command.role, view)
     owner = find_node(unit.members[0].nodes[0], view) if unit and unit.members[0].nodes else None
@@ -69,7 +69,7 @@ async def refresh(key: str, command: RefreshConfiguration, cluster: PacemakerPor
     Raises Refused or Unreachable.
     """
     view = trusted_view(cluster)
-    require(against_refreshing(command.role, cluster))
+    require(refresh_refusal(command.role, cluster))
     unit = find_unit(view, command.role)
     definition = definition_of(command.role, view)
     assert unit
@@ -85,7 +85,7 @@ async def refresh(key: str, command: RefreshConfiguration, cluster: PacemakerPor
     return path
 
 
-def against_removing(role: str, cluster: PacemakerPort) -> Message:
+def removal_refusal(role: str, cluster: PacemakerPort) -> Message:
     """Return why the machine cannot be removed now, or NOTHING. An incomplete removal can always continue."""
     view = cluster.view
     unit = find_unit(view, role) if view else None
@@ -101,10 +101,10 @@ def against_removing(role: str, cluster: PacemakerPort) -> Message:
         return say("resource-blocked-now", role=role)
     if not _is_settled(unit):
         return say("role-is-moving", role=role)
-    return removals.against(role, view.cib)
+    return removals.refusal(role, view.cib)
 
 
-def against_refreshing(role: str, cluster: PacemakerPort) -> Message:
+def refresh_refusal(role: str, cluster: PacemakerPort) -> Message:
     """Return why the definition cannot be refreshed, or NOTHING.
 
     The machine must be running, because only libvirt on its host has the new definition.

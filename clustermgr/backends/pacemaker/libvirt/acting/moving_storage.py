@@ -125,7 +125,7 @@ async def _move_machine(
     machine = cluster.machine(role)
     hardware = await read_disks(await read_definition(machine, cluster), cluster)
     folder = cluster.folder(volume, machine.name)
-    if reason := libvirt_rules.against_storage_move(
+    if reason := libvirt_rules.block_copy_refusal(
         is_on_host=bool(machine.host), has_checkpoints=bool(hardware.checkpoints)
     ):
         raise Refused(reason)

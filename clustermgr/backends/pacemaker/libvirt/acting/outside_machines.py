@@ -18,20 +18,20 @@ STARTS = (StartRole, BringOnline)
 UNMOUNTING = (PauseNode, StopNode)
 
 
-def against_command(command: type, key: Key, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
+def command_refusal(command: type, key: Key, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
     """Return which machines prevent the command, or NOTHING. `misplaced` are machines of roles, by role."""
     if command in STARTS and key.id in misplaced:
         return misplaced[key.id].information
-    return _against_unmounting(key.id, state, misplaced) if command in UNMOUNTING else NOTHING
+    return _unmount_refusal(key.id, state, misplaced) if command in UNMOUNTING else NOTHING
 
 
-def against_request(command: Command, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
+def request_refusal(command: Command, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
     """Do the same for a command with its values. A role that is managed again starts, unless Pacemaker has found it."""
     is_start = isinstance(command, ManageRole) and command.on
-    return against_command(StartRole if is_start else type(command), command.subject, state, misplaced)
+    return command_refusal(StartRole if is_start else type(command), command.subject, state, misplaced)
 
 
-def _against_unmounting(node: str, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
+def _unmount_refusal(node: str, state: State, misplaced: Mapping[str, MisplacedMachine]) -> Message:
     found = state.find(Node, node)
     names = sorted({machine.name for machine in _outside(node, state, misplaced) if _uses_volumes(machine)})
     return say("volumes-in-use", node=found.name, machines=", ".join(names)) if found and names else NOTHING

@@ -38,7 +38,7 @@ async def add_ties(role: str, files: MachineFiles, is_off: bool, cluster: Manage
     program = addition(ties)
     if not is_off:
         view = await view_without_migrations(cluster, job)
-        if reason := await cluster.pacemaker.harm_checks.against_programs([program], view):
+        if reason := await cluster.pacemaker.harm_checks.programs_refusal([program], view):
             return say("not-tied", machine=role, volumes=volume_names(ties), why=to_parameter([reason]))
     start = partial(cluster.pacemaker.start_operation, programs=[program], goal=partial(_is_tied, role, files))
     await job.in_cluster(f"volumes-{role}", start)

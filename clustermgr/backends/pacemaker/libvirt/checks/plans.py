@@ -38,7 +38,7 @@ class Plans:
         self._planned_for: Hashable = None
         self._remarks: dict[str, Message] = {}  # by node
 
-    async def against_drain(self, key: str, command: Command, state: State, view: View | None) -> Message:
+    async def drain_refusal(self, key: str, command: Command, state: State, view: View | None) -> Message:
         """Return why a drain that nobody watches is not safe, or NOTHING. Raises Unreachable."""
         is_unwatched = isinstance(command, PauseNode | StopNode) and command.needs_proof
         if not is_unwatched or view is None or has_begun(key, command, view):

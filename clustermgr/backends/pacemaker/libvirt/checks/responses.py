@@ -73,10 +73,10 @@ def _is_for_machines(node: Node, state: State) -> bool:
     return any(machine.possible_owners is None or node.id in machine.possible_owners for machine in machines)
 
 
-def against_stop(command: type, key: Key, state: State) -> Message:
+def stop_refusal(command: type, key: Key, state: State) -> Message:
     """Return that the command needs libvirt on the machine's node. A stop that fails gets the node fenced."""
     role = state.find(Role, key.id) if command in STOPPING else None
     if role is None or role.type is not RoleType.VIRTUAL_MACHINE or role.state is not RoleState.ONLINE:
         return NOTHING
     owner = state.find(Node, role.owner)
-    return hypervisors.against_leaving(owner.id) if owner and hypervisors.is_down(owner) else NOTHING
+    return hypervisors.departure_refusal(owner.id) if owner and hypervisors.is_down(owner) else NOTHING

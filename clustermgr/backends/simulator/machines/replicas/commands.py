@@ -50,7 +50,7 @@ def start_test(engine: Engine, key: str, command: StartTestFailover) -> None:
     reason = _refusal(engine, command)
     if not reason and not rules.is_reached(StartTestFailover, engine.facts.role(command.role)):
         with engine.caused_by(by_user(key)):
-            reason = failover_tests.against_start(engine, command.role) or failover_tests.create(engine, command.role)
+            reason = failover_tests.start_refusal(engine, command.role) or failover_tests.create(engine, command.role)
     test = machine_under_test(engine.facts, engine.facts.role(command.role))
     if reason or test is None:
         engine.finish(key, reason)

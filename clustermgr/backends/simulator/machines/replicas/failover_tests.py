@@ -15,14 +15,14 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.replicas import against_drain
+from clusters.domain.placement.replicas import drain_refusal
 from clusters.domain.requests.announced_stops import movable_roles
 from clusters.domain.states import DiskUse, NodeState
 from clusters.domain.values.replication import FailoverTest, ReplicationMode
 from vms.domain.items import Power, UnclusteredMachine
 
 
-def against_start(engine: Engine, identity: str) -> Message:
+def start_refusal(engine: Engine, identity: str) -> Message:
     """Return why a test machine would not start on the node of this replica, or NOTHING."""
     replica = engine.facts.role(identity)
     if unusable_volumes(engine, machine_of(engine, identity), replica.owner):
@@ -67,7 +67,7 @@ def holds(engine: Engine, key: str, command: Command) -> bool:
     if not isinstance(command, PauseNode | ShutDownNode):
         return False
     drains = command.drain if isinstance(command, PauseNode) else bool(movable_roles(engine.facts, command))
-    if reason := against_drain(engine.facts, command.node) if drains else NOTHING:
+    if reason := drain_refusal(engine.facts, command.node) if drains else NOTHING:
         engine.finish(key, reason)
     return bool(reason)
 

@@ -13,7 +13,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import backups
 from clusters.domain.state import State
-from clusters.domain.verdicts.delayed_drains import against_delayed_drain, risks_of_drain
+from clusters.domain.verdicts.delayed_drains import delayed_drain_refusal, risks_of_drain
 
 MAX_DRAINS = 5
 RISKS = "risks before the wait"
@@ -60,7 +60,7 @@ def note_backups(run: Run, staying: Iterable[Role]) -> None:
 
 def new_risks(run: Run, command: PauseNode, state: State) -> Message:
     """Return why a drain that has waited must not begin, or NOTHING."""
-    return against_delayed_drain(state, command, _accepted(run, command, state)) if run.remembers(RISKS) else NOTHING
+    return delayed_drain_refusal(state, command, _accepted(run, command, state)) if run.remembers(RISKS) else NOTHING
 
 
 def _accepted(run: Run, command: PauseNode, state: State) -> tuple[str, ...]:

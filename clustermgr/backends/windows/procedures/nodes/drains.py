@@ -19,7 +19,7 @@ from clustermgr.backends.windows.procedures.nodes.update_task import leave_resta
 from clustermgr.backends.windows.reads import Read
 from clusters.domain.actions import conditions as when
 from clusters.domain.commands import Failback, PauseNode
-from clusters.domain.commands.latest_start import against_late_start
+from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import backups
@@ -58,7 +58,7 @@ async def pause(run: Run, command: PauseNode) -> None:
             await _pause(run, command.node)
         return
     if not run.has_sent("drain"):
-        refuse(against_late_start(command, clock.now()))
+        refuse(late_start_refusal(command, clock.now()))
         run.require_confirmed()  # other calls may have left before a wait for backups
     await note_owner(run, *(role.id for role in run.state.roles_on(command.node)))
     await _begin_drain(run, command, before)
@@ -180,7 +180,7 @@ def _reason(state: State, role: Role, target: str, capacity: Capacity) -> Messag
 
 
 def _why_no_place(state: State, role: Role, target: str, capacity: Capacity) -> Message:
-    if locked := backups.against_moving(role):
+    if locked := backups.move_refusal(role):
         return locked
     if target:
         return placement.refusal(role, target, capacity)

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.procedures.role_moves import move_group, plan_m
 from clustermgr.backends.windows.reads import Part
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
-from clusters.domain.placement.replicas import against_drain
+from clusters.domain.placement.replicas import drain_refusal
 from clusters.domain.states import RoleState
 from clusters.domain.values.replication import IN_FAILOVER, RECEIVING, ReplicationMode
 
@@ -41,7 +41,7 @@ async def _read_tests(run: Run, node: str) -> dict[str, str]:
     replicas = {role.id for role in run.state.roles_on(node) if role.replication_mode in RECEIVING}
     is_read = bool(replicas & _tests(run).keys()) and await _read(run, node)
     tests = {replica: test for replica, test in _tests(run).items() if replica in replicas}
-    if is_read and (reason := against_drain(run.state, node)):
+    if is_read and (reason := drain_refusal(run.state, node)):
         raise Failed(reason)
     return _parted(run, node) | {replica: test for replica, test in tests.items() if test}
 

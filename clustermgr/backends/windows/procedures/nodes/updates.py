@@ -19,7 +19,7 @@ from clustermgr.backends.windows.procedures.nodes.shutdowns import send_shutdown
 from clustermgr.backends.windows.procedures.nodes.update_task import Report, TaskState
 from clustermgr.backends.windows.procedures.pool_health import read_pools
 from clustermgr.backends.windows.procedures.stop_gate import UPDATING, stop_gate
-from clustermgr.backends.windows.state.editions import against_windows_update
+from clustermgr.backends.windows.state.editions import windows_update_refusal
 from clustermgr.maintenance.domain.patching import updates
 from clustermgr.maintenance.domain.patching.updates import (
     MAX_ROUNDS,
@@ -35,7 +35,7 @@ from clusters.domain.items import Node
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.pools.settling import settling
-from clusters.domain.requests.out_of_service import against_restart
+from clusters.domain.requests.out_of_service import restart_refusal
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.emptied_nodes import is_emptied
 
@@ -45,7 +45,7 @@ Before = tuple[str, str, bool]
 """The last run of the task, the start of its last finished report, and whether it is running."""
 
 
-@handles(PatchNode, limit=against_windows_update)
+@handles(PatchNode, limit=windows_update_refusal)
 async def patch_node(run: Run, command: PatchNode) -> Message:
     """Windows cannot stop an installation safely, so a cancellation takes effect when the round has ended."""
     rounds = _Rounds(run, run.original(Node, command.node), command, stop_gate(run, command))
@@ -117,7 +117,7 @@ class _Rounds:
                 return say("windows-updates-node-down", node=node.id)
             if not is_emptied(state, node):
                 return say("windows-updates-need-drain", node=node.id)
-            return await _against_restart(self._run, node.id)
+            return await _restart_refusal(self._run, node.id)
 
         reason = await self._run.step(self._name(name), refusal)
         if self._run.remember(self._name(f"{name} cancelled"), lambda: self._run.is_cancel_requested):
@@ -128,7 +128,7 @@ class _Rounds:
     async def _restart_gate(self) -> datetime:
         """A stored step says nothing about the storage after the console has been away."""
         if has_direct_storage(self._run.state):
-            refuse(await _against_restart(self._run, self._node.id))
+            refuse(await _restart_refusal(self._run, self._node.id))
         return await self._gate()
 
     async def _before(self) -> Before:
@@ -251,10 +251,10 @@ class _Rounds:
         return f"round {self.installation.round}: {step}"
 
 
-async def _against_restart(run: Run, node: str) -> Message:
+async def _restart_refusal(run: Run, node: str) -> Message:
     unread = await read_pools(run)
     storage = settling(run.state)
-    return unread or (storage.why if storage.is_unknown else against_restart(run.state, node))
+    return unread or (storage.why if storage.is_unknown else restart_refusal(run.state, node))
 
 
 def _result(found: TaskState, report: Report) -> int:

@@ -89,7 +89,7 @@ class InterruptedCluster(RealTools):
         self.folder = folder
         self.transports = {node: Host(node, self) for node in self.transports}
         self.libvirt = self.transports["node2"].libvirt
-        self.harm_checks = SimpleNamespace(against_programs=_no_objection, confirmations=Confirmations())
+        self.harm_checks = SimpleNamespace(programs_refusal=_no_objection, confirmations=Confirmations())
         self.harm = []
         self.ending = GuestEnding("web")
         self.history = []  # the commands of the job, each with whether it has changed something

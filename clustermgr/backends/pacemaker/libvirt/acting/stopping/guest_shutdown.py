@@ -93,7 +93,7 @@ async def _require_possible(key: str, command: ShutDownMachine, cluster: Managed
         raise Refused(say("role-has-several-machines", role=command.role))  # Pacemaker would stop the others
     if can_have_side_effects(stop_role, view):
         now = cluster_time(view.monitor, wall_time())
-        require(await cluster.pacemaker.harm_checks.against_command(stop_role, view, now, key=key))
+        require(await cluster.pacemaker.harm_checks.command_refusal(stop_role, view, now, key=key))
 
 
 async def stop(

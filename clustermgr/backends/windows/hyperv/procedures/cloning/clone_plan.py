@@ -36,7 +36,7 @@ class ClonePlan:
 
 async def plan_clone(run: Run, command: CloneMachine) -> ClonePlan:
     """Raises Failed."""
-    if reason := run.remember("name", lambda: refusals.against_name(run.state, command.machine)):
+    if reason := run.remember("name", lambda: refusals.name_refusal(run.state, command.machine)):
         raise Failed(reason)
     original = await read_original(run, run.original(VirtualMachine, command.role).id)
     # For Windows, Secure Boot stays as Hyper-V sets it. The switch follows after the VLAN.

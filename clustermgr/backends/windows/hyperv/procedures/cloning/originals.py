@@ -14,7 +14,7 @@ from clustermgr.backends.windows.state.disks import MAX_DISK_MB
 from clustermgr.backends.windows.state.records import MB, NO_RECORD, Record, safe_text
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
-from vms.domain.cloning.refusals import against_power
+from vms.domain.cloning.refusals import power_refusal
 from vms.domain.items import Power, VirtualMachine
 from vms.domain.windows import windows_paths as paths
 from vms.domain.windows.windows_clones import clone_refusals
@@ -91,7 +91,7 @@ def _refuse(original: Found, state: State) -> None:
 
 def _refusals(original: Found) -> Iterator[Message]:
     machine = original.machine
-    yield against_power(machine)
+    yield power_refusal(machine)
     if not (machine.firmware and machine.secure_boot and machine.cpus and machine.memory_mb):
         yield UNREAD
     if not original.tables["options"]:
