@@ -12,6 +12,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from clustermgr.server.configuration import databases, folders, keyfile
+from clustermgr.server.configuration.console_url import browser_names, console_url
 from clustermgr.server.configuration.environment import (
     SettingError,
     choice,
@@ -23,7 +24,6 @@ from clustermgr.server.configuration.environment import (
     text,
 )
 from clustermgr.server.configuration.proxy_settings import read_proxy_settings
-from clustermgr.server.configuration.web_address import browser_names, console_url
 
 FILES_DIR = folders.files()
 VAR_DIR = folders.data()

@@ -1,4 +1,4 @@
-"""The addresses of the console. Each app has its own in `urls.py`."""
+"""The URLs of the console. Each app has its own in `urls.py`."""
 
 from django.contrib import admin
 from django.urls import include, path
@@ -15,7 +15,7 @@ urlpatterns = [
     path("", include("clustermgr.accounts.urls")),
     path("admin/", admin.site.urls),
     path("health/details/", health, name="health"),
-    path("metrics", metrics),  # the address that Prometheus uses by default
+    path("metrics", metrics),  # the URL that Prometheus uses by default
     path("i18n/", include("django.conf.urls.i18n")),
     path("", include("clustermgr.rehearsals.urls")),
     path("", include("clustermgr.connections.urls")),

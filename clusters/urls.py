@@ -1,4 +1,4 @@
-"""Addresses of the cluster pages. A key comes last, because it may hold anything."""
+"""URLs of the cluster pages. A key comes last, because it may hold anything."""
 
 from django.urls import URLPattern, URLResolver, include, path
 

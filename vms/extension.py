@@ -90,7 +90,7 @@ EXTENSION = Extension(
         OWN_FIELDS.register(own_fields),
         TIMES.register({"set-machine": time_of_answer}),
         OBJECT_PAGES.register(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),
-        overview.PANELS.register(balancing.panel_address),
+        overview.PANELS.register(balancing.panel_url),
     ),
     signals=failover_tests.RECEIVERS,
     api=("vms.api",),

@@ -1,4 +1,4 @@
-"""Addresses of the pages for virtual machines."""
+"""URLs of the pages for virtual machines."""
 
 from django.urls import path
 

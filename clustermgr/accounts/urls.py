@@ -1,7 +1,7 @@
-"""Addresses for signing in, and of the pages Access, Sessions and Tokens.
+"""URLs for signing in, and of the pages Access, Sessions and Tokens.
 
-OpenID providers store the addresses `callback` and `sign-out`, so those never change. None of allauth's own pages has
-an address. There is no page to reset a forgotten password: an administrator sets a new one.
+OpenID providers store the URLs `callback` and `sign-out`, so those never change. None of allauth's own pages has
+a URL. There is no page to reset a forgotten password: an administrator sets a new one.
 """
 
 from django.contrib.auth.views import LogoutView

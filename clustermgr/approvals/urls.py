@@ -1,4 +1,4 @@
-"""Addresses of the page Requests."""
+"""URLs of the page Requests."""
 
 from django.urls import path
 

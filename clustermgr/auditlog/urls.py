@@ -1,4 +1,4 @@
-"""Addresses of the page Audit log."""
+"""URLs of the page Audit log."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""Addresses of the wizard, and of the pages Connection and Self-test."""
+"""URLs of the wizard, and of the pages Connection and Self-test."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""Addresses of the time bar and of comparisons."""
+"""URLs of the time bar and of comparisons."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""Addresses of the page Housekeeping."""
+"""URLs of the page Housekeeping."""
 
 from django.urls import path
 

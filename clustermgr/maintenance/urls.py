@@ -1,4 +1,4 @@
-"""Addresses of patching, validation and logs."""
+"""URLs of patching, validation and logs."""
 
 from django.urls import path
 

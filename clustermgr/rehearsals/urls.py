@@ -1,4 +1,4 @@
-"""Addresses of copies, recordings and ready-made rehearsals."""
+"""URLs of copies, recordings and ready-made rehearsals."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""Addresses of the page Replication."""
+"""URLs of the page Replication."""
 
 from django.urls import path
 

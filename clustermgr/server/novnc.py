@@ -52,10 +52,10 @@ def _download() -> bytes:
     if npm := shutil.which("npm"):
         return _download_with_npm(npm)
     registry = os.environ.get("NPM_CONFIG_REGISTRY") or REGISTRY
-    address = f"{registry.rstrip('/')}/{PACKAGE}/-/novnc-{VERSION}.tgz"
-    if not address.startswith(("https://", "http://")):
+    url = f"{registry.rstrip('/')}/{PACKAGE}/-/novnc-{VERSION}.tgz"
+    if not url.startswith(("https://", "http://")):
         raise NotInstalled(f"NPM_CONFIG_REGISTRY is not a web address: {registry}")
-    with urllib.request.urlopen(address, timeout=DOWNLOAD_SECONDS) as answer:  # noqa: S310 (checked above)
+    with urllib.request.urlopen(url, timeout=DOWNLOAD_SECONDS) as answer:  # noqa: S310 (checked above)
         return bytes(answer.read())
 
 

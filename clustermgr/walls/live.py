@@ -18,7 +18,7 @@ from clustermgr.walls.services.access import audience_of, cluster_ids, find_wall
 from clusters.access.permissions import Audience
 from clusters.ledger.notify import Account
 from clusters.live import page_limit
-from clusters.live.addresses import match_of
+from clusters.live.page_lookup import match_of
 from clusters.live.regions import ALL_CLUSTERS, EVERY_KIND, Context, PageRegion, Region, Split, View, by_name
 from clusters.live.visitors import Cookies, KeyHolder
 from clusters.models import Cluster
@@ -48,24 +48,24 @@ def find_view(slug: str, audience: Audience) -> View | None:
     return view_of_wall(wall) if wall else None
 
 
-def _find_screen(cookies: Cookies, address: str) -> Screen | None:
-    """Return the screen, if the address is that of its wall. Its key opens no other page."""
+def _find_screen(cookies: Cookies, url: str) -> Screen | None:
+    """Return the screen, if the URL is that of its wall. Its key opens no other page."""
     screen = screens.screen_of(cookies)
-    return screen if screen and _is_wall(address, screen.wall.slug) else None
+    return screen if screen and _is_wall(url, screen.wall.slug) else None
 
 
-def _is_wall(address: str, slug: str) -> bool:
-    match = match_of(address)
+def _is_wall(url: str, slug: str) -> bool:
+    match = match_of(url)
     return match is not None and match.url_name == "wall" and match.kwargs == {"slug": slug}
 
 
-def _account_of_screen(cookies: Cookies, address: str) -> Account | None:
-    screen = _find_screen(cookies, address)
+def _account_of_screen(cookies: Cookies, url: str) -> Account | None:
+    screen = _find_screen(cookies, url)
     return screens.account(screen) if screen else None
 
 
-def _view_of_screen(cookies: Cookies, address: str) -> View | None:
-    screen = _find_screen(cookies, address)
+def _view_of_screen(cookies: Cookies, url: str) -> View | None:
+    screen = _find_screen(cookies, url)
     if screen is None:
         return None
     screens.record_use(screen, page_limit.accounts())

@@ -1,4 +1,4 @@
-"""Addresses of walls and screens."""
+"""URLs of walls and screens."""
 
 from django.urls import path
 

@@ -42,7 +42,7 @@ def confirm(request: HttpRequest, password: str) -> None:
     Attempts are counted for this session only, so that somebody who guesses elsewhere does not block the user.
     """
     attempt = SignInAttempt(
-        request.user.get_username(), signin.address_of(request), f"session {request.session.session_key}"
+        request.user.get_username(), signin.client_ip(request), f"session {request.session.session_key}"
     )
     if identify(request, attempt, password)[0] != request.user:
         raise WrongPassword

@@ -20,7 +20,7 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare, salted_hmac
 
-from clusters.access.signin import PROVED_AT, REPLACED, SEEN_AT, address_of
+from clusters.access.signin import PROVED_AT, REPLACED, SEEN_AT, client_ip
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.ledger import notify
@@ -45,7 +45,7 @@ def remember_sign_in(sender: object, request: HttpRequest, user: AbstractBaseUse
     """Receiver of `user_logged_in`: store browser, address and time in the session."""
     request.session[BEGAN] = {
         "agent": request.headers.get("User-Agent", "")[:MAX_AGENT_LENGTH],
-        "address": address_of(request),
+        "address": client_ip(request),
         "at": int(timezone.now().timestamp()),
     }
 

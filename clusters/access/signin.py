@@ -79,7 +79,7 @@ def is_password_entry_old(request: HttpRequest) -> bool:
     return pauses.is_over(timedelta(minutes=settings.PROOF_MINUTES), proved_at, timezone.now())
 
 
-def address_of(request: HttpRequest) -> str:
+def client_ip(request: HttpRequest) -> str:
     """Return the address of the browser. In X-Forwarded-For, only the entries of our own proxies can be trusted."""
     forwarded = [part.strip() for part in request.headers.get("X-Forwarded-For", "").split(",") if part.strip()]
     if settings.PROXIES and forwarded:

@@ -110,7 +110,7 @@ def identify(request: HttpRequest, needs: Scope, accepts_limits: bool = False) -
     scheme, _, text = request.headers.get("Authorization", "").partition(" ")
     if scheme.lower() != "bearer":
         raise ApiProblem(401, say("token-missing"))
-    address = signin.address_of(request)
+    address = signin.client_ip(request)
     try:
         caller = Caller(tokens.check(text, address, timezone.now()), address, needs, accepts_limits)
     except tokens.InvalidToken as invalid:

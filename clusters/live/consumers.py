@@ -44,7 +44,7 @@ TOO_MANY_PAGES = 4429
 MAX_CLUSTERS = 5000
 """Of one page. Their position fits into one message of the server's size, 1 MB, several times."""
 MESSAGE_PARAMETER = "message"
-"""With `message=1`, these values come in a first message instead of the address, which servers and proxies limit."""
+"""With `message=1`, these values come in a first message instead of the URL, which servers and proxies limit."""
 IN_MESSAGE = ("at", "list", "open")
 MESSAGE_SECONDS = 15
 

@@ -1,6 +1,6 @@
 """Keeps lists on open pages current without moving rows.
 
-The address of a page says which objects its list contains. The rows that the page really shows may differ, because
+The URL of a page says which objects its list contains. The rows that the page really shows may differ, because
 rows stay in place and new ones are added at the end. The server stores the keys of these rows under a token, a digest
 of the keys. Pages that show the same rows therefore share their frames, and a browser that reconnects sends its token.
 If the server has forgotten the token, it sends the whole list.

@@ -2,7 +2,7 @@
 
 To make a page live, add it to `LIVE_PAGES` with a function that returns its regions.
 
-A websocket names its page by the address. The address is resolved here with the user's permissions, so that the server
+A websocket names its page by the URL. The URL is resolved here with the user's permissions, so that the server
 trusts nothing else that the browser sends.
 """
 
@@ -17,8 +17,8 @@ from clusters.access import selectors
 from clusters.access.permissions import Audience
 from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.live import board_view
-from clusters.live.addresses import match_of
 from clusters.live.list_window import PageList
+from clusters.live.page_lookup import match_of
 from clusters.live.regions import ALL_CLUSTERS, PageRegion, View
 from clusters.models.cluster import all_clusters
 from clusters.presenters.board.looks import LOOK, VIEW, chosen_look
@@ -29,7 +29,7 @@ PageContent = tuple[tuple[PageRegion, ...], PageList | None]
 """The regions of a page, and its list if it has one."""
 
 ContentFunction = Callable[[int, Mapping[str, Any], QueryDict], PageContent]
-"""Returns the content of a page for the id of its cluster and the arguments and query of its address."""
+"""Returns the content of a page for the id of its cluster and the arguments and query of its URL."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,26 +41,26 @@ class LivePage:
 
 
 OWN_VIEWS: Registry[str, Callable[[str, Audience], View | None]] = Registry()
-"""By URL name, for pages that belong to no cluster: returns the view for the slug in the address, if it is allowed."""
+"""By URL name, for pages that belong to no cluster: returns the view for the slug in the URL, if it is allowed."""
 
 BREAK_REGIONS = ListRegistry(["speed", "faults-on", "topology", "log"])
 """The regions of the page that simulates failures."""
 
 
-def view_of(address: str, audience: Audience, language: str) -> View | None:
-    """Return the view of an address such as "/clusters/lab/roles/?q=web".
+def view_of(url: str, audience: Audience, language: str) -> View | None:
+    """Return the view of a URL such as "/clusters/lab/roles/?q=web".
 
     Returns None if the page is not live or these permissions do not allow it.
     """
-    if "\0" in unquote(address):
+    if "\0" in unquote(url):
         return None  # PostgreSQL refuses NUL characters
-    if (match := match_of(address)) is None:
+    if (match := match_of(url)) is None:
         return None
-    return view(match.url_name or "", match.kwargs, QueryDict(urlsplit(address).query), audience, language)
+    return view(match.url_name or "", match.kwargs, QueryDict(urlsplit(url).query), audience, language)
 
 
 def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audience, language: str) -> View | None:
-    """Return the same for an address that is already resolved."""
+    """Return the same for a URL that is already resolved."""
     if name in OWN_VIEWS:
         return OWN_VIEWS[name](kwargs["slug"], audience)
     readable = selectors.outlines(audience)
@@ -149,7 +149,7 @@ def _regions_page(*names: str) -> ContentFunction:
 
 
 def report_page(region: str, identity: str = "number") -> ContentFunction:
-    """Return the content of a page about one object, which this argument of its address identifies."""
+    """Return the content of a page about one object, which this argument of its URL identifies."""
 
     def content_of(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
         return (PageRegion(region, cluster, str(kwargs[identity])), PageRegion("strip", cluster)), None

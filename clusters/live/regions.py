@@ -65,7 +65,7 @@ class Region:
 
 
 class PageRegion(NamedTuple):
-    """A region on a page: the region's name, its cluster (or ALL_CLUSTERS), its object and the query of the address.
+    """A region on a page: the region's name, its cluster (or ALL_CLUSTERS), its object and the query of the URL.
 
     A tuple, because each frame hashes two regions for every cluster.
     """

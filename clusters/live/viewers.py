@@ -39,7 +39,7 @@ WAITING = "waiting"
 """The message instead of a heartbeat while the database does not answer. The page then says that it is old, but keeps
 its connection: otherwise all pages would connect again just when the database is back."""
 WAITING_PARAMETER = "waits"
-"""In the address of a page that knows this message. Pages of earlier versions would take it for a heartbeat."""
+"""In the URL of a page that knows this message. Pages of earlier versions would take it for a heartbeat."""
 
 
 Write = Callable[[str], bool]

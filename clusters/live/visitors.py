@@ -33,7 +33,7 @@ Cookies = Mapping[str, str]
 class KeyHolder:
     """A kind of visitor without a user, whose browser has a key in a cookie.
 
-    Both functions get the cookies and the address of the page, and return None unless the key opens this page.
+    Both functions get the cookies and the URL of the page, and return None unless the key opens this page.
     """
 
     cookie_name: Callable[[], str]
@@ -47,25 +47,25 @@ SESSION_REFUSALS: ListRegistry[Callable[[User, SessionBase, datetime], bool]] = 
 """Functions that return whether a session must not see live pages now. While there is none, no session may."""
 
 
-async def find_account(scope: Scope, address: str) -> Account | None:
+async def find_account(scope: Scope, url: str) -> Account | None:
     """Return the id of the screen or user that has opened this page; None for others."""
     for holder in _key_holders(scope):
         find = database_sync_to_async(holder.find_account, thread_sensitive=False)
-        account: Account | None = await find(scope["cookies"], address)
+        account: Account | None = await find(scope["cookies"], url)
         if account is not None:
             return account
     user_id: int | None = scope["user"].pk
     return user_id
 
 
-def _find_view_now(scope: Scope, address: str, language: str) -> View | None:
-    """Return what the visitor may see at this address now."""
+def _find_view_now(scope: Scope, url: str, language: str) -> View | None:
+    """Return what the visitor may see at this URL now."""
     for holder in _key_holders(scope):
-        if view := holder.find_view(scope["cookies"], address):
+        if view := holder.find_view(scope["cookies"], url):
             return view
     user = _shown_user(scope)
     supported = language if language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE
-    return page_views.view_of(address, permissions.audience(user), supported) if user else None
+    return page_views.view_of(url, permissions.audience(user), supported) if user else None
 
 
 find_view = database_sync_to_async(_find_view_now, thread_sensitive=False)

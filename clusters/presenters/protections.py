@@ -30,8 +30,8 @@ class ProtectionLine:
     href: str
 
 
-def dialog_address(slug: str, key: Key, *, on: bool) -> str:
-    """Return the address of the dialog that switches the protection of the object on or off."""
+def dialog_url(slug: str, key: Key, *, on: bool) -> str:
+    """Return the URL of the dialog that switches the protection of the object on or off."""
     query = urlencode({"kind": "role" if key.kind == "vm" else key.kind, "key": key.id})
     return f"{reverse('protect' if on else 'unprotect', args=[slug])}?{query}"
 
@@ -64,5 +64,5 @@ def _line(cluster: Cluster, state: State, protection: Protection) -> ProtectionL
         set_at=protection.set_at,
         reason=legible(protection.reason),
         is_missing=key != CLUSTER and key not in state,
-        href=dialog_address(cluster.slug, key, on=False),
+        href=dialog_url(cluster.slug, key, on=False),
     )

@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from clusters.live.fragment_cache import render_cached
-from clusters.presenters.moment_addresses import record_address
+from clusters.presenters.moment_urls import record_url
 from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.states import StateMark
 
@@ -73,13 +73,13 @@ def moment_link(slug: str, at: datetime, show: str = "clock", in_grid: bool = Fa
     if not slug:
         return moment(at, show)
     link = '<a class="to-moment" href="{}" tabindex="-1">{}</a>' if in_grid else '<a class="to-moment" href="{}">{}</a>'
-    return format_html(link, record_address(slug, at, show == "wall"), moment(at, show))
+    return format_html(link, record_url(slug, at, show == "wall"), moment(at, show))
 
 
 @register.simple_tag
-def moment_address(slug: str, at: datetime) -> str:
-    """Return the address of this time of the cluster."""
-    return record_address(slug, at)
+def moment_url(slug: str, at: datetime) -> str:
+    """Return the URL of this time of the cluster."""
+    return record_url(slug, at)
 
 
 @register.simple_tag

@@ -10,6 +10,6 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def documentation(context: Context) -> str:
-    """Return the address of the document that explains the present page."""
+    """Return the URL of the document that explains the present page."""
     match = getattr(context.get("request"), "resolver_match", None)
     return explanation_of((match.url_name if match else "") or "")

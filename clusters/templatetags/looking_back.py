@@ -14,15 +14,15 @@ register.filter("moment_parameter", write_moment)
 
 
 @register.filter
-def at_moment(address: str, at: datetime) -> str:
-    """Return the address with this moment."""
-    return with_moment(address, at)
+def at_moment(url: str, at: datetime) -> str:
+    """Return the URL with this moment."""
+    return with_moment(url, at)
 
 
 @register.filter
-def in_present(address: str) -> str:
-    """Return the address without a moment."""
-    return with_moment(address, None)
+def in_present(url: str) -> str:
+    """Return the URL without a moment."""
+    return with_moment(url, None)
 
 
 @register.simple_tag(takes_context=True)

@@ -12,11 +12,11 @@ register = template.Library()
 def other_cluster(context: template.Context) -> str:
     """Return the beginning of the dialog's title, or "" on a page of the same cluster."""
     request = context.get("request")
-    address = request.headers.get("HX-Current-URL", "") if request and request.resolver_match else ""
-    slug = request.resolver_match.kwargs.get("slug") if request and address else None
-    if not request or not slug or f"/clusters/{slug}/" in address.partition("?")[0]:
+    url = request.headers.get("HX-Current-URL", "") if request and request.resolver_match else ""
+    slug = request.resolver_match.kwargs.get("slug") if request and url else None
+    if not request or not slug or f"/clusters/{slug}/" in url.partition("?")[0]:
         return ""
     readable = list(selectors.clusters(permissions.audience(request.user)))
     own = next((one for one in readable if one.slug == slug), None)
-    of_page = read_page(address, readable).cluster
+    of_page = read_page(url, readable).cluster
     return f"{own.name}: " if own and of_page and own != of_page else ""

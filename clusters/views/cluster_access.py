@@ -1,4 +1,4 @@
-"""What a view receives about the cluster of its address, and about the user who opens it."""
+"""What a view receives about the cluster of its URL, and about the user who opens it."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -18,7 +18,7 @@ def document(request: UserRequest, name: str) -> HttpResponse:
     """Show one document."""
     if name not in library.files():
         if name in library.FORMER_NAMES:
-            return redirect(library.address_of(library.FORMER_NAMES[name]), permanent=True)
+            return redirect(library.url_of(library.FORMER_NAMES[name]), permanent=True)
         raise Http404
     context = {
         "crumbs": (Crumb(_("Help")),),

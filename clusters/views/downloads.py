@@ -1,4 +1,4 @@
-"""The downloads for a browser. The API answers the same addresses for a token."""
+"""The downloads for a browser. The API answers the same URLs for a token."""
 
 from django.http import HttpResponse
 from django.views.decorators.http import require_safe

@@ -70,7 +70,7 @@ def _searcher(request: UserRequest) -> Searcher:
     audience = permissions.audience(request.user)
     readable = load_states_once(selectors.clusters(audience).order_by("name", "pk"))
     page = read_page(request.htmx.current_url or "", readable)
-    # Pages of a copy name it, because their address is not always sent, and says nothing about a disabled copy.
+    # Pages of a copy name it, because their URL is not always sent, and says nothing about a disabled copy.
     if slug := request.GET.get("copy"):
         readable = [cluster for cluster in readable if cluster.slug == slug]
         page = page if page.cluster in readable else OpenPage(cluster=next(iter(readable), None))

@@ -18,8 +18,8 @@ def choose(request: UserRequest) -> HttpResponse:
         first_steps.set_dismissed(request.user, request.POST["shown"] != "yes")
         return redirect("start")
     audience = permissions.audience(request.user)
-    for step, address in possible_steps(request.user, audience, list(selectors.clusters(audience))):
+    for step, url in possible_steps(request.user, audience, list(selectors.clusters(audience))):
         if step.name == request.POST.get("step"):
             first_steps.record_tried(request.user, step.name)
-            return redirect(address)
+            return redirect(url)
     return redirect("start")

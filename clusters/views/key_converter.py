@@ -1,4 +1,4 @@
-"""The converter `key` of addresses, for the id of an object."""
+"""The converter `key` of URLs, for the id of an object."""
 
 import re
 
@@ -10,12 +10,12 @@ MARKED_DOTS = re.compile(r"(^|/)~(~*\.\.?)(?=/|$)")
 
 class KeyConverter(PathConverter):
     """Any text but none: one line break in an id must not make every page that links to it fail. Browsers take parts of
-    an address that are only dots for the way to another page, so those are marked."""
+    a URL that are only dots for the way to another page, so those are marked."""
 
     regex = r"[\s\S]+"
 
     def to_url(self, value: str) -> str:
-        """As written in an address."""
+        """As written in a URL."""
         return DOTS.sub(r"\1~\2", str(value))
 
     def to_python(self, value: str) -> str:

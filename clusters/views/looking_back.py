@@ -18,7 +18,7 @@ from clusters.presenters.current_state import at_moment
 from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.moments import moment_text
 from clusters.views.cluster_access import ClusterAccess
-from clusters.views.moment_addresses import (
+from clusters.views.moment_urls import (
     OF_READINGS,
     OWN_MOMENT,
     PAGES,
@@ -32,7 +32,7 @@ View = Callable[[ClusterAccess], HttpResponseBase]
 
 
 class NotThen(Exception):
-    """A moment cannot be shown. `link` is the label and address of one that can."""
+    """A moment cannot be shown. `link` is the label and URL of one that can."""
 
     def __init__(self, title: str, text: str, link: tuple[str, str] | None = None, status: int = 404) -> None:
         super().__init__(title)

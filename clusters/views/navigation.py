@@ -92,7 +92,7 @@ def _may_navigate(request: HttpRequest) -> bool:
 
 
 def _slug(request: HttpRequest) -> str:
-    """Return the cluster that the address is about, or ""."""
+    """Return the cluster that the URL is about, or ""."""
     match = request.resolver_match
     if match is None:
         return ""

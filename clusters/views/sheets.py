@@ -40,7 +40,7 @@ def moves(request: UserRequest, access: ClusterAccess, kind: str, key: str) -> S
 
 
 def separator_of(request: UserRequest) -> str:
-    """Return the separator that the address names, or else the one that the user has chosen in this browser."""
+    """Return the separator that the URL names, or else the one that the user has chosen in this browser."""
     return ";" if request.GET.get("separator", request.COOKIES.get("separator")) == "semicolon" else ","
 
 

@@ -7,7 +7,7 @@ from django.contrib.auth.models import User
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from clustermgr.bulk.presenters.parts import address
+from clustermgr.bulk.presenters.parts import edit_url
 from clustermgr.bulk.worker import BulkWorker
 from clusters.models import Approval, ApprovalRule, BulkEdit
 from tests.bulk.office import MACHINES, hidden_fields
@@ -67,7 +67,7 @@ class Console(ObservedCluster):
         return OpenForm(MACHINES, fields, shown.text)
 
     def bulk_page(self):
-        return self.client.get(address(BulkEdit.objects.latest("pk").key))
+        return self.client.get(edit_url(BulkEdit.objects.latest("pk").key))
 
     def confirm(self, form):
         answer = self.client.post(form.url, form.fields)

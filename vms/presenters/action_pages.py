@@ -71,7 +71,7 @@ NEW_MACHINE_PAGE = ObjectPage(
     icon="device-desktop",
     applies=lambda state, key: key.kind == "node",
     refusal=_creation_refusal,
-    address=lambda slug, key: f"{reverse('new-machine', args=[slug])}?{urlencode({'node': key.id})}",
+    url=lambda slug, key: f"{reverse('new-machine', args=[slug])}?{urlencode({'node': key.id})}",
     group=Group.POWER,
     place=50,
 )

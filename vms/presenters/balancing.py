@@ -23,7 +23,7 @@ from clusters.ledger.readings.spans import HOUR
 from clusters.ledger.readings.stored import latest_at, mean_processor_use
 from clusters.models import Cluster
 from clusters.operations.services import connection_error
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.lists.rows import href
 from clusters.presenters.words.names import names_of
@@ -56,7 +56,7 @@ class Balancing:
     """The content of the panel. `has_more`: further moves are not listed.
 
     `answer` is shown if there are no moves. `refusal` says why the user cannot carry them out now. `settings` is the
-    address of the dialog that changes the settings, or "" if the user cannot change them.
+    URL of the dialog that changes the settings, or "" if the user cannot change them.
     """
 
     mode: str
@@ -91,7 +91,7 @@ def present_balancing(cluster: Cluster, rights: Rights, now: datetime) -> Balanc
         answer=answer or _("No moves are recommended."),
         refusal=sentence(why_not, names),
         request=f"{reverse('do', args=[cluster.slug, 'live-migrate'])}?kind=role",
-        settings=address(action, cluster.slug, [CLUSTER]) if may_change else "",
+        settings=action_url(action, cluster.slug, [CLUSTER]) if may_change else "",
     )
 
 
@@ -149,6 +149,6 @@ def _move(cluster: Cluster, state: State, found: Recommendation, names: Mapping[
     )
 
 
-def panel_address(slug: str) -> str:
-    """Return the address of the panel on the overview."""
+def panel_url(slug: str) -> str:
+    """Return the URL of the panel on the overview."""
     return reverse("balancing", args=[slug])

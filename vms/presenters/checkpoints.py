@@ -13,7 +13,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.actions import registry
 from clusters.domain.keys import Key
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.words import values
@@ -73,7 +73,7 @@ def present_checkpoints(subject: TabSubject) -> Checkpoints:
         lines if vm.checkpoints else (),
         _summary(vm.checkpoints),
         oldest if oldest and now and now - oldest > OLD else None,
-        address(action, subject.slug, [Key("role", subject.id)]),
+        action_url(action, subject.slug, [Key("role", subject.id)]),
         vm.is_hardware_known,
     )
 

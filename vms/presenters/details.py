@@ -10,13 +10,13 @@ from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.states import DiskUse, RoleType
-from clusters.presenters.actions.links import address, properties_address
+from clusters.presenters.actions.links import action_url, properties_url
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.places import selected
-from clusters.presenters.details.readings import readings_address
+from clusters.presenters.details.readings import readings_url
 from clusters.presenters.details.roles import policy_facts, role_meters, role_notes, why_facts
 from clusters.presenters.details.tables import TABLE
-from clusters.presenters.details.usage import usage_address
+from clusters.presenters.details.usage import usage_url
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Note, TableRow
 from clusters.presenters.words import replication, states, values
@@ -73,8 +73,8 @@ def machine_facts(subject: TabSubject) -> Facts:
     columns = ((*why_facts(subject), *tags, *policy), (*health, *_hardware(subject, vm)))
     key = Key("role", subject.id)
     role = subject.item
-    addresses = readings_address(subject.slug, key, role), usage_address(subject.slug, key, role)
-    settings = properties_address(subject.slug, [key])
+    addresses = readings_url(subject.slug, key, role), usage_url(subject.slug, key, role)
+    settings = properties_url(subject.slug, [key])
     return Facts(columns, (*role_notes(subject), *_notes(subject, vm)), role_meters(subject), *addresses, settings)
 
 
@@ -144,7 +144,7 @@ def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
 def _offer(subject: TabSubject, name: str) -> tuple[str, str]:
     """Return address and label of an action that solves the problem."""
     action = registry.ACTIONS[name]
-    return address(action, subject.slug, [Key("role", subject.id)]), action_label(name)
+    return action_url(action, subject.slug, [Key("role", subject.id)]), action_label(name)
 
 
 # Services clustered inside guests

@@ -14,7 +14,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.values.traits import Trait
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.names import names_of
@@ -41,7 +41,7 @@ class Screen:
     note: str  # where the machine is running, for a page that has lost its connection
     moving: str = ""  # where it is moving to
     title: str = ""  # why there is no picture
-    start: str = ""  # address of the dialog that starts it
+    start: str = ""  # URL of the dialog that starts it
     start_refusal: str = ""
     picture: tuple[str, ...] = ()  # the lines of text on a simulated screen
     is_dark: bool = False
@@ -70,7 +70,7 @@ def present_screen(cluster: models.Cluster, role_id: str, rights: Rights) -> Scr
         note=moving or _note(role, machine.power, node),
         moving=moving,
         title=str(TITLES.get(machine.power, "")) % {"name": role.name} if is_dark or is_simulated else "",
-        start=address(start.action, cluster.slug, [key]) if is_dark and start.accepts else "",
+        start=action_url(start.action, cluster.slug, [key]) if is_dark and start.accepts else "",
         start_refusal=sentence(start.refusal, names) if is_dark else "",
         picture=_picture(role.name, machine) if is_simulated else (),
         is_dark=is_dark,
@@ -104,7 +104,7 @@ SCREEN_PAGE = ObjectPage(
     icon="device-desktop",
     applies=is_machine,
     refusal=lambda state, key, rights: refusal(state, key.id, rights),
-    address=lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
+    url=lambda slug, key: reverse("machine-screen", args=[slug, key.id]),
     group=Group.POWER,
     place=0,
 )

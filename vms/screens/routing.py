@@ -1,4 +1,4 @@
-"""The address of the websocket that shows the screen of a virtual machine."""
+"""The URL of the websocket that shows the screen of a virtual machine."""
 
 from django.urls import URLPattern, URLResolver, path
 

@@ -12,7 +12,7 @@ from clusters.access import signin
 from clusters.domain.actions import registry
 from clusters.domain.keys import Key
 from clusters.presenters.actions.dialog import confirming_text
-from clusters.presenters.actions.links import address, command_address
+from clusters.presenters.actions.links import action_url, command_url
 from clusters.presenters.words.sentences import sentence
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
@@ -72,8 +72,8 @@ def dialog(request: UserRequest, access: ClusterAccess, name: str, key: str) -> 
         role=key,
         machine=vm.name,
         checkpoint=checkpoint,
-        href=address(action, access.cluster.slug, keys),
-        command_href=command_address(action, access.cluster.slug, "role"),
+        href=action_url(action, access.cluster.slug, keys),
+        command_href=command_url(action, access.cluster.slug, "role"),
         token=uuid4().hex,
         title=titles[name] % {"checkpoint": checkpoint.name},
         button=buttons[name],

@@ -20,7 +20,7 @@ from vms.presenters.evacuation import present_evacuation
 @require_safe
 @cluster_page
 def page(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
-    """Show the plan for one volume. `volume` in the address selects the volume that receives all disks."""
+    """Show the plan for one volume. `volume` in the URL selects the volume that receives all disks."""
     disk = access.state.find(Disk, key)
     if disk is None:
         raise Http404

@@ -39,11 +39,11 @@ def page(request: UserRequest, access: ClusterAccess, key: str) -> HttpResponse:
         "key": key,
         "role_href": role,
         "is_hyper_v": has_remote_desktop(access.state) and not refusal(access.state, key, access.rights),
-        "novnc": _novnc_address(),
+        "novnc": _novnc_url(),
         "install_command": f"{_program()} installnovnc",
     }
     response = render_page(request, access, "vms/screen/screen.html", crumbs, context, status=200 if screen else 404)
-    # noVNC draws some parts of the picture from data: addresses, and the mouse pointer of the machine.
+    # noVNC draws some parts of the picture from data: URLs, and the mouse pointer of the machine.
     return allow_also(response, "img-src", "data:")
 
 
@@ -71,8 +71,8 @@ def remote_desktop(request: UserRequest, access: ClusterAccess, key: str) -> Htt
     return HttpResponse(file.text, content_type="application/x-rdp", headers=headers)
 
 
-def _novnc_address() -> str:
-    """Return the address of noVNC, or "" if it is not installed, or was installed after the start of the console."""
+def _novnc_url() -> str:
+    """Return the URL of noVNC, or "" if it is not installed, or was installed after the start of the console."""
     try:
         return staticfiles_storage.url(NOVNC) if finders.find(NOVNC) else ""
     except ValueError:

@@ -1,4 +1,4 @@
-"""The address of a machine's settings: its page with the dialog open. The dialog itself posts to "properties"."""
+"""The URL of a machine's settings: its page with the dialog open. The dialog itself posts to "properties"."""
 
 from django.http import Http404, HttpResponse, QueryDict
 from django.shortcuts import redirect

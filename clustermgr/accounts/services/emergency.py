@@ -22,7 +22,7 @@ def report_if_emergency(request: HttpRequest, user: User) -> None:
     """Call this after the sign-in."""
     if user.is_superuser and signin.method_of(request) in signin.LOCAL_WAYS and sso_methods.configured():
         record(AuditEvent.EMERGENCY_SIGN_IN, user, user.username, factor=request.session[signin.FACTOR])
-        words = partial(_words, user.username, network_of(signin.address_of(request)))
+        words = partial(_words, user.username, network_of(signin.client_ip(request)))
         try:
             for report in signin.ALARMS:
                 report("emergency.sign-in", words, reverse("all-sessions"), timezone.now())

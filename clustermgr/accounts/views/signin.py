@@ -65,7 +65,7 @@ class SignInForm(AuthenticationForm):
         name = self.cleaned_data.get("username", "")
         if not name or not self.cleaned_data.get("password") or self.request is None:
             raise self.get_invalid_login_error()
-        attempt = SignInAttempt(name, signin.address_of(self.request), browser_id(self.request, name))
+        attempt = SignInAttempt(name, signin.client_ip(self.request), browser_id(self.request, name))
         try:
             self.user_cache, self.way = passwords.identify(self.request, attempt, self.cleaned_data["password"])
         except passwords.WrongPassword as wrong:

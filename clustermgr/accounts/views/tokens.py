@@ -112,7 +112,7 @@ def _form_context(request: UserRequest, form: TokenForm, renewed: ApiToken | Non
         ],
         "clusters": [(cluster, slug in chosen) for slug, cluster in form.readable.items()],
         "reminder": _reminder(form.owner),
-        "address": signin.address_of(request),
+        "address": signin.client_ip(request),
         "needs_password": signin.is_password_entry_old(request),
     }
 

@@ -25,7 +25,7 @@ from clusters.ledger.sources import MAIN
 from clusters.models import Incident, Source
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.quorum import quorum_words, with_margin
-from clusters.presenters.moment_addresses import record_address
+from clusters.presenters.moment_urls import record_url
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.incident_texts import (
@@ -100,7 +100,7 @@ def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -
         title=incident_title(incident, names),
         lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),
         url=incident_url(row),
-        moment_url=settings.CONSOLE_URL + record_address(row.cluster.slug, row.began_at),
+        moment_url=settings.CONSOLE_URL + record_url(row.cluster.slug, row.began_at),
         sections=tuple(section for section in sections if section.rows),
         note="" if is_over else _("One more message follows when the incident is over."),
     )

@@ -22,7 +22,7 @@ MAX_CLUSTERS = 6
 """Of more, the filter of the list is the quicker way."""
 
 Links = tuple[tuple[str, str], ...]
-"""Texts and addresses."""
+"""Texts and URLs."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from django.utils.http import content_disposition_header
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from clustermgr.bulk.presenters.parts import list_address
+from clustermgr.bulk.presenters.parts import list_url
 from clusters.presenters import editable_csv
 from clusters.presenters.sheets.sheets import csv_text
 
@@ -23,7 +23,7 @@ def render(
     context = {
         **admin.site.each_context(request),
         "title": title,
-        "list_href": list_address(kind, query),
+        "list_href": list_url(kind, query),
         "list_title": _("Virtual machines") if kind == "vm" else _("Roles"),
         **content,
     }

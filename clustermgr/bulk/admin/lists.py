@@ -28,7 +28,7 @@ from vms.words.settings import memory_text
 
 
 class PresentRows(ChangeList):
-    """Leaves out deleted roles, unless the address asks for them."""
+    """Leaves out deleted roles, unless the URL asks for them."""
 
     def get_queryset(self, request: HttpRequest, exclude_parameters: Any = None) -> QuerySet[Any]:
         rows: QuerySet[Any] = super().get_queryset(request, exclude_parameters)

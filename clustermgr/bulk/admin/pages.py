@@ -1,4 +1,4 @@
-"""The lasting address of a bulk edit: its preview, and after the confirmation its result."""
+"""The lasting URL of a bulk edit: its preview, and after the confirmation its result."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -19,7 +19,7 @@ from clustermgr.bulk.forms.impacts import IMPACTS, field_value, read_field
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import each_line
 from clustermgr.bulk.presenters.consequences import Consequences
-from clustermgr.bulk.presenters.parts import Part, address, list_query, summary
+from clustermgr.bulk.presenters.parts import Part, edit_url, list_query, summary
 from clustermgr.bulk.presenters.preview import Preview
 from clustermgr.bulk.presenters.result import Result, recent_edits
 from clustermgr.bulk.presenters.settings_sheet import RELEASED
@@ -87,14 +87,14 @@ def _read_progress(parts: Sequence[Part]) -> list[tuple[str, int, int]]:
 @require_POST
 def stop_waiting(request: HttpRequest, key: str) -> HttpResponse:
     reading.stop_waiting([part.row for part in parts_or_404(request, key)])
-    return redirect(address(key))
+    return redirect(edit_url(key))
 
 
 @require_POST
 def use_file(request: HttpRequest, key: str) -> HttpResponse:
     """Decide the conflicts of an import."""
     rows = [part.row for part in parts_or_404(request, key)]
-    return redirect(address(key if rows[0].confirmed_at else edits.preview_without_conflicts(request.user, rows)))
+    return redirect(edit_url(key if rows[0].confirmed_at else edits.preview_without_conflicts(request.user, rows)))
 
 
 def _query(request: HttpRequest, row: BulkEdit) -> str:
@@ -151,7 +151,7 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
     parts = parts_or_404(request, key)
     row = parts[0].row
     if row.confirmed_at is not None:
-        return redirect(address(key))
+        return redirect(edit_url(key))
     consequences = _consequences(request, parts)
     is_released = BUTTON not in request.POST and row.origin in (Origin.RELEASED_FORM, Origin.FILE)
     _note_refusals(request, parts)
@@ -165,7 +165,7 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
     for sent in edits.parts_of(request.user, key) if is_released else ():  # programs expect the operations to exist
         if sent.confirmed_at:  # a simultaneous request can have replaced the preview
             Sender(sent).send_all()
-    return redirect(address(key))
+    return redirect(edit_url(key))
 
 
 def _changes_newer_settings(parts: Sequence[Part]) -> bool:
@@ -204,7 +204,7 @@ def leave_out(request: HttpRequest, key: str) -> HttpResponse:
     chosen = [part.row.pk for part in parts if str(part.row.cluster_id) == request.POST.get("cluster")]
     if len(parts) > 1:
         BulkEdit.objects.filter(pk__in=chosen, confirmed_at=None).delete()
-    return redirect(address(key))
+    return redirect(edit_url(key))
 
 
 @require_POST
@@ -213,7 +213,7 @@ def stop(request: HttpRequest, key: str) -> HttpResponse:
         edits.stop([part.row for part in parts_or_404(request, key)], request.user)
     except Denied as denied:
         raise PermissionDenied(sentence(denied.message)) from denied
-    return redirect(address(key))
+    return redirect(edit_url(key))
 
 
 @require_POST
@@ -223,13 +223,13 @@ def follow_up(request: HttpRequest, key: str, origin: Origin) -> HttpResponse:
     select = edits.to_undo if origin is Origin.UNDO else edits.to_try_again
     if not (selection := {row.cluster: selected for row in rows if (selected := select(row))}):
         messages.warning(request, _("Nothing would change."))
-        return redirect(address(key))
+        return redirect(edit_url(key))
     row = rows[0]
     plan = Plan(
         kind=row.kind, origin=origin, action=row.action, answers=row.answers, wishes=edits.wishes_of(row), source=key
     )
     edits.preview(request.user, replace(plan, list_query=_query(request, row)), selection)
-    return redirect(address(plan.key))
+    return redirect(edit_url(plan.key))
 
 
 @require_safe

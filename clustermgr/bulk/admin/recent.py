@@ -1,4 +1,4 @@
-"""The list of recent bulk edits, and the addresses of each."""
+"""The list of recent bulk edits, and the URLs of each."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from clustermgr.bulk.admin.cards import ByConsoleRights
 from clustermgr.bulk.domain.lines import Origin
 from clustermgr.bulk.forms.changes import fields_of
 from clustermgr.bulk.models import BulkEdit
-from clustermgr.bulk.presenters.parts import address
+from clustermgr.bulk.presenters.parts import edit_url
 from clustermgr.bulk.presenters.result import recent_edits
 from clustermgr.bulk.services import edits
 from clusters.domain.text.amounts import is_between
@@ -36,7 +36,7 @@ class BulkEditAdmin(ByConsoleRights):
 
     def change_view(self, request: HttpRequest, object_id: str, *others: Any, **options: Any) -> HttpResponse:
         number = int(object_id) if is_between(object_id, 1, 2**63 - 1) else 0
-        return redirect(address(get_object_or_404(self.get_queryset(request), pk=number).key))
+        return redirect(edit_url(get_object_or_404(self.get_queryset(request), pk=number).key))
 
     def get_urls(self) -> list[URLPattern]:
         views: dict[str, Any] = {
@@ -66,7 +66,7 @@ def back_to_form(request: HttpRequest, key: str) -> HttpResponse:
     rows = model.objects.filter(cluster__in=[part.row.cluster_id for part in parts], gone=False)
     ids = [number for number, cluster, role in rows.values_list("pk", "cluster", "key") if (cluster, role) in roles]
     if not ids:
-        return redirect(address(key))
+        return redirect(edit_url(key))
     fields = fields_of(edits.wishes_of(row), parts[0].nodes)
     return selecting.settings_form(
         request, row.kind, selecting.CHANGE, selecting.Chosen(rows.filter(pk__in=ids)), fields

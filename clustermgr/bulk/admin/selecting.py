@@ -23,7 +23,7 @@ from clustermgr.bulk.forms import released
 from clustermgr.bulk.forms.changes import ChangesForm
 from clustermgr.bulk.forms.moves import BEST, MoveForm
 from clustermgr.bulk.presenters import texts
-from clustermgr.bulk.presenters.parts import address
+from clustermgr.bulk.presenters.parts import edit_url
 from clustermgr.bulk.services import edits
 from clustermgr.bulk.services.edits import Plan
 from clusters.domain.actions import registry
@@ -154,7 +154,7 @@ def _selection(name: str, chosen: Chosen) -> dict[str, object]:
 
 def _preview(request: HttpRequest, plan: Plan, selection: edits.Selection) -> HttpResponse:
     edits.preview(request.user, replace(plan, list_query=frame.filters_of(request)), selection)
-    return redirect(address(plan.key))
+    return redirect(edit_url(plan.key))
 
 
 def _from_released_form(request: HttpRequest, kind: str, name: str, chosen: Chosen) -> HttpResponse:

@@ -76,14 +76,14 @@ class Group:
 
 def group_of(names: Sequence[str], key: str, **query: object) -> Group:
     shown = len(names) if len(names) <= NAMES_SHOWN + 1 else NAMES_SHOWN
-    return Group(tuple(names[:shown]), len(names) - shown, len(names), f"{address(key, 'lines')}?{urlencode(query)}")
+    return Group(tuple(names[:shown]), len(names) - shown, len(names), f"{edit_url(key, 'lines')}?{urlencode(query)}")
 
 
-def address(key: str, page: str = "page") -> str:
+def edit_url(key: str, page: str = "page") -> str:
     return reverse(f"admin:bulk_{page}", args=[key])
 
 
-def list_address(kind: str, query: str) -> str:
+def list_url(kind: str, query: str) -> str:
     return f"{reverse(LISTS[kind])}?{query}" if query else reverse(LISTS[kind])
 
 
@@ -93,10 +93,10 @@ def list_query(row: BulkEdit, *, with_search: bool = True) -> str:
     return of_cluster if row.cluster.is_copy and of_cluster not in query.split("&") else query
 
 
-def address_in_list(row: BulkEdit, stage: Stage) -> str:
-    """Return the address of the list that has only the roles in this stage, ready for another action."""
+def url_in_list(row: BulkEdit, stage: Stage) -> str:
+    """Return the URL of the list that has only the roles in this stage, ready for another action."""
     of_copy = f"&{CLUSTER_FILTER}={row.cluster_id}" if row.cluster.is_copy else ""
-    return list_address(row.kind, f"edit={row.key}-{stage}{of_copy}")
+    return list_url(row.kind, f"edit={row.key}-{stage}{of_copy}")
 
 
 def summary(part: Part) -> str:

@@ -12,7 +12,7 @@ from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN, NOTES
 from clustermgr.bulk.domain.outcomes import Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import MAX_EFFECTS, Consequences, Harm
-from clustermgr.bulk.presenters.parts import Group, Part, address_in_list, group_of, short, summary
+from clustermgr.bulk.presenters.parts import Group, Part, group_of, short, summary, url_in_list
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands.setting_values import Names
 from clusters.domain.text.name_lists import split_names
@@ -73,7 +73,7 @@ class Preview:
         self.changing, self.refused, self.unchanged = (
             counts[stage] for stage in (Stage.WAITING, Stage.REFUSED, Stage.UNCHANGED)
         )
-        self.refused_href = address_in_list(row, Stage.REFUSED)
+        self.refused_href = url_in_list(row, Stage.REFUSED)
         self.has_settings = not row.action
         self.objects = texts.counted(row.kind, self.changing)
         self.summary = summary(parts[0])

@@ -22,7 +22,7 @@ from clustermgr.bulk.domain.outcomes import (
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import margin_text
-from clustermgr.bulk.presenters.parts import Part, address, address_in_list, summary
+from clustermgr.bulk.presenters.parts import Part, edit_url, summary, url_in_list
 from clustermgr.bulk.presenters.preview import Reason, reasons
 from clustermgr.bulk.presenters.routes import Route, taken_routes
 from clustermgr.bulk.services import edits
@@ -118,7 +118,7 @@ class Result:
     def first_edits(self) -> list[str]:
         """Return the URLs of the edits that had requested approval for the same changes."""
         keys = {edits.first_of_same(part.row) for part in self._parts if part.row.counts.get(Stage.STOPPED)}
-        return sorted({address(key) for key in BulkEdit.objects.filter(key__in=keys).values_list("key", flat=True)})
+        return sorted({edit_url(key) for key in BulkEdit.objects.filter(key__in=keys).values_list("key", flat=True)})
 
     def stages(self) -> list[tuple[StateMark, int]]:
         found = ((stage, self.counts.by_stage[stage]) for stage in STAGES if stage not in NEVER_SENT)
@@ -139,7 +139,7 @@ class Result:
     def sections(self) -> Iterator[Section]:
         stages = EXPLAINED if self.is_running else (*EXPLAINED, *LISTED_AT_END)
         for stage in (stage for stage in stages if self.counts.by_stage[stage]):
-            select = address_in_list(self.row, stage)
+            select = url_in_list(self.row, stage)
             yield Section(stage_mark(stage), self.counts.by_stage[stage], reasons(self._parts, stage), select)
 
     def clusters(self) -> Iterator[tuple[str, Counts, str, bool]]:
@@ -172,7 +172,7 @@ def recent_edits(user: User, count: int) -> list[RecentEdit]:
     for row in rows.filter(key__in=keys).defer("lines", "outcomes", "accepted", "impact", "remarks"):
         by_key[row.key].append(row)
     return [
-        RecentEdit(key, summary(Part(row)), Counts(parts), row.requested_by_name, row.confirmed_at, address(key))
+        RecentEdit(key, summary(Part(row)), Counts(parts), row.requested_by_name, row.confirmed_at, edit_url(key))
         for key, parts in by_key.items()
         for row in parts[:1]
     ]

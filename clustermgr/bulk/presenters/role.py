@@ -11,9 +11,9 @@ from clustermgr.bulk.presenters.form import sections
 from clusters.models import Cluster, Operation
 from clusters.operations.availability import unavailable_reason
 from clusters.operations.stored_words import lines_in
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.places import selected
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.copies import marked_name
@@ -48,7 +48,7 @@ class RolePage:
         self.cluster_name = marked_name(cluster)
         self.mark = states.role_mark(found) if found else None
         self.node = self._nodes.get(found.owner, "") if found else ""
-        self.href = page_address("role", cluster.slug, role) if found and cluster.enabled else ""
+        self.href = page_url("role", cluster.slug, role) if found and cluster.enabled else ""
         self.outdated = sentence(unavailable_reason(cluster))
 
     def sections(self) -> Iterator[tuple[str, list[tuple[str, str]]]]:

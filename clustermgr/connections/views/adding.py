@@ -23,10 +23,10 @@ from clustermgr.connections.views.wizard_steps import (
     SECRET_FIELDS,
     TESTS,
     WizardStep,
-    address,
     missing_step,
     render_step,
     step_after,
+    step_url,
     steps,
 )
 from clusters.contract.access_checks import JUMP
@@ -70,7 +70,7 @@ def step(request: UserRequest, step: str) -> HttpResponse:
     if at is None:
         raise Http404
     if missing := missing_step(draft, at):
-        return redirect(address(missing))
+        return redirect(step_url(missing))
     if draft.backend == forms.WINDOWS:
         draft = windows_connection.prepared(request, draft, at)
     if at.name == "host-keys":
@@ -93,7 +93,7 @@ def _show_form(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
             if at == steps(changed)[-1]:
                 return _finish(request, changed)
             drafts.save(request.session, changed)
-            return redirect(address(at if form.stays else step_after(changed, at)))
+            return redirect(step_url(at if form.stays else step_after(changed, at)))
     except (BackendError, UnreadableSecret) as problem:
         form.add_error(None, sentence(problem.message))
         extra["remedy"] = windows_findings.CHECKS.problem(problem.message)
@@ -134,10 +134,10 @@ def _host_keys(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
         confirmed = dict(pair.rsplit(" ", 1) for pair in request.POST.getlist("key") if " " in pair)
         draft = drafts.save(request.session, draft.with_confirmed(confirmed))
         if not draft.hosts_to_confirm():
-            return redirect(address(step_after(draft, at)))
+            return redirect(step_url(step_after(draft, at)))
         # Some keys were confirmed. Show the others again; those behind a jump host can be read only now.
         if draft.hosts_to_confirm() != waiting:
-            return redirect(address(at))
+            return redirect(step_url(at))
         text = _("Host key not confirmed yet: %(names)s.")
         error = text % {"names": connection.host_names(waiting)}
         status = 422
@@ -182,7 +182,7 @@ def _tests(request: UserRequest, draft: WizardDraft, at: WizardStep) -> HttpResp
             error = sentence(problem.message)
     results = draft.findings()
     context = pacemaker_findings.CHECKS.page_context(results) | {"error": error, "passed": registration.passed(results)}
-    context |= {"run": address(at), "next": address(step_after(draft, at))}
+    context |= {"run": step_url(at), "next": step_url(step_after(draft, at))}
     context["left_out"] = ", ".join(forms.missing_nodes(draft))
     if request.htmx:
         return render(request, findings.TEMPLATE, context)

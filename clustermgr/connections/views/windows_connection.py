@@ -13,7 +13,14 @@ from clustermgr.connections.presenters.findings import TEMPLATE
 from clustermgr.connections.services import drafts, registration
 from clustermgr.connections.services.drafts import WizardDraft
 from clustermgr.connections.services.windows import authorities, entries, members
-from clustermgr.connections.views.wizard_steps import CERTIFICATE, MEMBERS, WizardStep, address, render_step, step_after
+from clustermgr.connections.views.wizard_steps import (
+    CERTIFICATE,
+    MEMBERS,
+    WizardStep,
+    render_step,
+    step_after,
+    step_url,
+)
 from clusters.contract.backend import BackendError
 from clusters.contract.member_checks import ENDPOINT_SOURCE, HTTPS, Member, Membership
 from clusters.domain import codec
@@ -43,7 +50,7 @@ def tests_step(request: UserRequest, draft: WizardDraft, at: WizardStep) -> Http
     if request.method == "POST":
         draft, error = _tested(draft)
         drafts.save(request.session, draft)
-    context = {**_results(draft, error), "run": address(at), "next": address(step_after(draft, at))}
+    context = {**_results(draft, error), "run": step_url(at), "next": step_url(step_after(draft, at))}
     return render(request, TEMPLATE, context) if request.htmx else render_step(request, draft, at, extra=context)
 
 

@@ -96,7 +96,7 @@ def steps(draft: WizardDraft) -> tuple[WizardStep, ...]:
     return (CHANGING_STEPS if draft.changes else STEPS).get(draft.backend or forms.PACEMAKER, ())
 
 
-def address(step: WizardStep) -> str:
+def step_url(step: WizardStep) -> str:
     """Return the address of a step."""
     return reverse("add") if step is KIND else reverse("add-step", args=[step.name])
 
@@ -132,13 +132,13 @@ def render_step(
         "themes": themes(),
         "title": title,
         "step": at,
-        "steps": [(listed, address(listed), number < place) for number, listed in enumerate(order)],
+        "steps": [(listed, step_url(listed), number < place) for number, listed in enumerate(order)],
         "draft": draft,
         "form": form,
         "values": {name: form[name].value() for name in form.fields if name not in SECRET_FIELDS} if form else {},
-        "back": address(order[place - 1]) if place else leave,
+        "back": step_url(order[place - 1]) if place else leave,
         "exit": leave,
-        "address": address(at),
+        "address": step_url(at),
         "passed": draft.is_unchanged() or registration.passed(draft.findings()),
         **({} if is_windows else _ssh_keys(draft)),
         **(form.shown() if form else {}),

@@ -21,7 +21,7 @@ def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     context: dict[str, object] = {"presets": tuple(presets(cluster, choice))}
     try:
         compared = present_comparison(cluster, read_moments(cluster, choice.since, choice.until), choice)
-        link = request.build_absolute_uri(compared.address)
+        link = request.build_absolute_uri(compared.url)
         context |= {"comparison": compared, "typed": compared.typed, "link": link}
     except NotComparable as problem:
         context |= {"problem": str(problem), "typed": (choice.since, choice.until)}

@@ -37,12 +37,12 @@ def moment(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     find = record_moments.of_wall_time if is_wall else record_moments.of_cluster_time
     found = find(cluster, time) or record_moments.RecordMoment(time)
     kind = found.subject.kind if found.subject else ""
-    address = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
+    url = reverse(LISTS.get(kind, "roles"), args=[cluster.slug])
     if kind == Node.kind:
-        address = f"{address}?view={VIEW}"  # the board also shows what happened to the roles of the node
+        url = f"{url}?view={VIEW}"  # the board also shows what happened to the roles of the node
     elif found.subject and kind in LISTS and found.subject in access.state:
-        address = f"{address}?{urlencode({'sel': found.subject.id})}"
-    return redirect(with_moment(address, min(found.at, past.present_moment(cluster.pk) or found.at)))
+        url = f"{url}?{urlencode({'sel': found.subject.id})}"
+    return redirect(with_moment(url, min(found.at, past.present_moment(cluster.pk) or found.at)))
 
 
 def _exact_time(text: str) -> datetime | None:

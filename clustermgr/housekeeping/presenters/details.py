@@ -17,9 +17,9 @@ from clusters.domain.actions import registry
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.presenters.actions import links
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.facts import Fact
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import values
 from clusters.presenters.words.sentences import sentence
 from vms.domain.actions import checkpoint_rules
@@ -54,12 +54,12 @@ def present_finding(found: Found, audience: Audience) -> FindingDetails:
         line=present_line(found),
         facts=tuple(_facts(found, vm)),
         advice=" ".join((*map(sentence, warnings), str(ADVICE[waste.kind]))),
-        machine_href=page_address("role", slug, waste.role) if vm else "",
+        machine_href=page_url("role", slug, waste.role) if vm else "",
         action=str(ACTION_LABELS[ACTIONS[waste.kind]]) if has_action else "",
-        action_href=_action_address(found) if has_action else "",
+        action_href=_action_url(found) if has_action else "",
         # Dynamic memory has three values, and a person has to choose which of them changes.
         memory=values.gigabytes(waste.suggested_mb) if waste.suggested_mb and vm and not vm.memory_max_mb else "",
-        keep_href=page_address("housekeeping-keep", slug, waste.id),
+        keep_href=page_url("housekeeping-keep", slug, waste.id),
         refusal=sentence(keeping.refusal(audience, found)),
     )
 
@@ -91,7 +91,7 @@ def _free_space(disk: Disk) -> str:
     return _("%(size)s free") % {"size": values.size(free_mb) if free_mb > 0 else values.free_memory(0)}
 
 
-def _action_address(found: Found) -> str:
+def _action_url(found: Found) -> str:
     waste = found.waste
     slug = found.cluster.slug
     keys = [Key(Role.kind, waste.role)]
@@ -99,5 +99,5 @@ def _action_address(found: Found) -> str:
         dialog = reverse("checkpoint", args=[slug, "delete", waste.role])
         return f"{dialog}?{urlencode({'checkpoint': waste.checkpoint})}"
     if waste.kind is FindingKind.IDLE:
-        return links.address(registry.ACTIONS[ACTIONS[waste.kind]], slug, keys)
-    return f"{links.properties_address(slug, keys)}&setting=memory"
+        return links.action_url(registry.ACTIONS[ACTIONS[waste.kind]], slug, keys)
+    return f"{links.properties_url(slug, keys)}&setting=memory"

@@ -27,7 +27,7 @@ MAX_FILTER = 200
 
 @dataclass(frozen=True, slots=True)
 class FindingFilter:
-    """The parameters of the address."""
+    """The parameters of the URL."""
 
     q: str = ""
     kind: str = ""
@@ -58,7 +58,7 @@ class KindTotal:
 
 @dataclass(frozen=True, slots=True)
 class Housekeeping:
-    """`gaps` has each sentence once, with the names of its clusters. `links` are texts with their addresses."""
+    """`gaps` has each sentence once, with the names of its clusters. `links` are texts with their URLs."""
 
     chosen: FindingFilter
     answer: str

@@ -33,7 +33,7 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import snapshot_of, state_of
 from clusters.presenters.words.names import names_of
 
-ADDRESS = "clusters/{cluster}/patching-schedule"
+ENDPOINT = "clusters/{cluster}/patching-schedule"
 TAG = "Patching"
 TIME_OF_DAY = r"^([01]?[0-9]|2[0-3]):[0-5][0-9]$"
 
@@ -85,7 +85,7 @@ class PatchingSchedule(Output):
     live_migrate_all: bool
 
 
-@route("GET", ADDRESS, Scope.READ, response=PatchingSchedule, tag=TAG)
+@route("GET", ENDPOINT, Scope.READ, response=PatchingSchedule, tag=TAG)
 def get_patching_schedule(request: ApiRequest, cluster: str) -> HttpResponse:
     """Show the patching schedule."""
     found = request.caller.cluster(cluster)
@@ -97,7 +97,7 @@ def get_patching_schedule(request: ApiRequest, cluster: str) -> HttpResponse:
 
 @route(
     "POST",
-    ADDRESS,
+    ENDPOINT,
     Scope.ACT,
     response={200: PatchingPlan, 201: PatchingSchedule},
     tag=TAG,
@@ -137,7 +137,7 @@ def _plan(request: ApiRequest, cluster: Cluster, routine: PatchingRoutine, now: 
     return plan_of(request, cluster, replace(routine.run, begins_at=first), method, now)
 
 
-@route("DELETE", ADDRESS, Scope.ACT, response={204: None}, tag=TAG, since=Release.V1_3)
+@route("DELETE", ENDPOINT, Scope.ACT, response={204: None}, tag=TAG, since=Release.V1_3)
 def stop_patching_schedule(request: ApiRequest, cluster: str) -> HttpResponse:
     """Stop the patching schedule. A run that is open continues."""
     if row := schedules.current(request.caller.cluster(cluster).pk):

@@ -95,8 +95,8 @@ def latest(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Open the newest report; without any, the page that creates one."""
     slug = access.cluster.slug
     newest = ValidationRun.objects.filter(cluster=access.cluster).first()
-    address = reverse("validation-report", args=[slug, newest.pk]) if newest else reverse("validation", args=[slug])
-    return HttpResponseClientRedirect(address) if request.htmx else redirect(address)
+    url = reverse("validation-report", args=[slug, newest.pk]) if newest else reverse("validation", args=[slug])
+    return HttpResponseClientRedirect(url) if request.htmx else redirect(url)
 
 
 @require_safe

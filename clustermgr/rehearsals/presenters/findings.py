@@ -17,7 +17,7 @@ from clustermgr.rehearsals.words.outcomes import condition, lost_word, outcome_m
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.keys import Key
 from clusters.domain.text.name_lists import MAX_NAMES
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
@@ -171,7 +171,7 @@ def _button(finding: Finding, cure: Cure, slug: str) -> RemedyButton:
         return RemedyButton(str(LABELS[page]), reverse(page, args=[slug]))
     roles = (cure.role,) if cure.role else finding.roles
     if action := ACTIONS.get(ACTION_OF.get(cure.change, "")):
-        href = address(action, slug, [Key("role", role.id) for role in roles])
+        href = action_url(action, slug, [Key("role", role.id) for role in roles])
         return RemedyButton(f"{action_label(action.name)}…", href, opens_dialog=True)
     selected = urlencode([("sel", role.id) for role in roles])
     return RemedyButton(str(LABELS["roles"]), f"{reverse('roles', args=[slug])}?{selected}")

@@ -11,8 +11,8 @@ from clusters.domain.state import State
 from clusters.models import Copy
 
 
-def break_address(copy: Copy, copied: State, failed: Key) -> str:
-    """Return the address. `copied` and `failed` have the names of the original."""
+def break_url(copy: Copy, copied: State, failed: Key) -> str:
+    """Return the URL. `copied` and `failed` have the names of the original."""
     item = copied.get(failed)
     query = {"rehearse": "1"}
     if isinstance(item, Node | Role | Disk):

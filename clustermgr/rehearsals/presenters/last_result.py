@@ -8,9 +8,9 @@ from clustermgr.rehearsals.domain.results import Report, Verdict
 from clustermgr.rehearsals.services.runs import report_of, with_reports
 from clusters.models import Cluster
 from clusters.models.lookups import Prepared
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.facts import Fact
+from clusters.presenters.page_urls import page_url
 
 _newest = Prepared(lambda cluster: with_reports(cluster).defer("earlier")[:1])
 
@@ -22,7 +22,7 @@ def rehearsal_fact(cluster: Cluster) -> Fact:
     else:
         row = next(iter(_newest(cluster.pk)), None)
     report = report_of(row) if row else None
-    href = page_address("rehearsals", cluster.slug)
+    href = page_url("rehearsals", cluster.slug)
     if row is None or report is None:
         return Fact(_("Last rehearsal"), _("Not rehearsed"), href)
     return Fact(_("Last rehearsal"), _result(report), href, at=row.ended_at, show="date")

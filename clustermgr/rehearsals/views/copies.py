@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods
 from clustermgr.rehearsals.forms import EARLIER, REPLACE, ChoicesForm, CopyForm
 from clustermgr.rehearsals.models import NightlyDrill
 from clustermgr.rehearsals.presenters.copy import copied_parts
-from clustermgr.rehearsals.presenters.incident_copy import break_address
+from clustermgr.rehearsals.presenters.incident_copy import break_url
 from clustermgr.rehearsals.services import copies
 from clustermgr.rehearsals.services import nights as rehearsal_nights
 from clustermgr.rehearsals.services import runs as rehearsal_runs
@@ -72,7 +72,7 @@ def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     if "rehearse" in request.POST:
         rehearsal_runs.request(added, access.user, timezone.now())
     if incident := _incident(access, form):
-        return redirect(break_address(added.copy, copies.state_to_copy(cluster, at)[0], incident.subject))
+        return redirect(break_url(added.copy, copies.state_to_copy(cluster, at)[0], incident.subject))
     return redirect("rehearsals" if "rehearse" in request.POST else "cluster", added.slug)
 
 

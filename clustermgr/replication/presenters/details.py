@@ -16,9 +16,9 @@ from clusters.domain.keys import Key
 from clusters.domain.values.replication import ReplicationState
 from clusters.models import Operation
 from clusters.presenters.actions import links
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.facts import Fact
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.replication import STATES
@@ -65,12 +65,12 @@ def _facts(survey: Survey, side: Side) -> Iterator[Fact]:
     is_current = side.cluster in survey.current
     state = states.role_mark(role).word if is_current else _("Unknown")
     place = f"{state} · {names.get(role.owner, role.owner)}"
-    yield Fact(_("Virtual machine"), role.name, page_address("role", side.cluster, role.id), hint=place)
+    yield Fact(_("Virtual machine"), role.name, page_url("role", side.cluster, role.id), hint=place)
     yield Fact(_("State"), values.word(STATES, side.replication.state if is_current else ReplicationState.UNKNOWN))
     operations = Operation.objects.filter(cluster=survey.clusters[side.cluster], subject=role.id, action__in=ACTIONS)
     if last := operations.order_by("-requested_at").first():
         result = f"{states.mark(states.OPERATION, last.status).word}. {sentence(last.message, names)}"
-        href = page_address("operations", side.cluster)
+        href = page_url("operations", side.cluster)
         yield Fact(_("Last operation"), action_label(last.action), href, last.requested_at, "wall", hint=result)
 
 
@@ -84,7 +84,7 @@ def _start_facts(survey: Survey, found: Replicated, line: ReplicaLine) -> Iterat
     sentences = (*([place] if found.start.verdict.is_yes else ()), *start.reasons, *start.missing, *start.remarks)
     yield Fact(_("Would start"), mark=start.mark, hint=" ".join(dict.fromkeys(sentences)))
     if test := replica.replication.test:
-        yield Fact(_("Test machine"), test.name, page_address("role", replica.cluster, test.role) if test.role else "")
+        yield Fact(_("Test machine"), test.name, page_url("role", replica.cluster, test.role) if test.role else "")
     else:
         yield Fact(_("Last test"), line.test.word, at=line.tested_at, show="date")
 
@@ -111,5 +111,5 @@ def _button(survey: Survey, action: str, sides: Sequence[Side], audience: Audien
         elif refusal := links.refusal_text(action, state_of(cluster), key, audience.rights(cluster.pk)):
             refusals.append(refusal)
         else:
-            return ReplicaButton(action, label, links.address(registry.ACTIONS[action], cluster.slug, [key]), "")
+            return ReplicaButton(action, label, links.action_url(registry.ACTIONS[action], cluster.slug, [key]), "")
     return ReplicaButton(action, label, "", refusals[0] if refusals else _("Only possible on the other server."))

@@ -29,7 +29,7 @@ LABELS = {
 
 @dataclass(frozen=True, slots=True)
 class ReplicaFilter:
-    """The parameters of the address."""
+    """The parameters of the URL."""
 
     q: str = ""
     cluster: str = ""

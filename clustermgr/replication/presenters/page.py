@@ -17,8 +17,8 @@ from clusters.domain.items import Role
 from clusters.domain.values.replication import ReplicationHealth
 from clusters.domain.verdicts.verdict import VerdictAnswer
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import state_of
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.states import StateMark, mark, role_mark
 
@@ -35,7 +35,7 @@ class UnreplicatedLine:
 
 @dataclass(frozen=True, slots=True)
 class ReplicationPage:
-    """`views` have label, count, address, and whether they are chosen. `outdated` names clusters without response."""
+    """`views` have label, count, URL, and whether they are chosen. `outdated` names clusters without response."""
 
     chosen: ReplicaFilter
     cluster: Cluster | None
@@ -80,7 +80,7 @@ def present_unreplicated(survey: Survey, cluster: Cluster, role: Role) -> Unrepl
     state = role_mark(role) if cluster.slug in survey.current else mark(HEALTH, ReplicationHealth.UNKNOWN)
     if not is_read(state_of(cluster), role):
         state = StateMark("unknown", "unk", _("Replication not read"))
-    return UnreplicatedLine(role.name, page_address("role", cluster.slug, role.id), cluster.name, state)
+    return UnreplicatedLine(role.name, page_url("role", cluster.slug, role.id), cluster.name, state)
 
 
 def _links(chosen: ReplicaFilter, number: int, pages: int) -> Iterator[tuple[str, str]]:

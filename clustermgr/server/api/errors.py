@@ -36,7 +36,7 @@ def as_problem(request: HttpRequest, error: Exception) -> ApiProblem:
             waiting = error.approval
             return ApiProblem(409, say("approval-required", id=waiting.key), approval=describe_approval(waiting))
         case Http404():
-            return _unknown_address(request.path_info)
+            return _unknown_endpoint(request.path_info)
         case ValidationError():
             return invalid_input(error.errors)
         case HttpError() | RecursionError() | TooManyFieldsSent() | RequestDataTooBig():
@@ -52,6 +52,6 @@ def as_problem(request: HttpRequest, error: Exception) -> ApiProblem:
             return ApiProblem(500, say("api-internal-error"))
 
 
-def _unknown_address(path: str) -> ApiProblem:
+def _unknown_endpoint(path: str) -> ApiProblem:
     similar = ", ".join(similar_names(path.partition("/actions/")[2], ACTIONS))
     return ApiProblem(404, say("not-found", similar=similar) if similar else say("not-found"))

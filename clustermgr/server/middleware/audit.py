@@ -15,7 +15,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 
 from clustermgr.server.middleware.api import is_for_api
 from clusters.access import permissions
-from clusters.access.signin import address_of
+from clusters.access.signin import client_ip
 from clusters.audit import origin, refusals
 from clusters.audit.origin import Origin, Person
 from clusters.audit.recording import Detail, record, record_refused_change
@@ -36,7 +36,7 @@ def record_requests(respond: Callable[[HttpRequest], HttpResponseBase]) -> Calla
 
     def answer(request: HttpRequest) -> HttpResponseBase:
         way = Way.TOKEN if is_for_api(request) else Way.PAGE
-        source = Origin(way, address_of(request), lambda: _user_of(request), refusals=[], reasons=[])
+        source = Origin(way, client_ip(request), lambda: _user_of(request), refusals=[], reasons=[])
         with origin.coming_from(source):
             response = respond(request)
             if not source.refusals:
@@ -118,7 +118,7 @@ class RecordedSockets:
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> Any:
         """Serve the websocket. With a user, it is refused by a close code; before, by not being accepted."""
-        address = address_of(ASGIRequest({**scope, "method": "GET"}, BytesIO()))
+        address = client_ip(ASGIRequest({**scope, "method": "GET"}, BytesIO()))
         expected = "websocket.send" if self._has_user else "websocket.accept"
         is_admitted = False
 

@@ -10,13 +10,13 @@ from django.conf import settings
 from clusters.access.upload_tickets import COOKIE, allowed_bytes
 
 TOO_LARGE = b"HTTP/1.1 413 Content Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
-ADDRESS_TOO_LONG = b"HTTP/1.1 414 URI Too Long\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+URL_TOO_LONG = b"HTTP/1.1 414 URI Too Long\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
 
 
-def max_file_bytes(address: bytes, cookie: Callable[[bytes], bytes | None]) -> int:
+def max_file_bytes(url: bytes, cookie: Callable[[bytes], bytes | None]) -> int:
     """Return how large a file the request is entitled to, or 0. `cookie` returns the value of a cookie."""
     ticket = cookie(COOKIE.encode())
-    return allowed_bytes(ticket.decode("latin-1"), address.partition(b"?")[0].decode("latin-1")) if ticket else 0
+    return allowed_bytes(ticket.decode("latin-1"), url.partition(b"?")[0].decode("latin-1")) if ticket else 0
 
 
 def max_bytes(file_bytes: int) -> int:

@@ -119,14 +119,14 @@ def limit_requests(factory: Any, request_class: type[LimitedRequest]) -> None:
         protocol.requestFactory = request_class
         # By default, Twisted ends the connection without a response if a line is too long.
         # A strong reference to the channel would keep each closed connection until a garbage collection.
-        protocol._channel.lineLengthExceeded = partial(_refuse_address, proxy(protocol._channel))
+        protocol._channel.lineLengthExceeded = partial(_refuse_url, proxy(protocol._channel))
         return protocol
 
     factory.buildProtocol = channel
 
 
-def _refuse_address(channel: Any, line: bytes) -> None:
-    _refuse(channel, request_size.ADDRESS_TOO_LONG)
+def _refuse_url(channel: Any, line: bytes) -> None:
+    _refuse(channel, request_size.URL_TOO_LONG)
 
 
 def _refuse(channel: Any, response: bytes) -> None:

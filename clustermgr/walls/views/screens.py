@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 from clustermgr.accounts.presenters.sessions import browser_name
 from clustermgr.walls.services import pairing, screens
 from clustermgr.walls.services.pairing import Browser
-from clusters.access.signin import address_of
+from clusters.access.signin import client_ip
 from clusters.access.throttle import MustWait
 
 RESOLUTION = re.compile(r"[1-9]\d{1,4} × [1-9]\d{1,4}", re.ASCII)
@@ -51,7 +51,7 @@ def _browser(request: HttpRequest) -> Browser:
     """Return what the browser reports about itself. Anyone can send this, so nothing but text and figures is kept."""
     resolution = request.POST.get("resolution", "")
     return Browser(
-        address_of(request),
+        client_ip(request),
         request.headers.get("User-Agent", ""),
         resolution if RESOLUTION.fullmatch(resolution) else "",
     )

@@ -18,7 +18,7 @@ from clustermgr.walls.presenters.preview import Preview, present_preview
 from clustermgr.walls.presenters.settings import PIXELS
 from clustermgr.walls.presenters.walls_page import device, screen_line, summary, wall_line
 from clustermgr.walls.services import log, pairing, screens, settings
-from clusters.access.signin import address_of
+from clusters.access.signin import client_ip
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.as_command.console_calls import cluster_fields, saving_call
@@ -81,7 +81,7 @@ def find(request: UserRequest) -> HttpResponse:
     if not pairing.digits_of(code):
         return render(request, "walls/_found.html")
     try:
-        return render(request, "walls/_found.html", _found(find_screen(code, address_of(request))))
+        return render(request, "walls/_found.html", _found(find_screen(code, client_ip(request))))
     except ValidationError as error:
         return render(request, "walls/_found.html", {"errors": error.messages})
 
@@ -90,7 +90,7 @@ def find(request: UserRequest) -> HttpResponse:
 @administrators_only
 def approve(request: UserRequest) -> HttpResponse:
     """Give the screen that shows the entered code access to a wall."""
-    form = ApprovalForm(address_of(request), request.POST)
+    form = ApprovalForm(client_ip(request), request.POST)
     if form.is_valid():
         answers = form.cleaned_data
         try:
@@ -156,7 +156,7 @@ def _show(
     walls = [wall_line(wall, by_wall[wall.pk], len(clusters)) for wall in Wall.objects.prefetch_related("clusters")]
     if not walls and form is None:
         form = _new_wall()
-    approval = approval or ApprovalForm(address_of(request))
+    approval = approval or ApprovalForm(client_ip(request))
     context = {
         "crumbs": (Crumb(_("Walls")),),
         "themes": themes(),

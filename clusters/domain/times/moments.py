@@ -1,4 +1,4 @@
-"""Earlier moments of a cluster as addresses contain them: `?at=2026-12-19T02:12:40Z`, in the time of its clock.
+"""Earlier moments of a cluster as URLs contain them: `?at=2026-12-19T02:12:40Z`, in the time of its clock.
 
 A moment is a whole second. It includes everything that changed during this second.
 """
@@ -22,14 +22,14 @@ def end_of(at: datetime) -> datetime:
 
 
 def write_moment(at: datetime) -> str:
-    """Return the moment in UTC. The text needs no escaping in an address."""
+    """Return the moment in UTC. The text needs no escaping in a URL."""
     return f"{at.astimezone(UTC).isoformat()[:19]}Z"
 
 
 def parse_moment(text: str, zone: tzinfo = UTC) -> datetime | None:
     """Return the moment of a date and time in ISO 8601, or None. A time without an offset is in `zone`."""
     text = text.strip().upper()
-    # In an address, the plus of an offset becomes a space.
+    # In a URL, the plus of an offset becomes a space.
     for candidate in ("+".join(text.rsplit(" ", 1)) if text.count(":") > 2 else text, text):
         try:
             at = datetime.fromisoformat(candidate)
@@ -40,9 +40,9 @@ def parse_moment(text: str, zone: tzinfo = UTC) -> datetime | None:
     return None
 
 
-def with_moment(address: str, at: datetime | None) -> str:
-    """Return the address with this moment instead of its own; with None, the address of the present."""
-    rest, mark, fragment = address.partition("#")
+def with_moment(url: str, at: datetime | None) -> str:
+    """Return the URL with this moment instead of its own; with None, the URL of the present."""
+    rest, mark, fragment = url.partition("#")
     path, _, query = rest.partition("?")
     parts = [part for part in query.split("&") if part and unquote_plus(part.partition("=")[0]) != PARAMETER]
     if at is not None:

@@ -14,8 +14,8 @@ from clusters.presenters.lists.specification import ListSpec
 KINDS = frozenset({"node", "role", "resource", "disk", "network"})
 
 
-def events_address(slug: str, key: Key, chip: str = "") -> str:
-    """Return the address of the page Events with the events of this object."""
+def events_url(slug: str, key: Key, chip: str = "") -> str:
+    """Return the URL of the page Events with the events of this object."""
     conditions = Conditions(about="" if key.kind == "cluster" else str(key))
     return reverse("events", args=[slug]) + ListSpec("event", chip=chip, sort="at", conditions=conditions).url()
 
@@ -26,7 +26,7 @@ CRITICAL_EVENTS = ObjectPage(
     icon="calendar-event",
     applies=lambda state, key: key.kind in KINDS,
     refusal=lambda state, key, rights: NOTHING,
-    address=lambda slug, key: events_address(slug, key, "critical,error"),
+    url=lambda slug, key: events_url(slug, key, "critical,error"),
     group=Group.CHANGE,
     place=30,
     submenu=REPORTS,

@@ -16,7 +16,7 @@ from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.registries import Registry
 from clusters.domain.values.role_statuses import WARNING
-from clusters.presenters.actions.links import action_title, address, properties_address
+from clusters.presenters.actions.links import action_title, action_url, properties_url
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
 
@@ -37,7 +37,7 @@ class CureText:
 
 @dataclass(frozen=True, slots=True)
 class Cure:
-    """An action with the address of its dialog, which also accepts its request. `title` also names the object."""
+    """An action with the URL of its dialog, which also accepts its request. `title` also names the object."""
 
     label: str
     title: str
@@ -79,14 +79,14 @@ def other_owners(state: State, slug: str, role: Role) -> Iterator[Cure]:
     keys = [key_of(one) for one in limited if others and others.isdisjoint(one.possible_owners or ())]
     if keys and registry.check_action(action, state, keys, Tier.OPERATOR).accepts:
         is_in_form = tuple(keys) == main_resources(state, [key_of(role)])
-        form = f"{properties_address(slug, [key_of(role)])}&setting=possible_owners"
+        form = f"{properties_url(slug, [key_of(role)])}&setting=possible_owners"
         yield Cure(
             label=action_label(action.name),
             title=action_title(action, role.name),
             text=gettext("Allows further nodes. Then drain the node again."),
             cost="",
             icon=action.icon,
-            href=form if is_in_form else address(action, slug, keys),
+            href=form if is_in_form else action_url(action, slug, keys),
             immediate=False,
         )
 
@@ -106,6 +106,6 @@ def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator
                 text=str(words.text),
                 cost=str(words.cost) % {"memory": values.memory(item.memory_mb)},
                 icon=words.icon or action.icon,
-                href=address(action, slug, [key]),
+                href=action_url(action, slug, [key]),
                 immediate=words.immediate,
             )

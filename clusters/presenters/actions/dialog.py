@@ -29,8 +29,8 @@ from clusters.presenters.actions.links import (
     MAX_FORECAST_OBJECTS,
     action_title,
     are_machines,
-    command_address,
-    forecast_address,
+    command_url,
+    forecast_url,
 )
 from clusters.presenters.actions.move_kinds import KindOption, kind_of, kind_options
 from clusters.presenters.actions.move_table import MoveTable, move_table
@@ -65,7 +65,7 @@ class Dialog:
     title: str
     subtitle: str
     icon: str
-    href: str  # address to post to
+    href: str  # URL to post to
     command_href: str
     keys: tuple[str, ...]  # posted with the answers, so that the action is for the objects that were shown
     token: str
@@ -133,9 +133,9 @@ def dialog(
         subtitle=_with_memory(cluster.name, state, affected) if has_table else cluster.name,
         icon=action.icon,
         href=reverse("do", args=[cluster.slug, action.name]) + "?" + urlencode({"kind": keys[0].kind}),
-        command_href=command_address(action, cluster.slug, keys[0].kind),
+        command_href=command_url(action, cluster.slug, keys[0].kind),
         keys=tuple(key.id for key in keys),
-        nodes_href=_nodes_address(action, cluster.slug, keys, state),
+        nodes_href=_nodes_url(action, cluster.slug, keys, state),
         token=token,
         effects=tuple(sentence(effect, names) for effect in effects if effect.code not in said),
         kinds=kind_options(entry, state, keys, rights, raised.impact),
@@ -152,7 +152,7 @@ def dialog(
         cancel_label=str(text.keep) if text else "",
         error=error or (sentence(entry.refusal, names) if not entry.accepts else ""),
         accepted_count=len(entry.accepts),
-        forecast_href=forecast_address(action, cluster.slug, keys) if entry.accepts else "",
+        forecast_href=forecast_url(action, cluster.slug, keys) if entry.accepts else "",
         no_forecast_reason=_("The console makes a forecast for at most %(count)s items at a time.")
         % {"count": MAX_FORECAST_OBJECTS}
         if action.has_forecast and len(keys) > MAX_FORECAST_OBJECTS
@@ -205,7 +205,7 @@ def nodes_digest(state: State) -> str:
     return sha256(repr(sorted(accepting_ids(state))).encode()).hexdigest()[:16]
 
 
-def _nodes_address(action: Action, slug: str, keys: Sequence[Key], state: State) -> str:
+def _nodes_url(action: Action, slug: str, keys: Sequence[Key], state: State) -> str:
     if len(keys) > 1 or [question.name for question in action.questions] != ["target"]:
         return ""
     query = {"kind": keys[0].kind, "key": keys[0].id, NODES_SEEN: nodes_digest(state)}

@@ -1,4 +1,4 @@
-"""Titles, addresses and refusals of actions, for menus, dialogs and links on pages."""
+"""Titles, URLs and refusals of actions, for menus, dialogs and links on pages."""
 
 from collections.abc import Callable, Iterable, Sequence
 from urllib.parse import urlencode
@@ -22,7 +22,7 @@ from clusters.presenters.words.sentences import sentence
 BEST = "-best"
 """Ends the name of an action for which the cluster selects the node. Without it, the user selects the node."""
 ONLY_APPLICABLE = "only-applicable"
-"""The parameter of an address that leaves out the selected objects which do not have the action."""
+"""The parameter of a URL that leaves out the selected objects which do not have the action."""
 MOVE_LETTER = "m"
 """The key of the usual move of each kind of object."""
 PAGES: Registry[str, Callable[[str, Key], str]] = Registry(
@@ -35,7 +35,7 @@ PAGES: Registry[str, Callable[[str, Key], str]] = Registry(
         "set-witness": lambda slug, key: reverse("quorum", args=[slug]),
     }
 )
-"""Actions on one object that have a page instead of a dialog: functions that return its address."""
+"""Actions on one object that have a page instead of a dialog: functions that return its URL."""
 WITH_PROPERTIES = frozenset({"role", "vm", "node", "resource", "cluster"})
 """Kinds of objects whose settings are one form."""
 MAX_FORECAST_OBJECTS = 5
@@ -68,10 +68,10 @@ def opens_patching(action: Action, keys: Sequence[Key]) -> bool:
     return action.name == "pause-drain" and len(keys) > 1
 
 
-def address(action: Action, slug: str, keys: Sequence[Key], list_filter: str = "", page: str = "") -> str:
-    """Return the address of the action's dialog, with the objects or with the filter that selects them.
+def action_url(action: Action, slug: str, keys: Sequence[Key], list_filter: str = "", page: str = "") -> str:
+    """Return the URL of the action's dialog, with the objects or with the filter that selects them.
 
-    For one object, it may be the address of a page.
+    For one object, it may be the URL of a page.
     """
     if not page and opens_patching(action, keys):
         return f"{reverse('patching', args=[slug])}?{list_filter or _query(keys)}"
@@ -81,20 +81,20 @@ def address(action: Action, slug: str, keys: Sequence[Key], list_filter: str = "
     return f"{reverse(name, args=[slug, action.name])}?{list_filter or _query(keys)}"
 
 
-def forecast_address(action: Action, slug: str, keys: Sequence[Key]) -> str:
-    """Return the address of the forecast. It is empty for reversible actions and for many objects."""
+def forecast_url(action: Action, slug: str, keys: Sequence[Key]) -> str:
+    """Return the URL of the forecast. It is empty for reversible actions and for many objects."""
     if not action.has_forecast or len(keys) > MAX_FORECAST_OBJECTS:
         return ""
     return f"{reverse('forecast', args=[slug, action.name])}?{_query(keys)}"
 
 
-def command_address(action: Action, slug: str, kind: str) -> str:
-    """Return the address that shows the request of the dialog as a command."""
+def command_url(action: Action, slug: str, kind: str) -> str:
+    """Return the URL that shows the request of the dialog as a command."""
     return f"{reverse('command', args=[slug, action.name])}?{urlencode({'kind': kind})}"
 
 
-def submenu_address(submenu: str, slug: str, keys: Sequence[Key], list_filter: str = "") -> str:
-    """Return the address of the actions in a submenu, for these objects or for the filter that selects them."""
+def submenu_url(submenu: str, slug: str, keys: Sequence[Key], list_filter: str = "") -> str:
+    """Return the URL of the actions in a submenu, for these objects or for the filter that selects them."""
     return f"{reverse('menu-root', args=[slug])}?{list_filter or _query(keys)}&{urlencode({'submenu': submenu})}"
 
 
@@ -109,8 +109,8 @@ def properties_label(state: State, keys: Sequence[Key]) -> str:
     return _("Settings") if are_machines(state, keys) else _("Properties")
 
 
-def properties_address(slug: str, keys: Sequence[Key], list_filter: str = "") -> str:
-    """Return the address of the form with all settings of these objects, or of those that the filter selects."""
+def properties_url(slug: str, keys: Sequence[Key], list_filter: str = "") -> str:
+    """Return the URL of the form with all settings of these objects, or of those that the filter selects."""
     return f"{reverse('properties', args=[slug])}?{list_filter or _query(keys)}"
 
 

@@ -22,12 +22,12 @@ from clusters.presenters.actions.links import (
     MOVE_LETTER,
     ONLY_APPLICABLE,
     WITH_PROPERTIES,
-    address,
+    action_url,
     opens_node_menu,
     opens_patching,
-    properties_address,
     properties_label,
-    submenu_address,
+    properties_url,
+    submenu_url,
 )
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.current_state import state_of
@@ -57,7 +57,7 @@ class MenuItem:
     letter: str = ""
     shortcut: str = ""  # keys that are shown, if they are not the letter
     danger: bool = False
-    submenu_href: str = ""  # address of the menu that it opens, if it has one
+    submenu_href: str = ""  # URL of the menu that it opens, if it has one
     reason_id: str = ""  # the item that shows the reason: this one, or an earlier one with the same reason
     shows_reason: bool = True
     note: str = ""  # from COMMAND_NOTES
@@ -191,7 +191,7 @@ def _properties_item(state: State, slug: str, keys: Sequence[Key], list_filter: 
         dom_id=f"act-{PROPERTIES.name}",
         label=f"{properties_label(state, keys)}…",
         icon=PROPERTIES.icon,
-        href=properties_address(slug, keys, list_filter),
+        href=properties_url(slug, keys, list_filter),
         post=False,
         reason="",
         shortcut="Alt ↵",
@@ -213,7 +213,7 @@ def _submenu_item(
         post=False,
         reason="",
         hint=", ".join(possible[:MAX_NAMED]),
-        submenu_href=submenu_address(submenu.name, slug, keys, list_filter),
+        submenu_href=submenu_url(submenu.name, slug, keys, list_filter),
     )
 
 
@@ -250,7 +250,7 @@ def _page_lines(state: State, keys: Sequence[Key], rights: Rights, slug: str, na
             dom_id=f"act-{page.name}",
             label=str(page.label),
             icon=page.icon,
-            href="" if reason else page.address(slug, key),
+            href="" if reason else page.url(slug, key),
             post=page.posts,
             reason=reason,
             letter=page.letter.upper(),
@@ -291,7 +291,7 @@ def menu_item(
     some = len(entry.accepts)
     accepted = _("%(some)s of %(all)s") % {"some": some, "all": len(keys)} if 0 < some < len(keys) else ""
     has_dialog = action.risk > Risk.HARMLESS or bool(action.questions)
-    href = "" if reason else address(action, slug, keys, list_filter)
+    href = "" if reason else action_url(action, slug, keys, list_filter)
     if href and some + len(entry.refuses) < len(keys):
         href += f"&{ONLY_APPLICABLE}=1"
         if action.applies is is_not_machine:  # machines have an action with the same label

@@ -12,7 +12,7 @@ from clusters.domain.actions.permits import Rights
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.models import Cluster
-from clusters.presenters.actions.links import BEST, action_title, address, refusal_text
+from clusters.presenters.actions.links import BEST, action_title, action_url, refusal_text
 from clusters.presenters.actions.targets import TargetOption, node_options
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import values
@@ -20,7 +20,7 @@ from clusters.presenters.words import values
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """One node of the submenu. If it is refused, it has no address, and `option` says why."""
+    """One node of the submenu. If it is refused, it has no URL, and `option` says why."""
 
     dom_id: str
     icon: str
@@ -71,4 +71,4 @@ def _best(action: Action, slug: str, key: Key, first: TargetOption) -> Target | 
         return None
     now = _("Currently %(node)s") % {"node": first.label}
     option = TargetOption("", _("Best possible node"), now, first.detail, meter=first.meter)
-    return Target("to-best", "star", option, address(best_action, slug, [key]))
+    return Target("to-best", "star", option, action_url(best_action, slug, [key]))

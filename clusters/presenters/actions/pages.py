@@ -20,7 +20,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
-from clusters.presenters.protections import dialog_address
+from clusters.presenters.protections import dialog_url
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,12 +35,12 @@ class ObjectPage:
     icon: str
     applies: Callable[[State, Key], bool]
     refusal: Callable[[State, Key, Rights], Message]
-    address: Callable[[str, Key], str]  # for the slug of the cluster and the object
+    url: Callable[[str, Key], str]  # for the slug of the cluster and the object
     group: Group = Group.MORE
     place: int = 20
     submenu: Submenu | None = None
     letter: str = ""
-    posts: bool = False  # the address only accepts POST, and answers without a page
+    posts: bool = False  # the URL only accepts POST, and answers without a page
     is_dangerous: bool = False
 
 
@@ -73,7 +73,7 @@ def _cluster_page(
         icon=icon,
         applies=lambda state, key: key.kind == "cluster",
         refusal=lambda state, key, rights: NOTHING,
-        address=lambda slug, key: reverse(url_name, args=[slug]),
+        url=lambda slug, key: reverse(url_name, args=[slug]),
         group=Group.POWER,
         place=place,
         submenu=submenu,
@@ -83,7 +83,7 @@ def _cluster_page(
 def _changes_page(since: str, label: Promise, place: int) -> ObjectPage:
     """Return the comparison of an earlier moment with the present."""
     page = _cluster_page(f"changes-{since}", label, "arrows-right-left", "compare", IN_TABS, place)
-    return replace(page, address=lambda slug, key: f"{reverse('compare', args=[slug])}?from={since}")
+    return replace(page, url=lambda slug, key: f"{reverse('compare', args=[slug])}?from={since}")
 
 
 def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
@@ -94,7 +94,7 @@ def _protection_page(name: str, label: Promise, *, on: bool) -> ObjectPage:
         icon="shield-lock",
         applies=lambda state, key: key.kind in protections.KINDS and (protections.find(state, key) is None) is on,
         refusal=lambda state, key, rights: operator_refusal(rights),
-        address=lambda slug, key: dialog_address(slug, key, on=on),
+        url=lambda slug, key: dialog_url(slug, key, on=on),
         group=Group.DANGER,
         place=95,
         submenu=REMOVE,
@@ -175,7 +175,7 @@ OBJECT_PAGES: ListRegistry[ObjectPage] = ListRegistry(
             icon="route",
             applies=lambda state, key: key.kind == "role",
             refusal=lambda state, key, rights: NOTHING,
-            address=lambda slug, key: reverse("dependencies", args=[slug, key.id]),
+            url=lambda slug, key: reverse("dependencies", args=[slug, key.id]),
             group=Group.CHANGE,
             place=40,
             submenu=REPORTS,
@@ -186,7 +186,7 @@ OBJECT_PAGES: ListRegistry[ObjectPage] = ListRegistry(
             icon="download",
             applies=lambda state, key: key.kind == "cluster",
             refusal=lambda state, key, rights: operator_refusal(rights),
-            address=lambda slug, key: reverse("logs", args=[slug]),
+            url=lambda slug, key: reverse("logs", args=[slug]),
             group=Group.CHANGE,
             place=30,
             submenu=IN_TABS,
@@ -197,7 +197,7 @@ OBJECT_PAGES: ListRegistry[ObjectPage] = ListRegistry(
             icon="rotate-clockwise",
             applies=lambda state, key: key.kind == "cluster",
             refusal=lambda state, key, rights: operator_refusal(rights),
-            address=lambda slug, key: reverse("reset-events", args=[slug]),
+            url=lambda slug, key: reverse("reset-events", args=[slug]),
             group=Group.CHANGE,
             place=40,
             submenu=IN_TABS,
@@ -209,7 +209,7 @@ OBJECT_PAGES: ListRegistry[ObjectPage] = ListRegistry(
             icon="trash",
             applies=lambda state, key: key.kind == "cluster",
             refusal=_destruction_refusal,
-            address=lambda slug, key: reverse("connection-remove", args=[slug]),
+            url=lambda slug, key: reverse("connection-remove", args=[slug]),
             group=Group.DANGER,
             place=90,
             submenu=REMOVE,

@@ -14,7 +14,7 @@ from clusters.presenters.as_command.quoting import json_text, powershell_word, s
 class Call:
     """One request.
 
-    `path` follows the address of the cluster in the API. `verb` and `cmdlet` begin the commands of ccon and PowerShell.
+    `path` follows the URL of the cluster in the API. `verb` and `cmdlet` begin the commands of ccon and PowerShell.
     `confirm` is None unless the request destroys something, and empty until the user has confirmed it.
     Without a `cmdlet`, PowerShell sends the request itself. `data` replaces `fields` if options cannot express them.
     """
@@ -57,7 +57,7 @@ def deleting_call(path: str, noun: str, *objects: str) -> Call:
 
 
 def command_texts(console: str, slug: str, calls: Sequence[Call]) -> tuple[CommandText, ...]:
-    """Return the calls for each client. `console` is the address of the start page. `slug` may be empty."""
+    """Return the calls for each client. `console` is the URL of the start page. `slug` may be empty."""
     return (
         CommandText("ccon", _("Command line (bash, zsh)"), "\n".join(_ccon(slug, call) for call in calls)),
         CommandText("powershell", "PowerShell", "\n".join(_powershell(console, slug, call) for call in calls)),
@@ -91,14 +91,14 @@ def _options(name: str, value: Value) -> Iterator[str]:
             yield f"{option}{'=' if text.startswith('-') else ' '}{shell_word(text)}"
 
 
-def _address(console: str, slug: str, call: Call) -> str:
+def _url(console: str, slug: str, call: Call) -> str:
     cluster = f"clusters/{slug}/" if slug else ""
     query = f"?{urlencode(call.fields)}" if call.file else ""
     return f"{console}api/v1/{cluster}{call.path}{query}"
 
 
 def _body(call: Call) -> str:
-    # Other requests have their objects in the address.
+    # Other requests have their objects in the URL.
     objects = {"objects": call.objects} if call.objects and call.path.startswith("actions/") else {}
     confirm = {} if call.confirm is None else {"confirm": call.confirm}
     return json_text(call.data or {**objects, **call.fields, **confirm})
@@ -107,7 +107,7 @@ def _body(call: Call) -> str:
 def _powershell(console: str, slug: str, call: Call) -> str:
     if not call.cmdlet:
         lines = (
-            f"Invoke-RestMethod -Method {call.method.title()} -Uri {powershell_word(_address(console, slug, call))}",
+            f"Invoke-RestMethod -Method {call.method.title()} -Uri {powershell_word(_url(console, slug, call))}",
             '-Headers @{Authorization = "Bearer $env:CCON_TOKEN"} -ContentType "application/json; charset=utf-8"',
         )
         content = f"-OutFile {call.file}" if call.file else f"-Body {powershell_word(_body(call))}"
@@ -135,7 +135,7 @@ def _argument(value: Value) -> str:
 def _curl(console: str, slug: str, call: Call) -> str:
     method = "" if call.method in ("GET", "POST") else f"-X {call.method} "
     lines = (
-        f"curl {method}{shell_word(_address(console, slug, call))}",
+        f"curl {method}{shell_word(_url(console, slug, call))}",
         '-H "Authorization: Bearer $CCON_TOKEN" -H "Content-Type: application/json"',
     )
     content = f"--fail -o {call.file}" if call.file else f"-d {shell_word(_body(call))}"

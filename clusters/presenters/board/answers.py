@@ -15,7 +15,7 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.requests.dialog_commands import joint_move
 from clusters.models import Cluster
-from clusters.presenters.actions.links import ONLY_APPLICABLE, action_title, address
+from clusters.presenters.actions.links import ONLY_APPLICABLE, action_title, action_url
 from clusters.presenters.actions.targets import TargetOption, joint_options, node_options
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words import counts, values
@@ -28,7 +28,7 @@ MOVE_LETTER = "m"
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The answer of one card. `href` is the address of the dialog; without it, the node cannot be selected."""
+    """The answer of one card. `href` is the URL of the dialog; without it, the node cannot be selected."""
 
     node: str
     text: str
@@ -58,7 +58,7 @@ def present_answers(cluster: Cluster, ids: Sequence[str], rights: Rights) -> Ans
     # Machines and other roles move in different ways. A mixed selection moves its machines, which keep running.
     action = min((one for one in moves if registry.applicable(one, state, keys)), key=lambda one: one.risk)
     own = registry.applicable(action, state, keys)
-    dialog = address(action, cluster.slug, keys, page="do")
+    dialog = action_url(action, cluster.slug, keys, page="do")
     if len(own) < len(keys):
         dialog += f"&{ONLY_APPLICABLE}=1"
         roles = [role for role in roles if action.applies(state, Key(Role.kind, role.id))]

@@ -10,9 +10,9 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.presenters.board.board_facts import Look
 
 VIEW = "board"
-"""The value of `view` in the address of the page Nodes."""
+"""The value of `view` in the URL of the page Nodes."""
 LOOK = "tiles"
-"""The parameter of this address with the look that the user has chosen."""
+"""The parameter of this URL with the look that the user has chosen."""
 MAX_TILES = 1000
 """For more roles, a page with an element for each would be too large."""
 LARGEST = ((Look.NAMES, 8, 250), (Look.SQUARES, 32, 1000))
@@ -54,7 +54,7 @@ def chosen_look(text: str) -> str:
 
 
 def board_query(chosen: str) -> str:
-    """Return the query of the address of the board."""
+    """Return the query of the URL of the board."""
     return urlencode({"view": VIEW, **({LOOK: chosen} if chosen else {})})
 
 

@@ -14,7 +14,6 @@ from django.utils.translation import gettext as _
 from clusters.ledger.readings.processors import use_of_nodes
 from clusters.ledger.readings.spans import DAY, Span
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.dashboard import activity
 from clusters.presenters.dashboard.activity import Activity
 from clusters.presenters.dashboard.flags import Flag, place_flags
@@ -22,6 +21,7 @@ from clusters.presenters.dashboard.processors import is_measured, latest_of_node
 from clusters.presenters.details import curves
 from clusters.presenters.details.lanes import scale
 from clusters.presenters.details.usage import PERIODS, Choice, Tick, axis_ticks
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.values import percentage
 
@@ -66,7 +66,7 @@ def present_load(clusters: Sequence[Cluster], now: datetime, period: str = "") -
     history, maintenance = reverse("incidents"), ""
     if len(clusters) == 1:
         history += f"?{urlencode({'cluster': clusters[0].slug})}"
-        maintenance = page_address("patching", clusters[0].slug)
+        maintenance = page_url("patching", clusters[0].slug)
     recent = activity.newest(by_id, incidents, now)
     return Load(chart, recent, activity.next_planned(clusters, now), history, maintenance)
 

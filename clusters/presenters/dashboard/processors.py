@@ -17,11 +17,11 @@ from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
 from clusters.ledger.readings.processors import latest_use, latest_use_by_cluster
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.dashboard.rankings import RankedLine, Ranking
 from clusters.presenters.dashboard.shares import MAX_LINES, Fullness, Share, share_of
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words.values import percentage
 
 
@@ -90,6 +90,6 @@ def _busiest_machines(cluster: Cluster, latest: Mapping[Key, int]) -> Ranking:
     running = (role for role in state_of(cluster).all(Role) if key_of(role) in latest and is_running(role))
     lines = []
     for role in nsmallest(MAX_LINES, running, key=lambda role: (-latest[key_of(role)], role.name)):
-        href = page_address("role", cluster.slug, role.id)
+        href = page_url("role", cluster.slug, role.id)
         lines.append(RankedLine(role.id, role.name, href, share_of(latest[key_of(role)])))
     return Ranking(tuple(lines))

@@ -6,12 +6,12 @@ from clusters.domain.items import Disk, Node, key_of
 from clusters.domain.states import DiskState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.dashboard.meters import size
 from clusters.presenters.dashboard.shares import MAX_LINES, Share, full_objects, present_volumes, share_of
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.node_order import name_rank
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
 
@@ -65,7 +65,7 @@ def _importance(node: Node) -> tuple[bool, bool, float, str]:
 
 
 def _node_line(cluster: Cluster, node: Node) -> RankedLine:
-    href = page_address("node", cluster.slug, node.id)
+    href = page_url("node", cluster.slug, node.id)
     if states.node_word(node) != "up" or node.memory_mb == 0:
         return RankedLine(node.id, node.name, href, mark=summarize(cluster).node_mark(node))
     share = share_of(node.memory.percent if node.memory else None, full_objects(cluster).get(key_of(node), ""))

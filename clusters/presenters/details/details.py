@@ -199,7 +199,7 @@ def restricted_owners(subject: TabSubject) -> str:
 
 
 def page_of(subject: TabSubject) -> str:
-    """Return the address of the object's own page, which only roles and nodes have."""
+    """Return the URL of the object's own page, which only roles and nodes have."""
     return reverse(subject.kind, args=[subject.slug, subject.id]) if subject.kind in ("role", "node") else ""
 
 

@@ -21,7 +21,7 @@ from clusters.domain.states import DrainState, NodeState
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Operation
 from clusters.presenters.actions.cures import TO_LEAVE, Cure, other_owners, possible_cures
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.details.departed_roles import (
     Departure,
     DepartureGroup,
@@ -31,7 +31,7 @@ from clusters.presenters.details.departed_roles import (
 )
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.safety import Check, checks, disks_of, is_safe
-from clusters.presenters.incidents.notes import incident_address
+from clusters.presenters.incidents.notes import incident_url
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.past_records import happened, operation_then, requested
 from clusters.presenters.words import states
@@ -85,7 +85,7 @@ class Resume:
 class Draining:
     """The content of `clusters/details/_draining.html`. `percent` is None if no drain is in progress.
 
-    Of a drain that stopped, `stayed` has the roles that could not leave, and `incident` the address of its incident.
+    Of a drain that stopped, `stayed` has the roles that could not leave, and `incident` the URL of its incident.
     """
 
     shape: str
@@ -97,14 +97,14 @@ class Draining:
     asked_at: datetime | None
     left: str
     percent: int | None
-    stop: str  # address to post to; empty when nothing can be stopped
+    stop: str  # URL to post to; empty when nothing can be stopped
     resumes: tuple[Resume, ...]
     checks: tuple[Check, ...]  # of one that is finished
     steps: tuple[DrainStep, ...]
     happened: tuple[DepartureGroup, ...] = ()  # likewise
     stayed: tuple[Stayed, ...] = ()
     incident: str = ""
-    again: str = ""  # the address of a new drain, after one has stopped and its causes are gone
+    again: str = ""  # the URL of a new drain, after one has stopped and its causes are gone
 
 
 def draining(subject: TabSubject) -> Draining | None:
@@ -136,13 +136,13 @@ def draining(subject: TabSubject) -> Draining | None:
         *_request(operation),
         left=_moved_count(node),
         percent=round(100 * node.drain_done / (node.drain_total or 1)) if node.drain == DrainState.DRAINING else None,
-        stop=_stop_address(subject, operation),
+        stop=_stop_url(subject, operation),
         resumes=tuple(_resume(subject, name, bool(stopped)) for name in RESUMES),
         checks=() if node.drain == DrainState.DRAINING and not safe else results,
         steps=steps,
         happened=() if node.drain == DrainState.DRAINING else tuple(departure_groups(left.values(), subject.names)),
         stayed=tuple(_stayed(subject, role, operation) for role in stopped[:MAX_STAYED]),
-        incident=incident_address(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK) if stopped else "",
+        incident=incident_url(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK) if stopped else "",
         again=_again(subject, stopped) if node.drain == DrainState.FAILED else "",
     )
 
@@ -164,14 +164,14 @@ def _waiting_for_backup(subject: TabSubject, node: Node) -> Draining | None:
         *_request(operation),
         left="",
         percent=None,
-        stop=_stop_address(subject, operation),
+        stop=_stop_url(subject, operation),
         resumes=(),
         checks=(),
         steps=(),
     )
 
 
-def _stop_address(subject: TabSubject, operation: Operation | None) -> str:
+def _stop_url(subject: TabSubject, operation: Operation | None) -> str:
     if operation and operation.status in OPEN and operation.cancellable and not operation.cancel_requested:
         return reverse("cancel", args=[subject.slug, operation.key])
     return ""
@@ -179,7 +179,7 @@ def _stop_address(subject: TabSubject, operation: Operation | None) -> str:
 
 def _again(subject: TabSubject, stayed: list[Role]) -> str:
     has_causes = any(role.information for role in stayed)
-    return "" if has_causes else address(ACTIONS["pause-drain"], subject.slug, [Key("node", subject.id)])
+    return "" if has_causes else action_url(ACTIONS["pause-drain"], subject.slug, [Key("node", subject.id)])
 
 
 def _stopped_title(roles: list[Role]) -> str:
@@ -212,7 +212,7 @@ def why_it_stayed(subject: TabSubject, role: Role, capacity: Capacity | None = N
 def _resume(subject: TabSubject, name: str, immediate: bool) -> Resume:
     action = ACTIONS[name]
     label = action_label(action.name) if immediate else f"{action_label(action.name)}…"
-    return Resume(label, address(action, subject.slug, [Key("node", subject.id)]), immediate)
+    return Resume(label, action_url(action, subject.slug, [Key("node", subject.id)]), immediate)
 
 
 def _moved_count(node: Node) -> str:

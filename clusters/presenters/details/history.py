@@ -153,8 +153,8 @@ def history(subject: TabSubject) -> History:
 
 
 def _sheet(subject: TabSubject, cause: str) -> str:
-    address = reverse("move-sheet", args=[subject.slug, subject.kind, subject.id])
-    return f"{address}?{urlencode({'cause': cause})}" if cause else address
+    url = reverse("move-sheet", args=[subject.slug, subject.kind, subject.id])
+    return f"{url}?{urlencode({'cause': cause})}" if cause else url
 
 
 def _count_by_cause(subject: TabSubject) -> Counter[str]:

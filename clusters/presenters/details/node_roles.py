@@ -48,8 +48,8 @@ class NodeRoles:
     has_network: bool
 
 
-def roles_address(slug: str, state: State, node: str) -> str:
-    """Return the address of the roles. It changes with their states, so that pages load them again."""
+def roles_url(slug: str, state: State, node: str) -> str:
+    """Return the URL of the roles. It changes with their states, so that pages load them again."""
     shown = [(role.id, role.status, role.owner, role.target, role.backup) for role in roles_on(state, node)]
     return f"{reverse('node-roles', args=[slug, node])}?state={crc32(repr(shown).encode()):x}"
 

@@ -15,7 +15,7 @@ from clusters.domain.placement.host_memory import doubtful_mb
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
-from clusters.presenters.actions.links import properties_address
+from clusters.presenters.actions.links import properties_url
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.draining import Draining, draining, why_it_stayed
 from clusters.presenters.details.node_connections import network_table, volume_table
@@ -26,11 +26,11 @@ from clusters.presenters.details.node_facts import (
     role_counts,
     vote_text,
 )
-from clusters.presenters.details.node_roles import roles_address
-from clusters.presenters.details.readings import readings_address
+from clusters.presenters.details.node_roles import roles_url
+from clusters.presenters.details.readings import readings_url
 from clusters.presenters.details.roles import event_table
 from clusters.presenters.details.tables import FACTS, TABLE, FieldFact, facts_tab, table_tab
-from clusters.presenters.details.usage import usage_address
+from clusters.presenters.details.usage import usage_url
 from clusters.presenters.incidents.notes import incident_notes
 from clusters.presenters.lists.column_rows import disk_space
 from clusters.presenters.lists.definition import Cell, Column
@@ -79,8 +79,8 @@ def node_facts(subject: TabSubject, is_explained: bool = False) -> Facts:
     meter = Meter(_("Assigned Memory"), used, round(node.memory.percent) if node.memory else 0)
     key = Key("node", node.id)
     notes = _node_notes(subject, node, is_explained)
-    addresses = readings_address(subject.slug, key), usage_address(subject.slug, key)
-    settings = properties_address(subject.slug, [key])
+    addresses = readings_url(subject.slug, key), usage_url(subject.slug, key)
+    settings = properties_url(subject.slug, [key])
     return Facts((tuple(left), tuple(right)), notes, () if node.memory_mb == 0 else (meter,), *addresses, settings)
 
 
@@ -88,7 +88,7 @@ def node_summary(subject: TabSubject) -> NodeSummary:
     """Return the facts of a node, with its drain if there is one."""
     drain = draining(subject)
     facts = node_facts(subject, is_explained=drain is not None and bool(drain.stayed))
-    return NodeSummary(drain, facts, roles_address(subject.slug, subject.state, subject.id), subject)
+    return NodeSummary(drain, facts, roles_url(subject.slug, subject.state, subject.id), subject)
 
 
 def _node_notes(subject: TabSubject, node: Node, is_explained: bool) -> tuple[Note, ...]:

@@ -51,10 +51,10 @@ class Readings:
     old_since: datetime | None
 
 
-def readings_address(slug: str, key: Key, item: Role | Node | None = None) -> str:
-    """Return the address of the readings of an object. It changes when a role stops, so that pages load them again."""
-    address = reverse("readings", args=[slug, key.kind, key.id])
-    return f"{address}?stopped" if is_stopped(item) else address
+def readings_url(slug: str, key: Key, item: Role | Node | None = None) -> str:
+    """Return the URL of the readings of an object. It changes when a role stops, so that pages load them again."""
+    url = reverse("readings", args=[slug, key.kind, key.id])
+    return f"{url}?stopped" if is_stopped(item) else url
 
 
 def is_stopped(item: Role | Node | None) -> bool:

@@ -12,7 +12,7 @@ from clusters.domain.placement.needs import Way
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.presenters.actions.gentlest_moves import gentlest_move
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,5 +39,5 @@ def return_offer(state: State, slug: str, role: Role) -> ReturnOffer | None:
     target = state.find(Node, first_preferred_owner(role, Capacity(state), way=way))
     if action is None or target is None:
         return None
-    href = f"{address(action, slug, [key])}&{urlencode({'target': target.id})}"
+    href = f"{action_url(action, slug, [key])}&{urlencode({'target': target.id})}"
     return ReturnOffer(_("Move back to %(node)s…") % {"node": target.name}, href)

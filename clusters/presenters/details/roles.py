@@ -15,8 +15,8 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.states import RoleType
 from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.models import LogEntry
-from clusters.presenters.actions.critical_events import events_address
-from clusters.presenters.actions.links import properties_address
+from clusters.presenters.actions.critical_events import events_url
+from clusters.presenters.actions.links import properties_url
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs, restricted_owners
 from clusters.presenters.details.history import history
 from clusters.presenters.details.last_move import current_move
@@ -58,7 +58,7 @@ def role_facts(subject: TabSubject) -> Facts:
     """Return where the role is, and its settings."""
     role: Role = subject.item
     columns = (why_facts(subject), policy_facts(subject))
-    settings = properties_address(subject.slug, [key_of(role)])
+    settings = properties_url(subject.slug, [key_of(role)])
     return Facts(columns, role_notes(subject), role_meters(subject), properties=settings)
 
 
@@ -267,7 +267,7 @@ def event_table(subject: TabSubject) -> FactTable:
         for entry in entries.order_by("-at", "-id")[:MAX_EVENTS]
     )  # fmt: skip
     heads = (_("Level"), _("Date and Time"), _("Event ID"), _("Description"))
-    page = events_address(subject.slug, key)
+    page = events_url(subject.slug, key)
     return FactTable(_("Events"), heads, rows, _("No events for this object."), _("All events of this object"), page)
 
 

@@ -88,10 +88,10 @@ class Usage:
         return any(lane.second_line for lane in self.lanes)
 
 
-def usage_address(slug: str, key: Key, item: Role | Node | None = None) -> str:
-    """Return the address of the use of an object. It changes when a role stops, so that pages load it again."""
-    address = reverse("usage", args=[slug, key.kind, key.id])
-    return f"{address}?stopped" if is_stopped(item) else address
+def usage_url(slug: str, key: Key, item: Role | Node | None = None) -> str:
+    """Return the URL of the use of an object. It changes when a role stops, so that pages load it again."""
+    url = reverse("usage", args=[slug, key.kind, key.id])
+    return f"{url}?stopped" if is_stopped(item) else url
 
 
 def usage(cluster: Cluster, key: Key, now: datetime, period: str = "") -> Usage | None:

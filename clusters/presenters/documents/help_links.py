@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from clusters.presenters.documents.library import address_of
+from clusters.presenters.documents.library import url_of
 
 EXPLAINED: Mapping[str, str] = {
     "tour": "start",
@@ -54,5 +54,5 @@ OF_PAGES: Mapping[str, str] = {page: target for target, pages in EXPLAINED.items
 
 
 def explanation_of(page: str) -> str:
-    """Return the address of the document that explains the page with this URL name."""
-    return address_of(OF_PAGES.get(page, "terms"))
+    """Return the URL of the document that explains the page with this URL name."""
+    return url_of(OF_PAGES.get(page, "terms"))

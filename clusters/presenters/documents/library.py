@@ -13,7 +13,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import pgettext_lazy
 
 from clusters.presenters.documents.rendering import SECTION, render
-from clusters.presenters.downloads.offered import DOWNLOADS, download_address
+from clusters.presenters.downloads.offered import DOWNLOADS, download_url
 
 PARTS: Mapping[str, tuple[Promise, str]] = {
     "start": (pgettext_lazy("part of the manual", "Start"), "tour"),
@@ -86,7 +86,7 @@ def read(name: str) -> Document:
     """Return a document as a page. Raises KeyError if there is none with this name."""
     text = _text(name).partition("\n")[2]
     with_titles = FILE_AS_TEXT.sub(lambda link: f"[{title_of(link[1])}]({link[1]}.md", text)
-    return Document(name, title_of(name), render(with_titles, _address))
+    return Document(name, title_of(name), render(with_titles, _url))
 
 
 def picture(name: str) -> bytes | None:
@@ -103,8 +103,8 @@ def contents(current: str) -> tuple[tuple[Promise, tuple[Entry, ...]], ...]:
     )
 
 
-def address_of(target: str) -> str:
-    """Return the address of a document ("actions") or of one of its sections ("actions#undo")."""
+def url_of(target: str) -> str:
+    """Return the URL of a document ("actions") or of one of its sections ("actions#undo")."""
     name, _, section = target.partition("#")
     return reverse("document", args=[name]) + (f"#{SECTION}{section}" if section else "")
 
@@ -124,13 +124,13 @@ def _pictures() -> Mapping[str, Path]:
 
 
 def _entry(name: str, is_current: bool) -> Entry:
-    return Entry(title_of(name), address_of(name), is_current)
+    return Entry(title_of(name), url_of(name), is_current)
 
 
-def _address(file: str) -> str:
+def _url(file: str) -> str:
     if file in DOWNLOADS:
-        return download_address(file)
+        return download_url(file)
     name, _, ending = file.partition(".")
     if ending == "png":
         return reverse("document-picture", args=[name]) if name in _pictures() else ""
-    return address_of(name) if ending == "md" and name in files() else ""
+    return url_of(name) if ending == "md" and name in files() else ""

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from markdown import Markdown
 
 Address = Callable[[str], str]
-"""Returns the address of a document or a picture, by its file name; "" if there is none."""
+"""Returns the URL of a document or a picture, by its file name; "" if there is none."""
 
 TAGS = frozenset("p h2 h3 h4 ul ol li table thead tbody tr th td pre code em strong blockquote a".split())
 """Of all other elements, only the text is shown."""
@@ -32,7 +32,7 @@ class _Tree:
         self.root = root
 
 
-def render(text: str, address: Address) -> SafeString:
+def render(text: str, url: Address) -> SafeString:
     """Return the HTML of a document."""
     settings = {"toc": {"slugify": lambda title, _separator: section(title)}}
     markdown = Markdown(extensions=["sane_lists", "tables", "toc"], extension_configs=settings)
@@ -46,7 +46,7 @@ def render(text: str, address: Address) -> SafeString:
     markdown.convert("\n".join(_separate_lists(indented.split("\n"))))
     for code in tree.root.iterfind(".//table//code"):  # GitHub needs the backslash there, and does not show it
         code.text = (code.text or "").replace(r"\|", "|")
-    return _content(tree.root, address)
+    return _content(tree.root, url)
 
 
 def section(title: str) -> str:
@@ -68,18 +68,18 @@ def _separate_lists(lines: list[str]) -> Iterator[str]:
         before = line
 
 
-def _content(element: Element, address: Address) -> SafeString:
+def _content(element: Element, url: Address) -> SafeString:
     text = element.text or ""
-    parts = ((_html(child, address), child.tail or "") for child in element)
+    parts = ((_html(child, url), child.tail or "") for child in element)
     # The library has escaped code already.
     return format_html("{}{}", unescape(text) if element.tag == "code" else text, format_html_join("", "{}{}", parts))
 
 
-def _html(element: Element, address: Address) -> SafeString:
+def _html(element: Element, url: Address) -> SafeString:
     if element.tag == "img":
-        return _picture(element, address)
-    content = _content(element, address)
-    href = _target(element.get("href", ""), address) if element.tag == "a" else ""
+        return _picture(element, url)
+    content = _content(element, url)
+    href = _target(element.get("href", ""), url) if element.tag == "a" else ""
     if element.tag not in TAGS or (element.tag == "a" and not href):
         return content
     scrolls = element.tag in ("pre", "table")  # also with the keyboard
@@ -88,21 +88,21 @@ def _html(element: Element, address: Address) -> SafeString:
     return format_html("<{0}{1}>{2}</{0}>", element.tag, format_html_join("", ' {}="{}"', attributes), content)
 
 
-def _picture(element: Element, address: Address) -> SafeString:
+def _picture(element: Element, url: Address) -> SafeString:
     """Return a picture as a link to its full size."""
     found = PICTURE.fullmatch(element.get("src", ""))
-    source = address(found[1]) if found else ""
+    source = url(found[1]) if found else ""
     if not source:
-        return _content(element, address)
+        return _content(element, url)
     return format_html('<a href="{0}"><img src="{0}" alt="{1}"></a>', source, element.get("alt", ""))
 
 
-def _target(href: str, address: Address) -> str:
+def _target(href: str, url: Address) -> str:
     """Return where a link leads; "" if the console does not show that."""
     if href.startswith(("https://", "http://")):
         return href
     found = LINK.fullmatch(href)
-    if found is None or (found["file"] and not address(found["file"])):
+    if found is None or (found["file"] and not url(found["file"])):
         return ""
-    page = address(found["file"]) if found["file"] else ""
+    page = url(found["file"]) if found["file"] else ""
     return f"{page}#{SECTION}{found['section']}" if found["section"] else page

@@ -14,7 +14,7 @@ from clusters.presenters.downloads.offered import (
     MODULE,
     MODULE_WITH_FORMER,
     RULES,
-    download_address,
+    download_url,
 )
 
 
@@ -30,7 +30,7 @@ class InstallStep:
 
     @property
     def href(self) -> str:
-        return download_address(self.file)
+        return download_url(self.file)
 
     @property
     def lines(self) -> list[tuple[str, str, str]]:
@@ -40,7 +40,7 @@ class InstallStep:
 
 
 def install_steps(url: str) -> tuple[InstallStep, ...]:
-    """Return the steps for the console at this address, which has no "/" at its end."""
+    """Return the steps for the console at this URL, which has no "/" at its end."""
     return (
         _token(url),
         _ccon(url),

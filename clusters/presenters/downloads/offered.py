@@ -1,4 +1,4 @@
-"""The files that the console offers. Their addresses stay the same, so that scripts work after an upgrade."""
+"""The files that the console offers. Their URLs stay the same, so that scripts work after an upgrade."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -37,8 +37,8 @@ DOWNLOADS: Mapping[str, Download] = {
 }
 
 
-def download_address(name: str) -> str:
-    """Return the address for browsers."""
+def download_url(name: str) -> str:
+    """Return the URL for browsers."""
     return reverse("download", kwargs={"name": name})
 
 

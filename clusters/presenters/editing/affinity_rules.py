@@ -68,7 +68,7 @@ def present_rules(cluster: Cluster) -> AffinityRules:
     return AffinityRules(
         tuple(rows),
         sum(row.mark.tone == "warn" for row in rows),
-        dialog_address(cluster.slug, "add-affinity-rule", "cluster", CLUSTER.id),
+        dialog_url(cluster.slug, "add-affinity-rule", "cluster", CLUSTER.id),
         sentence(refused),
     )
 
@@ -112,9 +112,9 @@ def role_names(members: Iterable[str], state: State) -> str:
 def button(state: State, slug: str, action: str, key: Key) -> Button:
     """Return the button for an action on one object, with the reason if the cluster does not accept it."""
     refusal = Refusals(state).reason(ACTIONS[action].command, key)
-    return Button(dialog_address(slug, action, key.kind, key.id), sentence(refusal, names_of(state)))
+    return Button(dialog_url(slug, action, key.kind, key.id), sentence(refusal, names_of(state)))
 
 
-def dialog_address(slug: str, action: str, kind: str, identity: str) -> str:
-    """Return the address of the dialog of an action on one object."""
+def dialog_url(slug: str, action: str, kind: str, identity: str) -> str:
+    """Return the URL of the dialog of an action on one object."""
     return f"{reverse('do', args=[slug, action])}?{urlencode({'kind': kind, 'key': identity})}"

@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
 from clusters.presenters.actions.dialog import Dialog, dialog
-from clusters.presenters.actions.links import BEST, action_title, address, opens_node_menu
+from clusters.presenters.actions.links import BEST, action_title, action_url, opens_node_menu
 from clusters.presenters.actions.refill import prefill
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
@@ -85,7 +85,7 @@ def _requested_owners(cluster: Cluster, role: str) -> Sequence[str] | None:
 
 
 def _move_link(cluster: Cluster, state: State, key: Key, rights: Rights) -> tuple[str, str]:
-    """Return address and label of the move to the first preferred owner that can take the role, or empty texts."""
+    """Return URL and label of the move to the first preferred owner that can take the role, or empty texts."""
     role = state.find(Role, key.id)
     best = placement.rank(state, key.id).best
     if role is None or best == role.owner or best not in role.preferred_owners:
@@ -94,6 +94,6 @@ def _move_link(cluster: Cluster, state: State, key: Key, rights: Rights) -> tupl
         action = entry.action
         is_move = action.group is Group.MOVE and not action.name.endswith(BEST) and opens_node_menu(action, [key])
         if is_move and entry.accepts:
-            href = f"{address(action, cluster.slug, [key])}&{urlencode({'target': best})}"
+            href = f"{action_url(action, cluster.slug, [key])}&{urlencode({'target': best})}"
             return href, action_title(action, role.name)
     return "", ""

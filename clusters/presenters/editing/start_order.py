@@ -12,7 +12,7 @@ from clusters.domain.items import GroupSet, key_of
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.editing.affinity_rules import Button, button, dialog_address, role_names
+from clusters.presenters.editing.affinity_rules import Button, button, dialog_url, role_names
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import counts
 from clusters.presenters.words.durations import duration
@@ -52,7 +52,7 @@ def present_start_order(cluster: Cluster) -> StartOrder:
     return StartOrder(
         tuple(_card(group, groups, state, cluster.slug) for group in groups),
         others,
-        dialog_address(cluster.slug, "add-start-set", "cluster", CLUSTER.id),
+        dialog_url(cluster.slug, "add-start-set", "cluster", CLUSTER.id),
         sentence(refused),
     )
 

@@ -94,7 +94,7 @@ class ForecastLine:
     method: str
     note: str
     duration: str = ""
-    reasons_href: str = ""  # address of the reasons for the target node
+    reasons_href: str = ""  # URL of the reasons for the target node
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,7 +151,7 @@ def present_forecast(cluster: Cluster, inquiry: Inquiry, now: datetime, *, is_in
         return ForecastPanel(inquiry.key, cluster.slug, ask_again_ms=min(max(waited_ms // 4, 10), MAX_PAUSE_MS))
     planner = str(PLANNERS.get(cluster.backend, ""))
     is_drain = subject.node and not subject.lost
-    reasons_address = partial(_reasons_address, cluster.slug, inquiry.key) if is_drain else _no_address
+    reasons_url = partial(_reasons_url, cluster.slug, inquiry.key) if is_drain else _no_url
     state = state_of(cluster)
     shown = _without_obvious(forecast, commands, state)
     durations: tuple[tuple[str, str], ...] = ()
@@ -163,7 +163,7 @@ def present_forecast(cluster: Cluster, inquiry: Inquiry, now: datetime, *, is_in
         cluster.slug,
         planner,
         inquiry.answered_at,
-        present_outcomes(shown, names_of(state), subject, reasons_address),
+        present_outcomes(shown, names_of(state), subject, reasons_url),
         is_outdated=inquiries.has_state_changed(inquiry),
         impact=present_impact(added_by(forecast, Assessment(commands, state)), state),
         durations=durations,
@@ -210,11 +210,11 @@ def failed_forecast(
     return ForecastPanel(key, cluster.slug, str(PLANNERS.get(cluster.backend, "")), error=text, estimate=estimate)
 
 
-def _reasons_address(slug: str, key: str, role: str) -> str:
+def _reasons_url(slug: str, key: str, role: str) -> str:
     return reverse("inquiry-why", args=[slug, key, role])
 
 
-def _no_address(role: str) -> str:
+def _no_url(role: str) -> str:
     return ""
 
 
@@ -222,10 +222,10 @@ def present_outcomes(
     forecast: Forecast,
     names: Names,
     subject: ForecastSubject = NO_SUBJECT,
-    reasons_address: Callable[[str], str] = _no_address,
+    reasons_url: Callable[[str], str] = _no_url,
 ) -> Outcomes:
-    """Return the forecast for display. `reasons_address` returns the address of the reasons for a role's target."""
-    lines = tuple(_line(outcome, names, reasons_address) for outcome in forecast.outcomes[:MAX_LINES])
+    """Return the forecast for display. `reasons_url` returns the URL of the reasons for a role's target."""
+    lines = tuple(_line(outcome, names, reasons_url) for outcome in forecast.outcomes[:MAX_LINES])
     answer, summary = verdict(forecast, subject)
     after = tuple(aftermath(forecast, names, subject.node)) if subject.node else ()
     shown_elsewhere = (SUMMED_UP if summary else frozenset()) | (IN_AFTERMATH if after else frozenset())
@@ -258,7 +258,7 @@ def _finding(finding: Message, names: Names) -> Finding:
     return Finding(sentence(finding, names), tone, finding.code in NEXT_LOSS_CODES, is_pending=finding == PENDING)
 
 
-def _line(outcome: ForecastOutcome, names: Names, reasons_address: Callable[[str], str]) -> ForecastLine:
+def _line(outcome: ForecastOutcome, names: Names, reasons_url: Callable[[str], str]) -> ForecastLine:
     moves = outcome.effect is RoleEffect.MOVES
     icon, method = METHODS[outcome.method] if moves else ("", "")
     is_elsewhere = outcome.target != outcome.source
@@ -276,7 +276,7 @@ def _line(outcome: ForecastOutcome, names: Names, reasons_address: Callable[[str
         method=str(method),
         note=note,
         duration=duration(outcome.seconds) if outcome.seconds is not None else "",
-        reasons_href=reasons_address(outcome.role),
+        reasons_href=reasons_url(outcome.role),
     )
 
 

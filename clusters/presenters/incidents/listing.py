@@ -156,7 +156,7 @@ def paths_title(cluster: Cluster, rows: Sequence[Row]) -> str:
 
 
 def earlier_incidents_href(cluster: Cluster, name: str) -> str:
-    """Return the address of the list with all incidents of this object."""
+    """Return the URL of the list with all incidents of this object."""
     return f"{reverse('incidents')}?{urlencode({'q': name, 'cluster': cluster.slug, 'days': PERIODS[-1]})}"
 
 

@@ -21,8 +21,8 @@ def incident_notes(cluster: Cluster, subject: Key, without: RuleCode | None = No
     return tuple(_note(cluster, row) for row in rows if row.rule != without and not _is_unnoticed(cluster, row))
 
 
-def incident_address(cluster: Cluster, subject: Key, rule: RuleCode) -> str:
-    """Return the address of the open incident of this object and rule, or ""."""
+def incident_url(cluster: Cluster, subject: Key, rule: RuleCode) -> str:
+    """Return the URL of the open incident of this object and rule, or ""."""
     rows = Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id, rule=rule)
     row = next(iter(open_incidents(cluster, rows)), None)
     return reverse("incident", args=[cluster.slug, row.pk]) if row else ""

@@ -22,7 +22,7 @@ from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster, Transition
 from clusters.presenters.actions.cures import TO_LEAVE, TO_START, possible_cures
 from clusters.presenters.actions.gentlest_moves import gentlest_move
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words.actions import action_label
@@ -159,7 +159,7 @@ def waits_for_quorum(incident: Incident) -> bool:
 
 
 def subject_href(cluster: Cluster, subject: Key) -> str:
-    """Return the address of the page that shows this object."""
+    """Return the URL of the page that shows this object."""
     if subject.kind in ("role", "node"):
         return reverse(subject.kind, args=[cluster.slug, subject.id])
     if subject.kind == "patching":
@@ -247,7 +247,7 @@ def repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
             "%(count)s roles of %(node)s still run where they were restarted.",
             len(keys),
         )
-        href = f"{address(ACTIONS[name], cluster.slug, keys)}&{urlencode({'target': node.id})}"
+        href = f"{action_url(ACTIONS[name], cluster.slug, keys)}&{urlencode({'target': node.id})}"
         figures = {"count": len(keys), "node": node.name}
         yield NextStep(_("Move the roles back"), text % figures, f"{action_label(name)}…", href, is_action=True)
 

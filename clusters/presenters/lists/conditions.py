@@ -24,7 +24,7 @@ ANY_TIME = TimePeriod()
 
 @dataclass(frozen=True, slots=True)
 class Conditions:
-    """What an address says about period, event IDs, nodes, origin of events, and the object ("role/web")."""
+    """What a URL says about period, event IDs, nodes, origin of events, and the object ("role/web")."""
 
     period: TimePeriod = ANY_TIME
     ids: str = ""
@@ -35,7 +35,7 @@ class Conditions:
     categories: tuple[str, ...] = ()
 
     def parameters(self) -> Iterator[tuple[str, str]]:
-        """Yield the parameters of the address that are not empty."""
+        """Yield the parameters of the URL that are not empty."""
         period = self.period
         single = {"ids": self.ids, "last": period.last, "from": period.since, "to": period.until, "about": self.about}
         yield from ((name, value) for name, value in single.items() if value)

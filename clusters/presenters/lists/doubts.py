@@ -6,9 +6,9 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.incidents.harm import SEVERITIES, Harm, rank
 from clusters.domain.incidents.rules import RuleCode
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.issues import Issue, Issues
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states
 
 DOUBT = "doubt"
@@ -38,6 +38,6 @@ def _doubt(cluster: Cluster, harm: Harm) -> Issue:
         name=doubt_title(harm, cluster.name),
         mark=states.mark(states.CLUSTER, SEVERITIES[harm]),
         text="",
-        href=page_address("cluster", cluster.slug),
+        href=page_url("cluster", cluster.slug),
         rank=rank(harm, 0, 0, False, None),
     )

@@ -37,7 +37,7 @@ class Fact:
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """A message at the top of a tab, in tone "warn", "crit" or "". `action_href` is the address of a useful action, or
+    """A message at the top of a tab, in tone "warn", "crit" or "". `action_href` is the URL of a useful action, or
     of a page if `opens_page`. With `posts`, the click requests the action without a dialog."""
 
     title: str
@@ -72,8 +72,8 @@ class Meter:
 class Facts:
     """The content of `clusters/details/_facts.html`: notes, two columns of facts, and meters.
 
-    `readings` is the address of the processor and memory use, which pages request and show in the third column. The
-    page of the object itself shows all measures instead, from the address `usage`. `properties` is the address of the
+    `readings` is the URL of the processor and memory use, which pages request and show in the third column. The
+    page of the object itself shows all measures instead, from the URL `usage`. `properties` is the URL of the
     form that changes the settings.
     """
 
@@ -87,7 +87,7 @@ class Facts:
 
 @dataclass(frozen=True, slots=True)
 class TableRow:
-    """A row of a table. `href` makes the first cell a link; `menu_href` is the address of its context menu."""
+    """A row of a table. `href` makes the first cell a link; `menu_href` is the URL of its context menu."""
 
     cells: tuple[Cell, ...]
     href: str = ""

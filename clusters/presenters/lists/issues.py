@@ -20,12 +20,12 @@ from clusters.domain.state import State
 from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.causes import Cause, open_causes, spare_nodes
 from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, RoleCounts, role_severity
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states
 from clusters.presenters.words.incident_texts import cause_text, incident_title, level_mark
 from clusters.presenters.words.names import Names, names_of
@@ -97,8 +97,8 @@ def find_issues(cluster: Cluster, state: State, quorum: QuorumWords, failure: st
         *_quorum_issues(cluster, quorum, failure),
         *_health_issues(cluster.slug, state, names, causes),
         *_node_issues(cluster.slug, state, names, restarting_nodes(cluster)),
-        *_issues_of(state.all(Disk), states.DISK, page_address("storage", cluster.slug), names),
-        *_issues_of(state.all(Network), states.NETWORK, page_address("networks", cluster.slug), names),
+        *_issues_of(state.all(Disk), states.DISK, page_url("storage", cluster.slug), names),
+        *_issues_of(state.all(Network), states.NETWORK, page_url("networks", cluster.slug), names),
         *_pool_issues(cluster.slug, state, names),
         *worst_roles,
     ]
@@ -194,7 +194,7 @@ def _joined_volumes(issue: Issue, volumes: Sequence[Issue], cause: Cause, names:
 
 
 def _quorum_issues(cluster: Cluster, quorum: QuorumWords, failure: str) -> Iterator[Issue]:
-    overview = page_address("cluster", cluster.slug)
+    overview = page_url("cluster", cluster.slug)
     if quorum.severity >= NEEDS_ATTENTION:
         mark = states.mark(states.CLUSTER, quorum.severity)
         text = " ".join(
@@ -210,7 +210,7 @@ def _node_issues(slug: str, state: State, names: Names, planned: Collection[str]
     for node in state.nodes():
         if node.id not in planned and (level := states.node_severity(node)) >= NEEDS_ATTENTION:
             mark = states.node_mark(node)
-            link = page_address("node", slug, node.id)
+            link = page_url("node", slug, node.id)
             yield Issue(level, "node", node.id, node.name, mark, sentence(node.information, names), link)
 
 
@@ -244,7 +244,7 @@ def _health_issues(slug: str, state: State, names: Names, causes: Sequence[Cause
         tone = "crit" if problem.level is IncidentLevel.CRITICAL else "warn"
         is_mode = problem.rule == RuleCode.STORAGE_MAINTENANCE
         mark = StateMark(tone, tone, gettext("In storage maintenance mode") if is_mode else gettext("Not healthy"))
-        link = page_address("node", slug, key.id) if is_mode else reverse("pools", args=[slug])
+        link = page_url("node", slug, key.id) if is_mode else reverse("pools", args=[slug])
         since = next((cause.began_at for cause in causes if key in cause.subjects), None)
         text = sentence(problem.summary, names)
         yield Issue(states.TONES.index(tone), key.kind, key.id, problem.name, mark, text, link, since=since)

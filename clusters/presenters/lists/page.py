@@ -80,11 +80,11 @@ class ListPage:
     empty_title: str
     empty_text: str
     searched: str
-    sheet: str  # address of the list as a CSV file
-    report: str  # address of the list on paper, only for operations
+    sheet: str  # URL of the list as a CSV file
+    report: str  # URL of the list on paper, only for operations
     form: QueryForm | None = None  # only for events and operations
     never_responded: ContactSummary | None = None  # set if the cluster has never responded
-    creation: tuple[str, str] = ("", "")  # label and address of the page that creates an object of this list
+    creation: tuple[str, str] = ("", "")  # label and URL of the page that creates an object of this list
 
     @property
     def has_until(self) -> bool:
@@ -93,7 +93,7 @@ class ListPage:
 
 
 CREATION: Registry[str, tuple[Promise, str]] = Registry()
-"""By kind of list: the label and the name of the address. `vms` adds the page for virtual machines."""
+"""By kind of list: the label and the name of the URL. `vms` adds the page for virtual machines."""
 
 
 def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:

@@ -42,7 +42,7 @@ class Option:
 
 @dataclass(frozen=True, slots=True)
 class Choices:
-    """Check boxes for the parameter `name` of the address."""
+    """Check boxes for the parameter `name` of the URL."""
 
     name: str
     label: str
@@ -59,7 +59,7 @@ class Menu:
 
 @dataclass(frozen=True, slots=True)
 class Tag:
-    """A selected condition. `href` is the address of the list without it."""
+    """A selected condition. `href` is the URL of the list without it."""
 
     label: str
     href: str
@@ -78,7 +78,7 @@ class QueryForm:
     about: str
     tags: tuple[Tag, ...]
     problem: str
-    reset: str  # address of the list without conditions; "" if there are none
+    reset: str  # URL of the list without conditions; "" if there are none
 
 
 def present_form(cluster: Cluster, spec: ListSpec) -> QueryForm:

@@ -39,5 +39,5 @@ def present_row(kind: str, item: Any, names: Names, slug: str) -> Row:
 
 
 def href(kind: str, slug: str, key: str) -> str:
-    """Return the address of the object's page, or of its list if it has no page."""
+    """Return the URL of the object's page, or of its list if it has no page."""
     return reverse(kind, args=[slug, key]) if kind in ("role", "node") else reverse(KINDS[kind].page, args=[slug])

@@ -27,7 +27,7 @@ from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.sentences import original_message, sentence
 
 Remedy = tuple[str, str]
-"""Address and label of an action."""
+"""URL and label of an action."""
 
 REMEDIES: Registry[str, Callable[[str, codec.Json], Remedy]] = Registry()
 """By command name: what else helps after a failure, from the cluster's slug and the stored command."""

@@ -34,7 +34,7 @@ class Outcome:
     title: str
     reasons: tuple[Reason, ...]
     refused: int
-    again_href: str  # address to post to, which requests the refused ones again; "" if they must be confirmed again
+    again_href: str  # URL to post to, which requests the refused ones again; "" if they must be confirmed again
     dialog_href: str  # the dialog of the action for the refused objects
     list_href: str
 

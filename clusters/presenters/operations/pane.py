@@ -53,11 +53,11 @@ class Op:
     who: str
     reason: str
     at: datetime
-    cancel: str  # address to post to; empty if the operation cannot be cancelled
+    cancel: str  # URL to post to; empty if the operation cannot be cancelled
     cancelling: bool
-    undo: str = ""  # address to post to
+    undo: str = ""  # URL to post to
     undo_until: datetime | None = None  # the browser hides the button then
-    again: str = ""  # address to post to; empty if the operation cannot be repeated
+    again: str = ""  # URL to post to; empty if the operation cannot be repeated
     original_href: str = ""  # of its details, if they have an original message
     slug: str = ""
 
@@ -67,7 +67,7 @@ class Undo:
     """The operation that can be undone, with those that were requested together with it."""
 
     label: str
-    href: str  # address to post to
+    href: str  # URL to post to
     until: datetime
     user: int | None  # all users get the same pane, so the browser hides the button from the others
 

@@ -10,11 +10,11 @@ from django.utils.translation import ngettext
 from clusters.domain.incidents.harm import Rank
 from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_any_change, cached_until_change
 from clusters.presenters.lists.issues import LAST
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.operations.pane import count_in_progress
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import situation_stamp
 from clusters.presenters.pages.cluster_row import ClusterRow, RowForm, present_row
 from clusters.presenters.words import counts
@@ -62,7 +62,7 @@ def present_start(clusters: list[Cluster]) -> Start:
         health=_health(clusters),
         mark=summarize(worst).page_mark if worst else None,
         headline=_headline(worst) if worst and _needs_attention(worst) else "",
-        href=page_address("cluster", worst.slug) if worst else "",
+        href=page_url("cluster", worst.slug) if worst else "",
         unreachable=sum(contact.old and not contact.is_reading for contact in contacts),
         partly_unreachable=sum(bool(one.failing_since) and not (one.old or one.is_incomplete) for one in contacts),
     )

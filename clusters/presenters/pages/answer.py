@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.lists.causes import down_roles
 from clusters.presenters.lists.down import MAX_NAMES
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import AttentionLine, attention_lines
 from clusters.presenters.pages.cluster_counts import nodes_up, roles_text
 from clusters.presenters.words.states import StateMark
@@ -45,7 +45,7 @@ def present_answer(cluster: Cluster) -> Answer:
         slug=cluster.slug,
         mark=replace(summary.page_mark, word=summary.headline),
         is_old=summary.contact.old,
-        down=tuple((role.name, page_address("role", cluster.slug, role.id)) for role in named),
+        down=tuple((role.name, page_url("role", cluster.slug, role.id)) for role in named),
         more_down=summary.down_roles - len(named),
         counts=summary.mark_if_old(counts),
         quorum=summary.quorum,

@@ -11,13 +11,13 @@ from django.utils.translation import ngettext
 from clusters.domain.incidents.harm import SEVERITIES
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.doubts import DOUBT
 from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.words import states
 from clusters.presenters.words.names import Names, names_of
@@ -66,7 +66,7 @@ def _line(cluster: Cluster, issue: Issue) -> AttentionLine:
     is_verdict = issue.kind == "cluster" and summary.quorum.margin is not None
     return AttentionLine(
         mark=StateMark(look.shape, "calm" if issue.seen_by else look.tone, title),
-        href=page_address("capacity", cluster.slug) if is_verdict else issue.href,
+        href=page_url("capacity", cluster.slug) if is_verdict else issue.href,
         text=text,
         since=since,
         clock="wall" if is_about_contact else "both",

@@ -17,7 +17,7 @@ from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
 from clusters.models import Cluster, Ledger, LogEntry
-from clusters.presenters.actions.links import address, forecast_address
+from clusters.presenters.actions.links import action_url, forecast_url
 from clusters.presenters.actions.menu import menu_item
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.summary import shown_roles
@@ -57,7 +57,7 @@ class FaultBlock:
 
 @dataclass(frozen=True, slots=True)
 class CurrentFault:
-    """A failure that is simulated now, with the address that repairs it."""
+    """A failure that is simulated now, with the URL that repairs it."""
 
     dom_id: str
     text: str
@@ -214,11 +214,11 @@ def guests_on(state: State, node: str) -> list[Role]:
 
 
 def power_cut(cluster: Cluster, state: State, node: str) -> tuple[str, str]:
-    """Return the name of the node and the address of the forecast for its failure; both are empty if it is down."""
+    """Return the name of the node and the URL of the forecast for its failure; both are empty if it is down."""
     item = state.find(Node, node)
     if item is None or item.state not in (NodeState.UP, NodeState.PAUSED):
         return "", ""
-    return item.name, forecast_address(registry.ACTIONS["break-power"], cluster.slug, [key_of(item)])
+    return item.name, forecast_url(registry.ACTIONS["break-power"], cluster.slug, [key_of(item)])
 
 
 def present_panel(cluster: Cluster) -> BreakPanel:
@@ -229,8 +229,8 @@ def present_panel(cluster: Cluster) -> BreakPanel:
         slug=cluster.slug,
         speeds=_speeds(cluster.slug, state.cluster.speed),
         random_events=state.cluster.alive,
-        switch_random_events=_address(cluster.slug, "set-life"),
-        repair_all=_address(cluster.slug, "heal-all"),
+        switch_random_events=_url(cluster.slug, "set-life"),
+        repair_all=_url(cluster.slug, "heal-all"),
         faults=tuple(_current_fault(cluster, state, fault) for fault in faults),
         starting=tuple(starting_nodes(cluster, state)),
         diagram=draw_diagram(state),
@@ -239,13 +239,13 @@ def present_panel(cluster: Cluster) -> BreakPanel:
     )
 
 
-def _address(slug: str, name: str) -> str:
-    return address(registry.ACTIONS[name], slug, [Key("cluster", "self")])
+def _url(slug: str, name: str) -> str:
+    return action_url(registry.ACTIONS[name], slug, [Key("cluster", "self")])
 
 
 def _speeds(slug: str, current: float) -> tuple[Speed, ...]:
     labels = {"0": _("Pause"), "1": "1×", "10": "10×", "100": "100×"}
-    return tuple(Speed(value, labels[value], _address(slug, "set-clock"), float(value) == current) for value in SPEEDS)
+    return tuple(Speed(value, labels[value], _url(slug, "set-clock"), float(value) == current) for value in SPEEDS)
 
 
 def _current_fault(cluster: Cluster, state: State, fault: ActiveFault) -> CurrentFault:
@@ -260,7 +260,7 @@ def _current_fault(cluster: Cluster, state: State, fault: ActiveFault) -> Curren
         f"{target}: {action_label(action.name).lower() if action else fault.type}",
         action.icon if action else "bolt",
         fault.since,
-        address(registry.ACTIONS["heal"], cluster.slug, [key]),
+        action_url(registry.ACTIONS["heal"], cluster.slug, [key]),
     )
 
 

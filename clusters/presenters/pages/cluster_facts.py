@@ -12,13 +12,13 @@ from clusters.domain.states import QuorumModel, ResourceState, WitnessKind
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.versions.properties import changed_properties
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.places import selected
 from clusters.presenters.lists.facts import Fact, Facts
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import href
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.recent_events import recent_events
 from clusters.presenters.words import states, values
 from clusters.presenters.words.resources import type_text
@@ -40,16 +40,16 @@ def _quorum(subject: TabSubject, info: ClusterInfo) -> tuple[Fact, ...]:
     model = values.word(values.QUORUM_MODELS, info.quorum_model)
     dynamic = str(values.DYNAMIC_QUORUM) if info.dynamic_quorum and info.quorum_model != QuorumModel.DISK_ONLY else ""
     return (
-        Fact(_("Quorum"), model, page_address("quorum", subject.cluster.slug), hint=dynamic),
+        Fact(_("Quorum"), model, page_url("quorum", subject.cluster.slug), hint=dynamic),
         Fact(_("Votes"), votes),
         _witness_fact(subject.state.find(Witness, "witness")),
-        Fact(_("Networks"), ", ".join(networks) or "–", page_address("networks", subject.cluster.slug)),
+        Fact(_("Networks"), ", ".join(networks) or "–", page_url("networks", subject.cluster.slug)),
     )
 
 
 def _changed_properties(slug: str, info: ClusterInfo) -> tuple[Fact, ...]:
     text = ", ".join(f"{name} {value}" for name, value in changed_properties(info))
-    return (Fact(_("Changed properties"), text, page_address("configuration", slug)),) if text else ()
+    return (Fact(_("Changed properties"), text, page_url("configuration", slug)),) if text else ()
 
 
 def _witness_fact(witness: Witness | None) -> Fact:

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from django.utils.translation import gettext as _
 
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.dashboard.meters import fullest_volume, memory_fullness
 from clusters.presenters.dashboard.processors import is_measured
@@ -16,6 +15,7 @@ from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import AttentionLine, attention_lines, silence_title
 from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, running_count, status_counts
 from clusters.presenters.pages.patching_link import patching_link
@@ -71,7 +71,7 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
         number=cluster.pk,
         slug=cluster.slug,
         name=cluster.name,
-        href=page_address("cluster", cluster.slug),
+        href=page_url("cluster", cluster.slug),
         kind=kind_text(summary, is_brief=True),
         words=" ".join((cluster.name, *(node.name for node in summary.nodes))).lower(),
         mark=summary.page_mark,

@@ -4,8 +4,8 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.state import State
 from clusters.domain.versions.properties import has_effect
-from clusters.presenters.addresses import page_address
 from clusters.presenters.lists.facts import Fact, Facts, Note
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.protections import protected_objects_text
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.references import field_with_names
@@ -14,7 +14,7 @@ from clusters.presenters.words.references import field_with_names
 def protection_note(slug: str, state: State) -> Note | None:
     """Return the line that leads to the protected objects; None without any."""
     text = protected_objects_text(state)
-    return Note("", text, "", page_address("protections", slug), _("Show protected objects")) if text else None
+    return Note("", text, "", page_url("protections", slug), _("Show protected objects")) if text else None
 
 
 def present_properties(state: State) -> Facts:

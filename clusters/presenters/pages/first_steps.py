@@ -24,7 +24,7 @@ from clusters.domain.times.moments import with_moment
 from clusters.domain.values.registries import ListRegistry
 from clusters.ledger.past import states as past
 from clusters.models import Cluster, Incident
-from clusters.presenters.actions.links import address
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.board.looks import VIEW
 from clusters.presenters.current_state import state_of
 
@@ -54,7 +54,7 @@ BACK = FirstStep("back", "history", lazy("Look back"), lazy("See the cluster as 
 BULK = FirstStep("bulk", "pencil", lazy("Edit in bulk"), lazy("Change all VDI machines together."))
 
 FURTHER_STEPS: ListRegistry[Callable[[Audience], tuple[FirstStep, str] | None]] = ListRegistry()
-"""Functions that return a step of another app with its address, if users with these permissions can take it."""
+"""Functions that return a step of another app with its URL, if users with these permissions can take it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +69,7 @@ def present_first_steps(user: User, audience: Audience, readable: Sequence[Clust
     """Return None if there are none, or if the user has dismissed them."""
     if demo_of(readable) is None or (stored := stored_steps(user)).dismissed:
         return None
-    steps = tuple(step for step, _address in possible_steps(user, audience, readable))
+    steps = tuple(step for step, _url in possible_steps(user, audience, readable))
     return (
         OfferedSteps(steps, frozenset(step.name for step in steps if step.name in stored.tried_steps))
         if steps
@@ -86,7 +86,7 @@ def demo_of(readable: Sequence[Cluster]) -> Cluster | None:
 
 
 def possible_steps(user: User, audience: Audience, readable: Sequence[Cluster]) -> list[tuple[FirstStep, str]]:
-    """Return the steps that the user may take now, each with the address that it opens."""
+    """Return the steps that the user may take now, each with the URL that it opens."""
     demo = demo_of(readable)
     if demo is None:
         return []
@@ -99,7 +99,7 @@ def possible_steps(user: User, audience: Audience, readable: Sequence[Cluster]) 
     if key := _suitable("live-migrate", running, MACHINE, state, rights):
         steps.append((MOVE, f"{board}&{urlencode({'sel': key.id, 'hint': 'drag'})}"))
     if key := _suitable("pause-drain", nodes, DRAINED_NODE, state, rights):
-        steps.append((DRAIN, address(ACTIONS["pause-drain"], demo.slug, [key])))
+        steps.append((DRAIN, action_url(ACTIONS["pause-drain"], demo.slug, [key])))
     if key := _suitable("break-power", nodes, FAILING_NODE, state, rights):
         steps.append((POWER, f"{reverse('break', args=[demo.slug])}?{urlencode({'sel': key.id})}"))
     if earlier := _earlier(demo, board):

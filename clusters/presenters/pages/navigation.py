@@ -37,6 +37,6 @@ def present_navigation(page: str, cluster: Cluster | None, user: User) -> Naviga
     account = Account.SUPERUSER if user.is_superuser else Account.STAFF if user.is_staff else Account.USER
     shown = (tab for tab in entry.tabs if tab.account <= account and (cluster is None or tab.applies(cluster)))
     tabs = tuple(
-        TabLink(str(tab.label), tab.address(slug), tab is current, tab.has_period, tab.leads_away) for tab in shown
+        TabLink(str(tab.label), tab.url(slug), tab is current, tab.has_period, tab.leads_away) for tab in shown
     )
     return Navigation(f"tree-{slug}-{entry.name}" if slug else f"entry-{entry.name}", str(entry.label), tabs)

@@ -34,7 +34,7 @@ class Notice:
     text: str
     at: datetime  # cluster time
     href: str
-    acknowledge_href: str  # address to post to
+    acknowledge_href: str  # URL to post to
     cause: int  # the number of its first incident
 
 

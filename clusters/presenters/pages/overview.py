@@ -10,7 +10,6 @@ from clusters.domain.items import ClusterInfo
 from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.registries import ListRegistry
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.dashboard.meters import memory_fullness, storage_fullness
 from clusters.presenters.dashboard.processors import has_machines, is_measured
@@ -19,6 +18,7 @@ from clusters.presenters.dashboard.shares import Fullness
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.lists.facts import Facts, Note
 from clusters.presenters.lists.summary import ContactSummary, summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.answer import Answer, present_answer
 from clusters.presenters.pages.attention import situation_stamp
 from clusters.presenters.pages.cluster_counts import kind_text
@@ -28,7 +28,7 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
 PANELS: ListRegistry[Callable[[str], str]] = ListRegistry()
-"""Functions that return the address of a panel, for the slug of a cluster. The overview and the page Placement load
+"""Functions that return the URL of a panel, for the slug of a cluster. The overview and the page Placement load
 them every few seconds. With `brief` in its query, a panel shows only what it recommends. `vms` adds its own."""
 
 
@@ -74,7 +74,7 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
     state = state_of(cluster)
     subject = TabSubject(cluster, state, names_of(state), "cluster", "self", info, {})
     measured = is_measured(cluster)
-    load_href = f"{page_address('overview-load', cluster.slug)}?after={situation_stamp(cluster)}"
+    load_href = f"{page_url('overview-load', cluster.slug)}?after={situation_stamp(cluster)}"
     return Dashboard(
         answer=present_answer(cluster),
         protection=protection_line(cluster, state, CLUSTER),
@@ -87,7 +87,7 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
         nodes=ranked_nodes(cluster, measured),
         node_count=len(hosts_among(state.nodes())),
         volumes=ranked_volumes(cluster),
-        panels=tuple(f"{address(cluster.slug)}?brief=1" for address in PANELS),
+        panels=tuple(f"{url(cluster.slug)}?brief=1" for url in PANELS),
         facts=summary_facts(subject),
         core=tuple(core_resources(subject)),
     )

@@ -1,4 +1,4 @@
-"""Where each page is: the entries of the tree, and their tabs. Pages are named by the names of their addresses."""
+"""Where each page is: the entries of the tree, and their tabs. Pages are named by the names of their URLs."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -11,8 +11,8 @@ from django.utils.translation import pgettext_lazy
 
 from clusters.domain.items import Network
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import state_of
+from clusters.presenters.page_urls import page_url
 
 
 class Account(IntEnum):
@@ -35,10 +35,10 @@ class Tab:
     has_period: bool = False  # such tabs pass their period on to each other
     leads_away: bool = False  # its page has no tabs, so it is a button beside them
 
-    def address(self, slug: str = "") -> str:
+    def url(self, slug: str = "") -> str:
         if not slug:
             return reverse(self.page)
-        return f"{reverse(self.page)}?cluster={slug}" if self.page == "incidents" else page_address(self.page, slug)
+        return f"{reverse(self.page)}?cluster={slug}" if self.page == "incidents" else page_url(self.page, slug)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,8 +51,8 @@ class Entry:
     tabs: tuple[Tab, ...] = ()
     below: str = ""
 
-    def address(self, slug: str = "") -> str:
-        return (self.tabs[0] if self.tabs else Tab(self.name, self.label)).address(slug)
+    def url(self, slug: str = "") -> str:
+        return (self.tabs[0] if self.tabs else Tab(self.name, self.label)).url(slug)
 
 
 HISTORY = lazy("Events and history")

@@ -20,7 +20,7 @@ from clusters.presenters.past_records import happened
 
 RECENT = timedelta(days=1)
 WARNING = 2
-MAX_ADDRESSES = 1024
+MAX_URLS = 1024
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +39,7 @@ def recent_events(cluster: Cluster, at: datetime) -> RecentEvents:
     """Return the recent events at this moment of cluster time."""
     reset_at = recent_reset(cluster, at)
     counted = ", ".join(level_counts(count_by_level(cluster, reset_at or at - RECENT)))
-    return RecentEvents(counted, _address(cluster.slug, reset_at), reset_at)
+    return RecentEvents(counted, _url(cluster.slug, reset_at), reset_at)
 
 
 def recent_reset(cluster: Cluster, at: datetime) -> datetime | None:
@@ -64,8 +64,8 @@ def _levels(cluster: int, since: datetime) -> QuerySet[Any, Any]:
 _present_levels = Prepared(_levels)
 
 
-@lru_cache(maxsize=MAX_ADDRESSES)
-def _address(slug: str, reset_at: datetime | None) -> str:
+@lru_cache(maxsize=MAX_URLS)
+def _url(slug: str, reset_at: datetime | None) -> str:
     period = TimePeriod(since=reset_at.isoformat(timespec="minutes")) if reset_at else TimePeriod("day")
     query = ListSpec("event", chip="critical,error,warning", sort="at", conditions=Conditions(period)).url()
     return reverse("events", args=[slug]) + query

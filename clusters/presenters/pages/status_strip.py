@@ -8,13 +8,13 @@ from django.utils.translation import gettext as _
 from clusters.domain.items import Node
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.doubts import DOUBT
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import INCIDENT, Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, node_mark, summarize
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
@@ -60,10 +60,10 @@ def present_strip(cluster: Cluster) -> Strip:
     worst = next(iter(summary.issues), None)
     return Strip(
         slug=cluster.slug,
-        href=page_address("cluster", cluster.slug),
+        href=page_url("cluster", cluster.slug),
         mark=summary.page_mark,
         headline=_headline(summary, worst),
-        headline_href=worst.href if worst else page_address("cluster", cluster.slug),
+        headline_href=worst.href if worst else page_url("cluster", cluster.slug),
         quorum=summary.quorum.sentence,
         quorum_tone=states.TONES[summary.quorum.severity],
         witness=summary.quorum.witness if summary.quorum.witness_severity else "",
@@ -71,7 +71,7 @@ def present_strip(cluster: Cluster) -> Strip:
         capacity=summary.last_margin or summary.mark_if_old(capacity),
         capacity_tone="calm" if summary.contact.old else capacity_tone,
         drains=tuple(
-            StateLink(_drain(node, summary), page_address("node", cluster.slug, node.id))
+            StateLink(_drain(node, summary), page_url("node", cluster.slug, node.id))
             for node in summary.nodes
             if node.paused or node.drain != DrainState.NONE or node.id in summary.restarting_nodes
         )[:3],

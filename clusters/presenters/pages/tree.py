@@ -15,11 +15,11 @@ from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.pools.items import StoragePool
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.operations.pane import count_by_status
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.places import CLUSTER_ENTRIES, Entry
 from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level, level_counts, recent_reset
 from clusters.presenters.past_records import open_operations
@@ -38,7 +38,7 @@ MAX_CACHED_NODES = 4096
 class TreeItem:
     """One line of the tree, with its children. `badge` is None if the state is normal.
 
-    `branch` is the address of a cluster's children. Browsers load them from there when the cluster is opened.
+    `branch` is the URL of a cluster's children. Browsers load them from there when the cluster is opened.
     """
 
     dom_id: str
@@ -110,7 +110,7 @@ def open_item(cluster: Cluster, node: str = "") -> TreeItem:
 
 
 def _without_state(cluster: Cluster, page: str) -> TreeItem:
-    return TreeItem(f"link-{cluster.slug}", 1, _icon(cluster), cluster.name, page_address(page, cluster.slug))
+    return TreeItem(f"link-{cluster.slug}", 1, _icon(cluster), cluster.name, page_url(page, cluster.slug))
 
 
 def _icon(cluster: Cluster) -> str:
@@ -131,8 +131,8 @@ def cluster_line(cluster: Cluster) -> TreeItem:
     summary = summarize(cluster)
     tag = "" if cluster.is_copy else _("sim") if summary.simulated else _("real")
     line = TreeItem(
-        f"tree-{cluster.slug}", 1, _icon(cluster), cluster.name, page_address("cluster", cluster.slug),
-        badge=_badge(summary.severity), tag=tag, old=summary.contact.old, branch=page_address("branch", cluster.slug),
+        f"tree-{cluster.slug}", 1, _icon(cluster), cluster.name, page_url("cluster", cluster.slug),
+        badge=_badge(summary.severity), tag=tag, old=summary.contact.old, branch=page_url("branch", cluster.slug),
         number=cluster.pk,
     )  # fmt: skip
     return _as_acknowledged(line, summary)
@@ -165,7 +165,7 @@ def _storage(line: TreeItem, cluster: Cluster, summary: ClusterSummary) -> TreeI
     disks = _counted(line, "storage", summary.disks, max(bad["disk"], bad["pool"]))
     if not state_of(cluster).all(StoragePool):
         return disks
-    href = page_address("pools", cluster.slug)
+    href = page_url("pools", cluster.slug)
     pools = TreeItem(f"tree-{cluster.slug}-pools", 3, "stack-2", _("Pools"), href, badge=_badge(bad["pool"]))
     return replace(disks, children=(pools,))
 
@@ -206,7 +206,7 @@ def _history_badge(cluster: Cluster, summary: ClusterSummary) -> StateMark | Non
 
 
 def _line(slug: str, entry: Entry) -> TreeItem:
-    return TreeItem(f"tree-{slug}-{entry.name}", 2, entry.icon, str(entry.label), entry.address(slug))
+    return TreeItem(f"tree-{slug}-{entry.name}", 2, entry.icon, str(entry.label), entry.url(slug))
 
 
 def _counted(line: TreeItem, page: str, count: int, severity: int) -> TreeItem:
@@ -238,7 +238,7 @@ def _node_item(slug: str, node: Node, roles: int, _language: str | None) -> Tree
         level=3,
         icon="server",
         label=node.name,
-        href=page_address("node", slug, node.id),
+        href=page_url("node", slug, node.id),
         count=str(roles),
         count_label=counts.count_text("roles", roles),
         badge=_node_badge(node),

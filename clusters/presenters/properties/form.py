@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.models import Cluster
 from clusters.presenters.actions.dialog import dialog, selection_text
-from clusters.presenters.actions.links import PAGES, address, are_machines, properties_address
+from clusters.presenters.actions.links import PAGES, action_url, are_machines, properties_url
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.properties.changes import PendingChanges, pending_changes
 from clusters.presenters.properties.edits import Edit
@@ -29,12 +29,12 @@ from clusters.presenters.words.property_headings import HEADINGS, Heading
 
 @dataclass(frozen=True, slots=True)
 class Properties:
-    """The content of `clusters/properties/form.html`. `pages` are labels and addresses of settings with a page of
+    """The content of `clusters/properties/form.html`. `pages` are labels and URLs of settings with a page of
     their own."""
 
     title: str
     subtitle: str
-    href: str  # address to post to
+    href: str  # URL to post to
     command_href: str  # of "Show as command"
     changes_href: str
     waiting_href: str  # returns the form again as soon as all settings are read; "" if they are
@@ -78,7 +78,7 @@ def present_properties(cluster: Cluster, edit: Edit, token: str, error: str = ""
         href=f"{reverse('properties', args=[cluster.slug])}?{query}",
         command_href=f"{reverse('properties-command', args=[cluster.slug])}?{query}",
         changes_href=f"{reverse('properties-changes', args=[cluster.slug])}?{query}",
-        waiting_href=f"{properties_address(cluster.slug, keys)}&waiting" if own and own.is_unread else "",
+        waiting_href=f"{properties_url(cluster.slug, keys)}&waiting" if own and own.is_unread else "",
         keys=tuple(key.id for key in keys),
         token=token,
         has_own_fields=own is not None and not own.is_unread,
@@ -131,6 +131,6 @@ def _pages(state: State, keys: Sequence[Key], slug: str) -> tuple[tuple[str, str
     own = [action for action in actions if key.kind in action.kinds and action.applies(state, key)]
     pages = [page for page in OBJECT_PAGES if page.submenu is PROPERTIES and page.applies(state, key)]
     return (
-        *((f"{action_label(row.name)}…", address(row, slug, keys)) for row in own),
-        *((str(page.label), page.address(slug, key)) for page in pages),
+        *((f"{action_label(row.name)}…", action_url(row, slug, keys)) for row in own),
+        *((str(page.label), page.url(slug, key)) for page in pages),
     )

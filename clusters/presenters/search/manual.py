@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 
 from clusters.domain.text.search_text import Match, match, normalize
-from clusters.presenters.documents.library import address_of, files, title_of
+from clusters.presenters.documents.library import files, title_of, url_of
 from clusters.presenters.pages.search_results import Hit
 from clusters.presenters.search.ranking import Ranked, rank_of
 
@@ -18,5 +18,5 @@ def documents(text: str) -> Iterator[Ranked]:
     for name in files():
         found = max(match(normalize(words), text) for words in (title_of(name), name))
         if found >= Match.WORD:
-            hit = Hit(title_of(name), "file-text", None, _("Documentation"), address_of(name))
+            hit = Hit(title_of(name), "file-text", None, _("Documentation"), url_of(name))
             yield Ranked.of(rank_of(found) - BELOW_ALL, "documents", hit)

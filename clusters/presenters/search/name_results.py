@@ -117,4 +117,4 @@ def console_hit(searcher: Searcher, page: ConsolePage, note: str = "") -> Hit:
     """Return a page of the console, with the reason if the user may not open it."""
     is_refused = searcher.account < page.account
     note = sentence(say("needs-superuser")) if is_refused else " · ".join(filter(None, (note, page.present_value())))
-    return Hit(str(page.label), page.icon, None, "", page.address, note=note, refused=is_refused)
+    return Hit(str(page.label), page.icon, None, "", page.url, note=note, refused=is_refused)

@@ -18,9 +18,9 @@ from clusters.presenters.actions.links import (
     MOVE_LETTER,
     WITH_PROPERTIES,
     action_title,
-    address,
+    action_url,
     are_machines,
-    properties_address,
+    properties_url,
 )
 from clusters.presenters.actions.pages import OBJECT_PAGES, ObjectPage
 from clusters.presenters.search.phrases import Phrase, phrases_of, without_object
@@ -49,7 +49,7 @@ class Offer:
     phrases: tuple[Phrase, ...]
     applies: Callable[[State, Key], bool]
     refusals: Refusals  # the reasons for the objects that are refused
-    address: Callable[[str, Key], str]
+    url: Callable[[str, Key], str]
     place: tuple[int, int]  # in menus
     is_frequent: bool  # a line of the menu itself or the usual move, and not dangerous
     action: Action | None = None
@@ -59,7 +59,7 @@ class Offer:
         """Return whether it opens a dialog, and not a page."""
         if self.action is None:
             return self.has_dialog
-        return self.address(slug, key) == address(self.action, slug, [key], page="do")
+        return self.url(slug, key) == action_url(self.action, slug, [key], page="do")
 
     @property
     def request(self) -> str:
@@ -106,7 +106,7 @@ def _action_offer(action: Action) -> Offer:
         phrases=phrases_of(action.name, written),
         applies=action.applies,
         refusals=partial(_action_refusals, replace(action, together=any_selection)),
-        address=lambda slug, key: address(action, slug, [key]),
+        url=lambda slug, key: action_url(action, slug, [key]),
         place=(action.group, action.place),
         is_frequent=(action.submenu is None or action.letter == MOVE_LETTER) and action.group is not Group.DANGER,
         action=action,
@@ -129,7 +129,7 @@ def _page_offer(page: ObjectPage) -> Offer:
         phrases=phrases_of(page.name, [label]),
         applies=page.applies,
         refusals=partial(_page_refusals, page),
-        address=page.address,
+        url=page.url,
         place=(page.group, page.place),
         is_frequent=page.submenu is None,
     )
@@ -148,7 +148,7 @@ def _properties_offer() -> Offer:
         phrases=phrases_of(PROPERTIES.name, [label]),
         applies=lambda state, key: key.kind in WITH_PROPERTIES and not are_machines(state, [key]),
         refusals=lambda state, keys, rights: {},
-        address=lambda slug, key: properties_address(slug, [key]),
+        url=lambda slug, key: properties_url(slug, [key]),
         place=(PROPERTIES.group, PROPERTIES.place),
         is_frequent=True,
         has_dialog=True,

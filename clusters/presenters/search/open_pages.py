@@ -1,4 +1,4 @@
-"""What an address of the console shows: the page on which a user searches, and the pages that were open before."""
+"""What a URL of the console shows: the page on which a user searches, and the pages that were open before."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from clusters.models import Cluster
 
 @dataclass(frozen=True, slots=True)
 class OpenPage:
-    """A page, and the object if it shows or selects exactly one. `name` is the name of its address."""
+    """A page, and the object if it shows or selects exactly one. `name` is the name of its URL."""
 
     name: str = ""
     path: str = ""
@@ -22,10 +22,10 @@ class OpenPage:
     selected: Key | None = None
 
 
-def read_page(address: str, clusters: Sequence[Cluster]) -> OpenPage:
-    """Return the page at this address. It is empty for other addresses, and for clusters that are not in the list."""
+def read_page(url: str, clusters: Sequence[Cluster]) -> OpenPage:
+    """Return the page at this URL. It is empty for other URLs, and for clusters that are not in the list."""
     try:
-        parts = urlsplit(address)
+        parts = urlsplit(url)
         found = resolve(parts.path)
     except (ValueError, Resolver404):
         return OpenPage()

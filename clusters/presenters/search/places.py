@@ -31,11 +31,11 @@ class ConsolePage:
     part: str = ""
     is_setting: bool = False
     present_value: Callable[[], str] = str  # for the second line; none by default
-    arguments: tuple[str, ...] = ()  # of the address
+    arguments: tuple[str, ...] = ()  # of the URL
 
     @property
-    def address(self) -> str:
-        """The address of the page, and of the part that is meant."""
+    def url(self) -> str:
+        """The URL of the page, and of the part that is meant."""
         return reverse(self.url_name, args=self.arguments) + (f"#{self.part}" if self.part else "")
 
 
@@ -66,7 +66,7 @@ def _page(
     applies: Callable[[State, Key], bool] = _always,
     refusal: Callable[[State, Key, Rights], Message] = _open_to_all,
 ) -> ObjectPage:
-    """Return a page of a cluster. `name` is also the name of its address."""
+    """Return a page of a cluster. `name` is also the name of its URL."""
     return ObjectPage(name, label, icon, applies, refusal, lambda slug, key: reverse(name, args=[slug]))
 
 
@@ -91,7 +91,7 @@ COPY_PAGES = (
     ConsolePage("reset-copy", lazy("Reset copy"), "refresh", "reset-copy"),
     ConsolePage("delete-copy", lazy("Delete copy"), "trash", "connection-remove", Account.SUPERUSER),
 )
-"""Pages that only a copy has. Their addresses need its slug."""
+"""Pages that only a copy has. Their URLs need its slug."""
 
 CONSOLE_PAGES = ListRegistry(
     [

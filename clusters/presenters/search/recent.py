@@ -1,4 +1,4 @@
-"""The objects and pages that the user had open last. The browser remembers their addresses
+"""The objects and pages that the user had open last. The browser remembers their URLs
 (`static/clusters/js/frame/recent.js`)."""
 
 from collections.abc import Iterable, Iterator
@@ -14,9 +14,9 @@ from clusters.presenters.search.places import CONSOLE_PAGES
 from clusters.presenters.search.ranking import Searcher
 
 
-def recent_hits(searcher: Searcher, addresses: Iterable[str]) -> list[Hit]:
+def recent_hits(searcher: Searcher, urls: Iterable[str]) -> list[Hit]:
     """Return what these pages showed, as it is now. Removed objects and the open page are left out."""
-    pages = (read_page(address, searcher.clusters) for address in addresses)
+    pages = (read_page(url, searcher.clusters) for url in urls)
     hits = (hit for page in pages if page != searcher.page for hit in _hits(searcher, page))
     return list({hit.href: hit for hit in hits}.values())
 
@@ -24,7 +24,7 @@ def recent_hits(searcher: Searcher, addresses: Iterable[str]) -> list[Hit]:
 def _hits(searcher: Searcher, page: OpenPage) -> Iterator[Hit]:
     """Yield the result for the page, if there is one."""
     if page.cluster is None:
-        yield from (console_hit(searcher, place) for place in CONSOLE_PAGES if place.address == page.path)
+        yield from (console_hit(searcher, place) for place in CONSOLE_PAGES if place.url == page.path)
     elif page.selected:
         if page.selected.kind in KINDS and (hit := object_hit(page.cluster, page.selected.kind, page.selected.id)):
             yield hit
@@ -37,4 +37,4 @@ def _hits(searcher: Searcher, page: OpenPage) -> Iterator[Hit]:
 def _opens(offer: Offer, page: OpenPage, cluster: Cluster) -> bool:
     """Return whether this action or page of the cluster is the open page."""
     is_possible = "cluster" in offer.kinds and offer.applies(state_of(cluster), CLUSTER)
-    return is_possible and offer.address(cluster.slug, CLUSTER) == page.path
+    return is_possible and offer.url(cluster.slug, CLUSTER) == page.path

@@ -93,7 +93,7 @@ def object_hits(
 def _hit(offer: Offer, candidate: SearchCandidate, key: Key, reason: Message, names: dict[str, str]) -> Hit:
     cluster = candidate.cluster
     shown = candidate_hit(candidate)
-    address = offer.address(cluster.slug, key)
+    url = offer.url(cluster.slug, key)
     opens_dialog = offer.opens_dialog(cluster.slug, key)
     is_cluster = key.kind == "cluster"
     return replace(
@@ -103,8 +103,8 @@ def _hit(offer: Offer, candidate: SearchCandidate, key: Key, reason: Message, na
         mark=None if is_cluster else shown.mark,
         detail=marked_name(cluster) if is_cluster and offer.heading != "pages" else shown.detail,
         where="" if is_cluster and offer.heading != "pages" else marked_name(cluster),
-        href=shown.href if reason or opens_dialog else address,
-        dialog=address if opens_dialog and not reason else "",
+        href=shown.href if reason or opens_dialog else url,
+        dialog=url if opens_dialog and not reason else "",
         note=sentence(reason, names) or _present_value(offer, cluster, key),
         refused=bool(reason),
     )

@@ -27,11 +27,11 @@ ON_EVERY_PAGE = ("patching", "set-witness")
 """Actions of a cluster that are suggested on pages without a list."""
 
 
-def suggestions(searcher: Searcher, addresses: Iterable[str]) -> list[tuple[str, list[Hit]]]:
-    """Return the results with their headings. The addresses are those of the pages that were open last."""
+def suggestions(searcher: Searcher, urls: Iterable[str]) -> list[tuple[str, list[Hit]]]:
+    """Return the results with their headings. The URLs are those of the pages that were open last."""
     selected = frequent_actions(searcher)
     suggested = list(islice(_for_page(searcher), MAX_SUGGESTIONS))
-    recent = [hit for hit in recent_hits(searcher, addresses) if hit not in suggested][:MAX_RECENT]
+    recent = [hit for hit in recent_hits(searcher, urls) if hit not in suggested][:MAX_RECENT]
     others = [*selected, *suggested, *recent]
     known = {hit.href for hit in others} | {searcher.page.path}
     pages = [hit for hit in _pages(searcher) if hit.href not in known][: MAX_HITS - len(others)]

@@ -21,7 +21,7 @@ from clusters.domain.keys import Key
 from clusters.models import Cluster
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
 from clusters.presenters.actions.dialog import NODES_SEEN, Dialog, dialog, left_out_text, nodes_digest
-from clusters.presenters.actions.links import BEST, ONLY_APPLICABLE, action_title, address, opens_node_menu
+from clusters.presenters.actions.links import BEST, ONLY_APPLICABLE, action_title, action_url, opens_node_menu
 from clusters.presenters.actions.move_kinds import KIND, alternatives
 from clusters.presenters.actions.move_table import present_routes
 from clusters.presenters.actions.node_menu import node_menu
@@ -138,7 +138,7 @@ def _request_action(request: UserRequest, access: ClusterAccess, action: Action,
     operations = [operation for _key, operation in refused]
     if len(refused) == count:
         return _dialog_again(request, access, action, keys, outcomes.reasons_text(access.cluster, operations))
-    dialog_href = address(action, access.cluster.slug, list(dict(refused)), page="do")
+    dialog_href = action_url(action, access.cluster.slug, list(dict(refused)), page="do")
     return outcomes.partly_refused(request, access.cluster, label, count - len(refused), operations, dialog_href)
 
 

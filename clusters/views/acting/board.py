@@ -28,9 +28,9 @@ MAX_TEXT = 100  # letters to highlight
 
 
 def board_instead_of_list(request: UserRequest, access: ClusterAccess) -> HttpResponse | None:
-    """Return the board of nodes if the address names it, or the way there unless the user has chosen the list.
+    """Return the board of nodes if the URL names it, or the way there unless the user has chosen the list.
 
-    The address always names it, because the websocket of a page knows nothing else.
+    The URL always names it, because the websocket of a page knows nothing else.
     """
     if request.GET.get("view") == VIEW:
         return _board(request, access)

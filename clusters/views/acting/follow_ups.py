@@ -110,7 +110,7 @@ def undo_command(request: UserRequest, access: ClusterAccess, key: str) -> HttpR
 def _as_commands(
     request: UserRequest, access: ClusterAccess, operation: Operation, commands: Mapping[str, Command], verb: str
 ) -> HttpResponse:
-    """These addresses of the API ask for no name, so a command that destroys is shown only after it is typed."""
+    """These endpoints ask for no name, so a command that destroys is shown only after it is typed."""
     shown = dialogs.follow_up_dialog(access.cluster, access.state, operation, list(commands.values()), "", "")
     if shown.name_to_type and request.POST.get("typed", "").strip() != shown.name_to_type:
         return show_calls(request, access, [], _("Type the confirmation to see the command."))

@@ -66,7 +66,7 @@ def _show(
         "refusal": sentence(Refusals(access.state).everything, access.names),
         "rules": present_rules(access.cluster),
         "start_order": present_start_order(access.cluster),
-        "panels": [address(access.cluster.slug) for address in PANELS],
+        "panels": [url(access.cluster.slug) for url in PANELS],
         "sites": present_sites(access.cluster),
         "roles": sorted(shown.name for shown in shown_roles(access.state))[:MAX_SUGGESTED_ROLES],
     }

@@ -28,7 +28,7 @@ def check_code(request: HttpRequest, user: User, code: str) -> str:
     """
     now = timezone.now()
     purpose = "confirmation" if request.user.is_authenticated else "sign-in"
-    attempt = SignInAttempt(user.username, signin.address_of(request), f"code for {purpose} of {user.pk}")
+    attempt = SignInAttempt(user.username, signin.client_ip(request), f"code for {purpose} of {user.pk}")
     is_recovery = recovery.has_length(code)
     if not is_recovery:
         throttle.count_attempt(attempt, now)

@@ -1,4 +1,4 @@
-"""Reads the addresses and public keys of a provider. Each process keeps them for a few minutes."""
+"""Reads the URLs and public keys of a provider. Each process keeps them for a few minutes."""
 
 from dataclasses import dataclass
 from hashlib import sha256
@@ -30,7 +30,7 @@ class Metadata:
 
 
 def is_secure(url: str, allows_loopback: bool = True) -> bool:
-    """Whether the address uses HTTPS, or does not leave this computer."""
+    """Whether the URL uses HTTPS, or does not leave this computer."""
     try:
         parts = urlsplit(url)
         is_plain = bool(parts.hostname) and parts.port != 0 and "@" not in parts.netloc and not parts.fragment
@@ -49,11 +49,11 @@ def metadata(issuer: str, again: bool = False) -> Metadata:
     methods = _listed(document, "token_endpoint_auth_methods_supported")
     return Metadata(
         issuer=named,
-        authorization_url=_address(document, "authorization_endpoint"),
-        token_url=_address(document, "token_endpoint"),
-        keys_url=_address(document, "jwks_uri"),
-        userinfo_url=_address(document, "userinfo_endpoint") if document.get("userinfo_endpoint") else "",
-        revocation_url=_revocation_address(document),
+        authorization_url=_url(document, "authorization_endpoint"),
+        token_url=_url(document, "token_endpoint"),
+        keys_url=_url(document, "jwks_uri"),
+        userinfo_url=_url(document, "userinfo_endpoint") if document.get("userinfo_endpoint") else "",
+        revocation_url=_revocation_url(document),
         needs_basic_auth="client_secret_post" not in methods,
         has_pkce="S256" in _listed(document, "code_challenge_methods_supported"),
         has_sign_out=document.get("backchannel_logout_supported") is True,
@@ -67,7 +67,7 @@ def keys(about: Metadata, again: bool = False) -> list[dict[str, Any]]:
 
 
 def fetch(url: str, access_token: str = "") -> dict[str, Any]:
-    """Return the JSON object at this address. Raises NotConfirmed."""
+    """Return the JSON object at this URL. Raises NotConfirmed."""
     from clustermgr.accounts.services.openid.provider_session import ProviderSession
 
     with ProviderSession() as session:
@@ -89,15 +89,15 @@ def _listed(document: dict[str, Any], name: str) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def _revocation_address(document: dict[str, Any]) -> str:
-    """Return "" also for an address without HTTPS, which must not keep people from signing in."""
+def _revocation_url(document: dict[str, Any]) -> str:
+    """Return "" also for a URL without HTTPS, which must not keep people from signing in."""
     try:
-        return _address(document, "revocation_endpoint")
+        return _url(document, "revocation_endpoint")
     except NotConfirmed:
         return ""
 
 
-def _address(document: dict[str, Any], name: str) -> str:
+def _url(document: dict[str, Any], name: str) -> str:
     url = text_of(document, name)
     if not is_secure(url, allows_loopback=document["issuer"].startswith("http:")):
         raise NotConfirmed(Problem.INSECURE if url else Problem.BAD_RESPONSE, f"{name}: {url}")

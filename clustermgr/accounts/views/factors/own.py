@@ -49,7 +49,7 @@ def confirmed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBa
     def guarded(request: UserRequest, **kwargs: Any) -> HttpResponse:
         if may_change(request):
             return view(request, **kwargs)
-        address = _page_address(request)
+        address = _page_url(request)
         return JsonResponse({"location": address}) if "X-Requested-With" in request.headers else redirect(address)
 
     return guarded
@@ -63,7 +63,7 @@ def page(request: UserRequest) -> HttpResponse:
     if request.method != "POST":
         return _show(request, {})
     error = "" if may_change(request) else password_error(request)
-    return _show(request, {"error": error}, 422) if error else redirect(_page_address(request))
+    return _show(request, {"error": error}, 422) if error else redirect(_page_url(request))
 
 
 @confirmed
@@ -112,7 +112,7 @@ def add_passkey(request: UserRequest) -> HttpResponse:
 def renew_recovery_codes(request: UserRequest) -> HttpResponse:
     """Show new codes. They are only in this response, so there is no redirect."""
     if not stored.factors_of(request.user).exists():
-        return redirect(_page_address(request))
+        return redirect(_page_url(request))
     return _show(request, {"new_codes": recovery.create(request.user)})
 
 
@@ -125,13 +125,13 @@ def remove(request: UserRequest, number: int) -> HttpResponse:
         error = _("Your account needs a second factor. Add another one before you remove this one.")
         return _show(request, {"error": error}, 422)
     stored.remove(factor)
-    return redirect(_page_address(request))
+    return redirect(_page_url(request))
 
 
 def _added(request: UserRequest, factor: str) -> HttpResponse:
     """With the first factor, end the sessions that began without one, and show the recovery codes."""
     if stored.RECOVERY in stored.kinds_of(request.user):
-        return redirect(_page_address(request))
+        return redirect(_page_url(request))
     request.session[signin.FACTOR] = request.session.get(signin.FACTOR) or factor
     request.session.cycle_key()
     sessions.end_others(request.user, request.session.session_key)
@@ -143,7 +143,7 @@ def _next(request: UserRequest) -> str:
     return entrance.own_path(wanted) if wanted else ""
 
 
-def _page_address(request: UserRequest) -> str:
+def _page_url(request: UserRequest) -> str:
     return reverse("factors") + (f"?{urlencode({'next': _next(request)})}" if _next(request) else "")
 
 
@@ -159,7 +159,7 @@ def _show(request: UserRequest, content: Mapping[str, Any], status: int = 200) -
         "needs_password": not may_change(request),
         "sign_in_again": None if factors else sign_in_time.provider_without_time(request),
         "next": _next(request),
-        "page_address": _page_address(request),
+        "page_url": _page_url(request),
         **content,
     }
     return render(request, "accounts/signin/factors.html", context, status=status)

@@ -1,4 +1,4 @@
-"""The two moments that an address names, and their texts in the time zone of the cluster."""
+"""The two moments that a URL names, and their texts in the time zone of the cluster."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -26,7 +26,7 @@ class NotComparable(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Moments:
-    """`note` says why the beginning is another one than the address names."""
+    """`note` says why the beginning is another one than the URL names."""
 
     since: datetime
     until: datetime

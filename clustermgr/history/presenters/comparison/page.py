@@ -28,7 +28,7 @@ MAX_QUERY = 100
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """The parameters of the address. `show` is a topic, WEAKER or ""."""
+    """The parameters of the URL. `show` is a topic, WEAKER or ""."""
 
     since: str = ""
     until: str = ""
@@ -44,8 +44,8 @@ class Choice:
         since, until = (since, given.get("to", given.get("at", ""))) if since else (given.get("at", ""), until)
         return cls(since, until, show if show in (*Topic, WEAKER) else "", given.get("q", "").strip()[:MAX_QUERY])
 
-    def address(self, cluster: Cluster, name: str = "compare") -> str:
-        """Return the address of the page or its file."""
+    def url(self, cluster: Cluster, name: str = "compare") -> str:
+        """Return the URL of the page or its file."""
         given = {"from": self.since, "to": self.until, "show": self.show, "q": self.query}
         query = urlencode({parameter: value for parameter, value in given.items() if value}, safe=":")
         return f"{reverse(name, args=[cluster.slug])}?{query}"
@@ -70,7 +70,7 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """`more_href` is the address with more of its rows; "" if only the file has them."""
+    """`more_href` is the URL with more of its rows; "" if only the file has them."""
 
     label: str
     count: int
@@ -81,7 +81,7 @@ class Group:
 
 @dataclass(frozen=True, slots=True)
 class ComparisonPage:
-    """The content of `history/compare.html`. `choice` has both moments as times, so that its address stays the same."""
+    """The content of `history/compare.html`. `choice` has both moments as times, so that its URL stays the same."""
 
     choice: Choice
     typed: tuple[str, str]
@@ -94,7 +94,7 @@ class ComparisonPage:
     chips: tuple[Link, ...]
     groups: tuple[Group, ...]
     not_listed: tuple[str, ...]
-    address: str
+    url: str
     sheet: str
     between: str
 
@@ -107,7 +107,7 @@ def presets(cluster: Cluster, choice: Choice) -> Iterator[Link]:
     if before_incident(cluster):
         labels["incident"] = _("Since before the last incident")
     selected = "" if choice.until else choice.since.strip().casefold() or DEFAULT
-    return (Link(name, label, Choice(name).address(cluster), name == selected) for name, label in labels.items())
+    return (Link(name, label, Choice(name).url(cluster), name == selected) for name, label in labels.items())
 
 
 def present_comparison(cluster: Cluster, moments: Moments, choice: Choice) -> ComparisonPage:
@@ -127,8 +127,8 @@ def present_comparison(cluster: Cluster, moments: Moments, choice: Choice) -> Co
         chips=tuple(_chips(comparison, choice)),
         groups=tuple(_groups(comparison, choice)),
         not_listed=tuple(summary.not_listed(comparison)),
-        address=replace(choice, until=write_moment(moments.until)).address(cluster),
-        sheet=choice.address(cluster, "compare-sheet"),
+        url=replace(choice, until=write_moment(moments.until)).url(cluster),
+        sheet=choice.url(cluster, "compare-sheet"),
         between=with_moment(reverse("roles", args=[cluster.slug]), moments.since),
     )
 
@@ -142,7 +142,7 @@ def _chips(comparison: Comparison, choice: Choice) -> Iterator[Link]:
     counts |= {topic.value: (str(TOPICS[topic]), len(found)) for topic, found in comparison.by_topic.items()}
     for name, (label, count) in counts.items():
         if count or name == choice.show:
-            href = replace(choice, show=name).address(comparison.cluster)
+            href = replace(choice, show=name).url(comparison.cluster)
             yield Link(name, f"{label} {count}", href, name == choice.show)
 
 
@@ -159,7 +159,7 @@ def _groups(comparison: Comparison, choice: Choice) -> Iterator[Group]:
     for topic, count in counts.items():
         if count:
             rows = tuple(_row(comparison, line) for line in [line for line in lines if line.topic is topic][:limit])
-            more = "" if choice.show == topic else replace(choice, show=topic).address(comparison.cluster)
+            more = "" if choice.show == topic else replace(choice, show=topic).url(comparison.cluster)
             yield Group(str(TOPICS[topic]), count, rows, count - len(rows), more)
 
 

@@ -23,7 +23,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.change_counts import stored_tallies
 from clusters.ledger.past import states as past
 from clusters.models import Cluster
-from clusters.presenters.moment_addresses import LENGTH, START, page_of
+from clusters.presenters.moment_urls import LENGTH, START, page_of
 from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.states import StateMark
@@ -97,12 +97,12 @@ class Bar:
     all_gaps: Sequence[tuple[str, str]]
 
 
-def present_bar(cluster: Cluster, moment: past.PastMoment, address: str) -> Bar:
-    """Return the bar of the page with this address, which is a path with its query."""
+def present_bar(cluster: Cluster, moment: past.PastMoment, url: str) -> Bar:
+    """Return the bar of the page with this URL, which is a path with its query."""
     at = moment.at
     first = past.first_moment(cluster.pk) or at
     now = past.present_moment(cluster.pk) or at
-    scene = scene_of(address, at, first, now, ZoneInfo(shown_zone(cluster)))
+    scene = scene_of(url, at, first, now, ZoneInfo(shown_zone(cluster)))
     window = scene.window
     known = (moment.snapshot.state, snapshots.current(cluster.pk).state)
     counts, stops = changes.read_changes(cluster, window, known)
@@ -133,11 +133,11 @@ def _without_data(gap: Gap, scene: Scene) -> Stop:
     return Stop(whole_second(gap.began), StateMark("unknown", "unk", _("No data")), until)
 
 
-def scene_of(address: str, at: datetime, first: datetime, now: datetime, zone: ZoneInfo) -> Scene:
-    """Return the part of the history that the address asks for."""
-    asked = dict(parse_qsl(address.partition("?")[2]))
+def scene_of(url: str, at: datetime, first: datetime, now: datetime, zone: ZoneInfo) -> Scene:
+    """Return the part of the history that the URL asks for."""
+    asked = dict(parse_qsl(url.partition("?")[2]))
     window = window_of(length_named(asked.get(LENGTH, "")), at, now, parse_moment(asked.get(START, "")))
-    return Scene(page_of(address), window, at, max(now, at), min(first, at), zone)
+    return Scene(page_of(url), window, at, max(now, at), min(first, at), zone)
 
 
 def steps(clusters: Sequence[Cluster], scene: Scene) -> dict[str, Step]:
@@ -198,7 +198,7 @@ def bar_of(scene: Scene, content: Content) -> Bar:
         lengths=[
             Link(
                 str(LENGTH_NAMES[length.name]),
-                scene.page.address(at, window_around(length, at, scene.now, window.share(at))),
+                scene.page.url(at, window_around(length, at, scene.now, window.share(at))),
                 length is window.length,
             )
             for length in LENGTHS
@@ -208,7 +208,7 @@ def bar_of(scene: Scene, content: Content) -> Bar:
         gaps=drawing.without_data(content.gaps, window, scene),
         all_gaps=drawing.without_data(content.all_gaps, whole, scene),
         axis=drawing.axis(scene),
-        shortcuts=[Link(text, scene.address(time)) for text, time in _shortcuts(scene) if time >= scene.first],
+        shortcuts=[Link(text, scene.url(time)) for text, time in _shortcuts(scene) if time >= scene.first],
     )
 
 
@@ -219,7 +219,7 @@ def _texts(scene: Scene, last: Stop | None) -> dict[str, str]:
         "time": scene.time_text(scene.at),
         "last": scene.time_text(last.at) if last else "",
         "zone": str(scene.zone),
-        "address": scene.address(scene.at),
+        "address": scene.url(scene.at),
         **{name: scene.time_text(time, with_day=True) for name, time in days.items()},
         **{name: f"{time.astimezone(scene.zone):%Y-%m-%dT%H:%M:%S}" for name, time in fields.items()},
     }
@@ -235,7 +235,7 @@ def _shortcuts(scene: Scene) -> Iterator[tuple[str, datetime]]:
 
 
 def _step(scene: Scene, at: datetime, text: str = "") -> Step:
-    return Step(scene.address(at), _second(scene.possible(at)), text)
+    return Step(scene.url(at), _second(scene.possible(at)), text)
 
 
 def _second(at: datetime) -> str:

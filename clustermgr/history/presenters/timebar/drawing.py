@@ -15,7 +15,7 @@ from clusters.domain.times.timebar import layout
 from clusters.domain.times.timebar.counts import CHANGES, Tally, Weight
 from clusters.domain.times.timebar.layout import PHONE, WIDE, BarSize, Episode, Side
 from clusters.domain.times.timebar.windows import DAY, MINUTE, Window, separating, ticks, window_around
-from clusters.presenters.moment_addresses import Page
+from clusters.presenters.moment_urls import Page
 
 LANE_HEIGHT = 24
 SCREENS = {"on-wide": WIDE, "on-phone": PHONE}
@@ -32,9 +32,9 @@ class Scene:
     first: datetime
     zone: tzinfo
 
-    def address(self, at: datetime) -> str:
-        """Return the address of another moment, or of the nearest one that can be shown."""
-        return self.page.address(self.possible(at), self.window)
+    def url(self, at: datetime) -> str:
+        """Return the URL of another moment, or of the nearest one that can be shown."""
+        return self.page.url(self.possible(at), self.window)
 
     def possible(self, at: datetime) -> datetime:
         """Return the nearest moment that can be shown."""
@@ -115,17 +115,17 @@ def _mark(episode: Episode, place: layout.EpisodeMark, scene: Scene, screen: Bar
         title % times,
         place.side,
         percent(place.right if place.side is Side.RIGHT else place.left),
-        _closer(episode, scene) if episode.count > 1 else scene.address(episode.moment),
+        _closer(episode, scene) if episode.count > 1 else scene.url(episode.moment),
         episode.count > 1,
         place.is_thin,
     )
 
 
 def _closer(group: Episode, scene: Scene) -> str:
-    """Return the address of a bar that shows the members of a group apart."""
+    """Return the URL of a bar that shows the members of a group apart."""
     at = scene.possible(group.began)
     length = separating(at, group.last_began, scene.window.length)
-    return scene.page.address(at, window_around(length, at, scene.now, share=0.1))
+    return scene.page.url(at, window_around(length, at, scene.now, share=0.1))
 
 
 def columns(counts: Iterable[Tally], window: Window, screen: BarSize) -> SafeString:

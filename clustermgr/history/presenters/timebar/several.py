@@ -19,7 +19,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.change_counts import stored_tallies
 from clusters.ledger.past import states as past
 from clusters.models import Cluster, Incident
-from clusters.presenters.moment_addresses import Page
+from clusters.presenters.moment_urls import Page
 from clusters.presenters.person_zone import person_zone
 from clusters.presenters.words.states import StateMark
 
@@ -47,7 +47,7 @@ class ClustersThen:
     on_bar: int = 0  # the number of clusters, if the bar leaves others out
 
 
-def present_clusters(clusters: Sequence[Cluster], text: str, address: str) -> ClustersThen | None:
+def present_clusters(clusters: Sequence[Cluster], text: str, url: str) -> ClustersThen | None:
     """Return the moment of this text, or the latest one; None if no cluster has a history."""
     shown, others = _worst_first(clusters, text) if clusters[MAX_ON_BAR:] else (clusters, ())
     periods = {
@@ -61,7 +61,7 @@ def present_clusters(clusters: Sequence[Cluster], text: str, address: str) -> Cl
     first = min(period[0] for period in periods.values())
     now = max(period[1] for period in periods.values())
     at = max(first, min(parse_moment(text, zone) or now, now))
-    scene = bar.scene_of(address, at, first, now, ZoneInfo(person_zone() or zone.key))
+    scene = bar.scene_of(url, at, first, now, ZoneInfo(person_zone() or zone.key))
     incidents = {cluster: _incidents(cluster, scene, periods[cluster][1]) for cluster in periods}
     ranked = sorted(periods, key=lambda cluster: -max((one.weight for one in incidents[cluster]), default=0))
     lines = [_line(cluster, scene, periods[cluster]) for cluster in ranked]
@@ -101,9 +101,7 @@ def _with_incidents(clusters: Sequence[Cluster], scene: Scene) -> Iterator[Clust
     for cluster in (one for one in clusters if one.pk in found):
         level, count = found[cluster.pk]
         tone = "crit" if level == IncidentLevel.CRITICAL else "warn"
-        yield ClusterThen(
-            cluster.name, _address(cluster, scene), [StateMark(tone, tone, episodes.incidents_name(count))]
-        )
+        yield ClusterThen(cluster.name, _url(cluster, scene), [StateMark(tone, tone, episodes.incidents_name(count))])
 
 
 def _incidents(cluster: Cluster, scene: Scene, now: datetime) -> list[Episode]:
@@ -122,11 +120,11 @@ def _line(cluster: Cluster, scene: Scene, period: tuple[datetime, datetime]) -> 
         for one in near
         if one.moment < end_of(scene.at) <= one.ended
     ]
-    return ClusterThen(cluster.name, _address(cluster, scene), marks, ends)
+    return ClusterThen(cluster.name, _url(cluster, scene), marks, ends)
 
 
-def _address(cluster: Cluster, scene: Scene) -> str:
-    return Page(reverse("roles", args=[cluster.slug]), ()).address(scene.at, scene.window)
+def _url(cluster: Cluster, scene: Scene) -> str:
+    return Page(reverse("roles", args=[cluster.slug]), ()).url(scene.at, scene.window)
 
 
 def _content(incidents: dict[Cluster, list[Episode]], scene: Scene) -> bar.Content:
@@ -134,7 +132,7 @@ def _content(incidents: dict[Cluster, list[Episode]], scene: Scene) -> bar.Conte
     own = clusters[:MAX_LANES]
     others = clusters[MAX_LANES:]
     lanes = [
-        replace(drawing.lane(one.name, incidents[one], scene, episodes.incidents_name), href=_address(one, scene))
+        replace(drawing.lane(one.name, incidents[one], scene, episodes.incidents_name), href=_url(one, scene))
         for one in own
     ]
     if others:

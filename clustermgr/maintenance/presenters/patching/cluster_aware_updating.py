@@ -15,7 +15,7 @@ from clusters.domain.values.updating import HAS_ROLE, Updating, UpdatingReport
 from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.current_state import state_of
-from clusters.presenters.editing.affinity_rules import dialog_address
+from clusters.presenters.editing.affinity_rules import dialog_url
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
@@ -71,7 +71,7 @@ def present_updating(cluster: Cluster) -> UpdatingPanel | None:
         checked_at=found.checked_at if found else None,
         last_run=_last_run(found.report) if found and found.report else None,
         without_report=_without_report(found) if found else "",
-        start_href=dialog_address(cluster.slug, StartUpdating.name, CLUSTER.kind, CLUSTER.id) if has_role else "",
+        start_href=dialog_url(cluster.slug, StartUpdating.name, CLUSTER.kind, CLUSTER.id) if has_role else "",
         start_refusal=_start_refusal(cluster, state) if has_role else "",
     )  # fmt: skip
 

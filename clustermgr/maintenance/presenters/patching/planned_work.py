@@ -9,10 +9,10 @@ from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.services.patching import run_of
 from clustermgr.maintenance.services.schedules import schedule_of
 from clusters.models import Cluster
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import snapshot_of
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.planned_work import PlannedWork
+from clusters.presenters.page_urls import page_url
 
 
 def planned_patching(clusters: Mapping[int, Cluster]) -> Iterator[PlannedWork]:
@@ -27,7 +27,7 @@ def _later_runs(clusters: Mapping[int, Cluster]) -> Iterator[PlannedWork]:
         observed_at = snapshot_of(cluster).at
         if observed_at and run.begins_at > observed_at:
             begins_at = wall_time(cluster, run.begins_at)
-            href = page_address("patching-run", cluster.slug, str(row.pk))
+            href = page_url("patching-run", cluster.slug, str(row.pk))
             yield PlannedWork(cluster=cluster, title=_("Patching"), href=href, begins_at=begins_at, ends_at=begins_at)
 
 
@@ -36,5 +36,5 @@ def _next_windows(clusters: Mapping[int, Cluster]) -> Iterator[PlannedWork]:
         cluster, schedule = clusters[row.cluster_id], schedule_of(row)
         if not schedule.obstacle:
             begins_at, ends_at = (wall_time(cluster, at) for at in schedule.window(ZoneInfo(cluster.time_zone)))
-            href = page_address("patching", cluster.slug)
+            href = page_url("patching", cluster.slug)
             yield PlannedWork(cluster=cluster, title=_("Patching"), href=href, begins_at=begins_at, ends_at=ends_at)

@@ -54,7 +54,7 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class Buttons:
-    """Creates the buttons of one run. `href` is the address of its decisions."""
+    """Creates the buttons of one run. `href` is the URL of its decisions."""
 
     href: str
     names: Names
@@ -62,13 +62,13 @@ class Buttons:
     def button(self, decision: str, node: str = "", is_primary: bool = False) -> Button:
         """Return the button for a decision about a node, or about the whole run."""
         label = str(DECISIONS[decision]) % {"node": self.names.get(node, node)}
-        return Button(label, self._address(decision, node), is_primary)
+        return Button(label, self._url(decision, node), is_primary)
 
     def return_now(self, node: str, is_primary: bool = False) -> Button:
         """Return the button that puts a drained node back into service without patching it."""
-        return Button(_("Return this node now"), self._address("skip", node), is_primary)
+        return Button(_("Return this node now"), self._url("skip", node), is_primary)
 
-    def _address(self, decision: str, node: str) -> str:
+    def _url(self, decision: str, node: str) -> str:
         return f"{self.href}?{urlencode({'decision': decision, 'node': node})}"
 
 

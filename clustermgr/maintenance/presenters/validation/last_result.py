@@ -13,9 +13,9 @@ from clustermgr.maintenance.presenters.validation.page import mark_of
 from clustermgr.maintenance.services.validation import run_of
 from clusters.models import Cluster
 from clusters.models.lookups import Prepared
-from clusters.presenters.addresses import page_address
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.facts import Fact
+from clusters.presenters.page_urls import page_url
 
 
 def _validations(cluster: int) -> QuerySet[ValidationRun]:
@@ -34,7 +34,7 @@ def validation_fact(cluster: Cluster) -> Fact:
     if moment and newest and newest.ended_at and newest.ended_at >= moment.wall:
         newest.ended_at = None
     if newest is None:
-        return Fact(label, _("Not validated yet"), page_address("validation", cluster.slug))
+        return Fact(label, _("Not validated yet"), page_url("validation", cluster.slug))
     word = _("In progress")
     if newest.ended_at:
         word = _result(cluster.pk, newest.pk, newest.seq, newest.requested_at, get_language())

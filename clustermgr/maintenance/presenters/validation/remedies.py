@@ -11,11 +11,11 @@ from clustermgr.maintenance.domain.validation.definition import CheckFinding
 from clustermgr.maintenance.words.advice import Advice
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import CLUSTER
-from clusters.presenters.actions.links import PAGES, address
+from clusters.presenters.actions.links import PAGES, action_url
 from clusters.presenters.words.actions import action_label
 
 MAX_OBJECTS = 20
-"""In one address."""
+"""In one URL."""
 LISTS = {"node": "nodes", "role": "roles", "disk": "storage", "network": "networks"}
 """The page that lists the objects of a kind."""
 LABELS = {
@@ -33,7 +33,7 @@ LABELS = {
 
 @dataclass(frozen=True, slots=True)
 class RemedyButton:
-    """`opens_dialog`: the address is that of an action, which only operators may use."""
+    """`opens_dialog`: the URL is that of an action, which only operators may use."""
 
     label: str
     href: str
@@ -51,7 +51,9 @@ def _buttons(slug: str, finding: CheckFinding, advice: Advice) -> Iterator[Remed
         keys = [CLUSTER] if "cluster" in action.kinds else [key for key in finding.objects if key.kind in action.kinds]
         if keys:
             most = 1 if action.name in PAGES else MAX_OBJECTS
-            yield RemedyButton(f"{action_label(action.name)}…", address(action, slug, keys[:most]), opens_dialog=True)
+            yield RemedyButton(
+                f"{action_label(action.name)}…", action_url(action, slug, keys[:most]), opens_dialog=True
+            )
     kind = finding.objects[0].kind if finding.objects else ""
     page = advice.page or LISTS.get(kind, "")
     if page:

@@ -15,14 +15,14 @@ from clusters.domain.operations import OPEN, Status
 from clusters.domain.state import State
 from clusters.ledger import windows_reports
 from clusters.models import Blob, Cluster, Operation
-from clusters.presenters.actions.links import address, refusal_text
+from clusters.presenters.actions.links import action_url, refusal_text
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 
 
 @dataclass(frozen=True, slots=True)
 class Download:
-    """Only operators get an address."""
+    """Only operators get a URL."""
 
     at: datetime
     href: str
@@ -59,7 +59,7 @@ def present_windows_reports(cluster: Cluster, state: State, tier: Tier) -> Windo
         for report in windows_reports.newest(cluster.pk)
     )
     refusal = refusal_text(WINDOWS_REPORT.name, state, CLUSTER, tier)
-    href = address(WINDOWS_REPORT, cluster.slug, [CLUSTER])
+    href = action_url(WINDOWS_REPORT, cluster.slug, [CLUSTER])
     return WindowsReports(href, refusal, _attempt(cluster, state), tuple(downloads))
 
 

@@ -18,8 +18,8 @@ from django.core.management.base import BaseCommand
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
+from clustermgr.server.configuration.console_url import server_url
 from clustermgr.server.configuration.environment import number, text
-from clustermgr.server.configuration.web_address import web_address
 from clustermgr.server.demo_schedule import add_schedule
 from clustermgr.server.start import notes
 from clusters.domain.text.text_files import NotText, text_of
@@ -54,7 +54,7 @@ class Command(BaseCommand):
                 call_command("loaddemo", rehearse=options["rehearse"], full=options["full_demo"])
                 if options["full_demo"]:  # not in `loaddemo`, which must not plan work in the name of an existing user
                     add_schedule(Cluster.objects.get(slug="amsterdam"), user, timezone.now())
-        self.stdout.write(f"\nOpen      {web_address(options['host'], options['port'])}")
+        self.stdout.write(f"\nOpen      {server_url(options['host'], options['port'])}")
         self.stdout.write(f"Sign in   {login(password_file)}\n")
 
 

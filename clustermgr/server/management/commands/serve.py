@@ -18,8 +18,8 @@ from twisted.internet import reactor as twisted_reactor
 
 from clustermgr.accounts.services.factors.stage import allauth_difference
 from clustermgr.server.backups.occupancy import mark_in_use
+from clustermgr.server.configuration.console_url import browser_names, console_url, server_url
 from clustermgr.server.configuration.environment import number, origins, text
-from clustermgr.server.configuration.web_address import browser_names, console_url, web_address
 from clustermgr.server.garbage_collection import keep_collections_short
 from clustermgr.server.memory_arenas import share_memory_arenas
 from clustermgr.server.upgrades.refusals import require_own_format
@@ -96,7 +96,7 @@ class Command(BaseCommand):
         reactor.callWhenRunning(self._announce, server)
         watch = Watch(run_workers if controls else None, server.end_open_pages)
         watch.prepare_pages()
-        address = web_address(*server.listening_addresses[0])
+        address = server_url(*server.listening_addresses[0])
         control = self._control = asyncio.get_event_loop().create_task(watch.run(address))
         control.add_done_callback(_stop_on_failure)
         reactor.addSystemEventTrigger("before", "shutdown", _finish, control)
@@ -106,7 +106,7 @@ class Command(BaseCommand):
         addresses = [*origins("CLUSTERMGR_URL"), *settings.CSRF_TRUSTED_ORIGINS]
         settings.CONSOLE_URL = console_url(addresses, settings.ALLOWED_HOSTS[3:], settings.BEHIND_HTTPS, port)
         for host, port in server.listening_addresses:
-            self.stdout.write(f"Serving on {web_address(host, port)}")
+            self.stdout.write(f"Serving on {server_url(host, port)}")
             if not settings.BEHIND_HTTPS and host not in LOOPBACK:
                 self.stdout.write(
                     "Passwords are sent without encryption. For other computers, use HTTPS (docs/run/install.md)."

@@ -16,7 +16,7 @@ from clusters.domain.times.moments import with_moment
 from clusters.incidents.records import incident_of
 from clusters.models import Incident, Transition
 from clusters.presenters.pages.incident import BEFORE_FAILURE, present_incident
-from clusters.views.moment_addresses import keep_moment
+from clusters.views.moment_urls import keep_moment
 from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
 from tests.clusters.domain.verdicts.small_cluster import node
 from tests.clusters.pages.overview.test_headline import show

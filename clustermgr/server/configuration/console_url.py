@@ -1,10 +1,10 @@
-"""Returns addresses and host names that browsers use for the console."""
+"""Returns URLs and host names that browsers use for the console."""
 
 from collections.abc import Sequence
 
 
-def web_address(host: str, port: int) -> str:
-    """Return the address for a browser; IPv6 addresses are in brackets."""
+def server_url(host: str, port: int) -> str:
+    """Return the URL for a browser; IPv6 addresses are in brackets."""
     return f"http://[{host}]:{port}/" if ":" in host else f"http://{host}:{port}/"
 
 
@@ -19,9 +19,9 @@ def browser_names(host: str) -> list[str]:
 
 
 def console_url(origins: Sequence[str], hosts: Sequence[str], behind_https: bool, port: int) -> str:
-    """Return the address that people most likely use for the console. Known origins come first."""
+    """Return the URL that people most likely use for the console. Known origins come first."""
     exact = [origin for origin in origins if "*" not in origin]
     names = [host for host in hosts if host != "*" and not host.startswith(".")]
     if exact or not names:
-        return (*exact, web_address("127.0.0.1", port).rstrip("/"))[0]
+        return (*exact, server_url("127.0.0.1", port).rstrip("/"))[0]
     return f"https://{names[0]}" if behind_https else f"http://{names[0]}:{port}"

@@ -1,4 +1,4 @@
-"""Addresses of earlier moments."""
+"""URLs of earlier moments."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -21,8 +21,8 @@ class Page:
     path: str
     parameters: tuple[tuple[str, str], ...]
 
-    def address(self, at: datetime, window: Window | None = None) -> str:
-        """Return the address of the page at this moment, with this part of the history in its bar."""
+    def url(self, at: datetime, window: Window | None = None) -> str:
+        """Return the URL of the page at this moment, with this part of the history in its bar."""
         own = [(LENGTH, window.length.name)] if window else []
         if window and window.length is not LONGEST and at in window:
             own.append((START, write_moment(window.start)))
@@ -30,24 +30,24 @@ class Page:
 
     @property
     def present(self) -> str:
-        """The address of the page as it is now."""
+        """The URL of the page as it is now."""
         return with_moment(f"{self.path}?{urlencode(self.parameters)}", None)
 
 
 @lru_cache(maxsize=100)
 def _query(parameters: tuple[tuple[str, str], ...]) -> str:
-    # Hundreds of addresses of a bar have the same.
+    # Hundreds of URLs of a bar have the same.
     return urlencode(parameters, safe=":")
 
 
-def page_of(address: str) -> Page:
+def page_of(url: str) -> Page:
     """Return the page of a path with its query."""
-    path, _, query = address.partition("?")
+    path, _, query = url.partition("?")
     return Page(path, tuple(pair for pair in parse_qsl(query) if pair[0] not in (PARAMETER, LENGTH, START)))
 
 
-def record_address(slug: str, at: datetime, is_wall: bool = False) -> str:
-    """Return the address that leads to the moment of an event, incident, operation or move. This needs no query."""
+def record_url(slug: str, at: datetime, is_wall: bool = False) -> str:
+    """Return the URL that leads to the moment of an event, incident, operation or move. This needs no query."""
     exact = at.astimezone(UTC).isoformat().replace("+00:00", "Z")
     return f"{_moment_path(slug, get_script_prefix())}?{'wall' if is_wall else 'time'}={exact}"
 
