@@ -23,7 +23,7 @@ class Extension:
     pages: tuple[Registration, ...] = ()  # tabs, panels, links, and the regions of live pages
     signals: tuple[Registration, ...] = ()  # made by `on`, and other functions that are told of something
     # These are dotted names, because most commands do not need them, and they are slow to load.
-    api: tuple[str, ...] = ()  # modules or packages with addresses of the API
+    api: tuple[str, ...] = ()  # modules or packages with endpoints of the API
     api_kinds: tuple[str, ...] = ()  # tables of `StoredKind`: rows whose changes programs can follow
     workers: tuple[str, ...] = ()  # classes or functions that return a worker
 

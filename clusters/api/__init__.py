@@ -1,1 +1,1 @@
-"""The API for programs (docs/programs/api.md). `routes` has the table of addresses; the packages here fill it."""
+"""The API for programs (docs/programs/api.md). `routes` has the table of endpoints; the packages here fill it."""

@@ -1,4 +1,4 @@
-"""The addresses of the API. `clustermgr/server/api` makes the API and its schema from them."""
+"""The endpoints of the API. `clustermgr/server/api` makes the API and its schema from them."""
 
 import pkgutil
 from collections.abc import Callable, Iterator, Mapping
@@ -20,7 +20,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Route:
-    """An address. In `path`, `{key:name}` is the id of an object, which can contain any character."""
+    """An endpoint. In `path`, `{key:name}` is the id of an object, which can contain any character."""
 
     method: Method
     path: str
@@ -46,15 +46,15 @@ def route(
     accepts_limits: bool = False,
     since: Release = FIRST,
 ) -> Callable[[View], Route]:
-    """Make a view an address. Its name is the id of the operation, and the first line of its docstring the summary.
+    """Make a view an endpoint. Its name is the id of the operation, and the first line of its docstring the summary.
 
     `response` is the class of the answer, or a dictionary of classes by status. With `can_check`, the view has the
     parameter `check: bool = False` and changes nothing if it is true. The scope `read` is then enough. With
     `accepts_limits`, limited permissions are enough to reach the view, which must check them for each object.
 
-    A new address that needs more than the scope `read` names its version in `since`. Older tokens cannot use it.
+    A new endpoint that needs more than the scope `read` names its version in `since`. Older tokens cannot use it.
 
-    An address that creates something answers 201 or 202, which makes it honour `Idempotency-Key`. Its answer is stored
+    An endpoint that creates something answers 201 or 202, which makes it honour `Idempotency-Key`. Its answer is stored
     for that, unless it has a field `secret` or `password`, or the header `Cache-Control: no-store`.
     """
 

@@ -18,7 +18,7 @@ from django.utils import timezone
 from clustermgr.auditlog.services import connections
 from clustermgr.bulk.admin import selecting
 from clustermgr.maintenance.services.logs import downloads
-from clustermgr.server.api.addresses import ROUTES
+from clustermgr.server.api.endpoints import ROUTES
 from clusters.audit.changes import RECORDED
 from clusters.domain.audit.events import REFUSALS
 from clusters.domain.commands import StopRole

@@ -1,1 +1,1 @@
-"""The addresses of the API that only virtual machines have."""
+"""The endpoints of the API that only virtual machines have."""

@@ -7,12 +7,12 @@ from clusters.api.watching.objects import StoredKind
 
 KINDS = {
     "patching": StoredKind(
-        address="patching",
+        endpoint="patching",
         model=PatchingRun,
         describe=lambda row, cluster, texts: describe_run(cluster.slug, row, texts.lookups.names),
     ),
     "validation": StoredKind(
-        address="validations",
+        endpoint="validations",
         model=ValidationRun,
         describe=lambda row, cluster, _: describe_validation(cluster.slug, row),
     ),

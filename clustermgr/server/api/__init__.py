@@ -1,1 +1,1 @@
-"""Puts the API together from the addresses of all apps. It is loaded with its first request, to keep starts short."""
+"""Puts the API together from the endpoints of all apps. It is loaded with its first request, to keep starts short."""

@@ -9,7 +9,7 @@ from django.urls import resolve
 from django.utils import translation
 from django.utils.cache import patch_vary_headers
 
-from clustermgr.server.api import addresses
+from clustermgr.server.api import endpoints
 from clustermgr.server.api.downloads import download
 from clustermgr.server.api.errors import as_problem
 from clustermgr.server.api.problem_types import PROBLEMS, explain_problem
@@ -37,7 +37,7 @@ def answer(request: HttpRequest) -> HttpResponseBase:
 
 def _without_token(request: HttpRequest) -> HttpResponse | None:
     """Return the schema, its page, or the meaning of a code. They contain nothing about this installation."""
-    name = request.path_info.removeprefix(f"/{addresses.PREFIX}") if request.method in ("GET", "HEAD") else ""
+    name = request.path_info.removeprefix(f"/{endpoints.PREFIX}") if request.method in ("GET", "HEAD") else ""
     if name.startswith(PROBLEMS):
         return explain_problem(name.removeprefix(PROBLEMS))
     if name == "openapi.json":
@@ -57,7 +57,7 @@ def _of_route(request: HttpRequest) -> HttpResponseBase:
     for name, texts in request.GET.lists():
         if any("\0" in text for text in texts):
             raise ApiProblem(422, say("api-invalid-value", field=name, text="NUL"), field=name)
-    found = request.resolver_match = resolve(request.path_info, urlconf=addresses.__name__)
+    found = request.resolver_match = resolve(request.path_info, urlconf=endpoints.__name__)
     found.tried = None  # 18 kB, which each open stream would keep
     response: HttpResponseBase = found.func(request, *found.args, **found.kwargs)
     if isinstance(response, HttpResponseNotAllowed):

@@ -52,7 +52,7 @@ EXAMPLES: dict[str, dict[str, object]] = {
     "post actions/break-power": {"objects": ["AMS-HV06"]},
     "post actions/heal-all": {},
 }
-"""By method and address in the cluster: the values of parameters and fields."""
+"""By method and endpoint in the cluster: the values of parameters and fields."""
 
 
 def add_examples(paths: dict[str, Any]) -> None:

@@ -1,4 +1,4 @@
-"""Answers the address that an error has as its `type`."""
+"""Answers the endpoint that an error has as its `type`."""
 
 from typing import cast
 

@@ -1,6 +1,6 @@
-"""Makes each address that creates something honour `Idempotency-Key`, by storing its answer.
+"""Makes each endpoint that creates something honour `Idempotency-Key`, by storing its answer.
 
-Addresses that create operations find these again instead (`clusters.api.acting.idempotency`).
+Endpoints that create operations find these again instead (`clusters.api.acting.idempotency`).
 """
 
 import hmac

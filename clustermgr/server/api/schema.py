@@ -7,8 +7,8 @@ from typing import Any
 from django.utils import translation
 from pydantic import TypeAdapter
 
-from clustermgr.server.api.addresses import PREFIX, api
 from clustermgr.server.api.defaults import describe_defaults
+from clustermgr.server.api.endpoints import PREFIX, api
 from clustermgr.server.api.examples import add_examples, add_search_words
 from clustermgr.server.api.webhooks import describe_webhooks
 from clusters.api.problems import CONTENT_TYPE, ProblemOut

@@ -1,4 +1,4 @@
-"""Makes an address for each row of the table of actions."""
+"""Makes an endpoint for each row of the table of actions."""
 
 from django.http import HttpResponseBase
 
@@ -26,7 +26,7 @@ REFERENCES = {
 
 
 def action_routes() -> list[Route]:
-    """Return the addresses of all actions."""
+    """Return the endpoints of all actions."""
     return [_route(action, is_first=place == 0) for place, action in enumerate(ACTIONS.values())]
 
 

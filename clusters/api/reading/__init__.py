@@ -1,1 +1,1 @@
-"""Clusters, their objects and their events. `objects` has the fields of each kind, `addresses` makes its list."""
+"""Clusters, their objects and their events. `objects` has the fields of each kind, `endpoints` makes its list."""

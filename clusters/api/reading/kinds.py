@@ -22,7 +22,7 @@ class ObjectKind:
     """
 
     item: type[Item]
-    address: str  # below the cluster
+    endpoint: str  # below the cluster
     singular: str  # as in a sentence
     shape: type[Output]
     describe: Callable[[Any, References], Identity]
@@ -32,7 +32,7 @@ class ObjectKind:
 
     @property
     def plural(self) -> str:
-        return self.address.replace("-", " ")
+        return self.endpoint.replace("-", " ")
 
 
 @cache

@@ -1,4 +1,4 @@
-"""What the addresses for settings of the console share. All need the scope `admin`, and so a token for all clusters."""
+"""What the endpoints for settings of the console share. All need the scope `admin`, and so a token for all clusters."""
 
 from collections.abc import Iterable
 from typing import Annotated, Any

@@ -100,7 +100,7 @@ FORM_ROUTE: dict[str, Any] = {
     "can_check": True,
     "extra": {"parameters": [idempotency.PARAMETER]},
 }
-"""Arguments of `route` for an address that calls `request_form`."""
+"""Arguments of `route` for an endpoint that calls `request_form`."""
 
 
 def request_form(

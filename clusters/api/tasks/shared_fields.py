@@ -1,4 +1,4 @@
-"""Parameters and fields that several addresses have."""
+"""Parameters and fields that several endpoints have."""
 
 from pydantic import BaseModel, Field
 

@@ -1,4 +1,4 @@
-"""The address of the changes of a cluster."""
+"""The endpoint of the changes of a cluster."""
 
 import re
 from typing import Annotated
@@ -77,7 +77,7 @@ def _json(update: Update) -> HttpResponse:
 
 
 def _given_position(request: ApiRequest, query: ChangesQuery, cluster_id: int) -> LedgerMark | None:
-    # The header first: a client that reconnects repeats its old address.
+    # The header first: a client that reconnects repeats its old endpoint.
     for field, text in (("Last-Event-ID", request.headers.get("Last-Event-ID", "")), ("since", query.since)):
         if text.strip():
             parts = POSITION.fullmatch(text.strip())

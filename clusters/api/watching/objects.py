@@ -1,4 +1,4 @@
-"""The kinds of changes, and the changed objects as the other addresses of the API show them."""
+"""The kinds of changes, and the changed objects as the other endpoints of the API show them."""
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ MACHINE = "vm"
 class StoredKind:
     """A kind that the console stores itself. `column` has the ids."""
 
-    address: str
+    endpoint: str
     model: type[Model]
     describe: Callable[[Any, Cluster, Texts], Fields]
     column: str = "id"
@@ -57,8 +57,8 @@ def _stored_kinds() -> Mapping[str, StoredKind]:
 
 def kinds_by_name() -> dict[str, str]:
     """Return each kind by its own name, by that of its list, and by the singular of that."""
-    lists = {kind.address: name for name, kind in shown_kinds().items()}
-    lists |= {kind.address: name for name, kind in _stored_kinds().items()}
+    lists = {kind.endpoint: name for name, kind in shown_kinds().items()}
+    lists |= {kind.endpoint: name for name, kind in _stored_kinds().items()}
     singulars = {kind.singular: name for name, kind in shown_kinds().items()}
     return singulars | lists | {name: name for name in (ClusterInfo.kind, *lists.values())}
 

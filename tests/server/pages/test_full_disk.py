@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clustermgr.accounts.models import FactorRule
-from clustermgr.server.api.addresses import ROUTES
+from clustermgr.server.api.endpoints import ROUTES
 from clustermgr.walls.models import Screen, Wall
 from clusters.access.signin import SEEN_AT
 from clusters.domain.requests.scopes import Scope

@@ -1,1 +1,1 @@
-"""Addresses for the pages about virtual machines: a new one, its settings, and capacity."""
+"""Endpoints for the pages about virtual machines: a new one, its settings, and capacity."""

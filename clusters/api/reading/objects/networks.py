@@ -71,7 +71,7 @@ def describe_interface(interface: Interface, others: References) -> InterfaceDat
 STATES = frozenset(NetworkState)
 NETWORKS = ObjectKind(
     item=Network,
-    address="networks",
+    endpoint="networks",
     singular="network",
     shape=NetworkData,
     describe=describe_network,

@@ -64,7 +64,7 @@ def describe_node(node: Node, others: References) -> NodeData:
 
 NODES = ObjectKind(
     item=Node,
-    address="nodes",
+    endpoint="nodes",
     singular="node",
     shape=NodeData,
     describe=describe_node,

@@ -142,7 +142,7 @@ def _replication(replication: Replication) -> RoleReplicationData:
 
 ROLES = ObjectKind(
     item=Role,
-    address="roles",
+    endpoint="roles",
     singular="role",
     shape=RoleData,
     describe=describe_role,

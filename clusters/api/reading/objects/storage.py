@@ -102,7 +102,7 @@ def describe_unclustered(disk: UnclusteredDisk, others: References) -> Uncluster
 FILTERS = ("state", "node")
 DISKS = ObjectKind(
     item=Disk,
-    address="disks",
+    endpoint="disks",
     singular="disk",
     shape=DiskData,
     describe=describe_disk,

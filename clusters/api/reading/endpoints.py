@@ -1,4 +1,4 @@
-"""Makes the two addresses of a kind of observed objects: its list, and one object."""
+"""Makes the two endpoints of a kind of observed objects: its list, and one object."""
 
 from collections.abc import Callable
 from functools import partial
@@ -41,7 +41,7 @@ class ObjectQuery(LookingBack, ChoosingFields, Sorting, ObjectFilters):
 
 
 def kind_routes() -> list[Route]:
-    """Return the addresses of all kinds."""
+    """Return the endpoints of all kinds."""
     return [make(kind) for kind in shown_kinds().values() for make in (_list_route, _object_route)]
 
 
@@ -51,10 +51,10 @@ def _list_route(kind: ObjectKind) -> Route:
         return _list(request, cluster, kind, query)
 
     view.__annotations__["query"] = Annotated[query_class(kind, ObjectQuery), Query(...)]  # type: ignore[type-arg]
-    view.__name__ = f"list_{kind.address.replace('-', '_')}"
+    view.__name__ = f"list_{kind.endpoint.replace('-', '_')}"
     view.__doc__ = f"List the {kind.plural}.\n\nThe default order is by id. A filter can be given several times."
     return _route(
-        kind.address,
+        kind.endpoint,
         _answer_class(f"{_stem(kind)}List", CountedClusterPage, items=GenericAlias(list, kind.shape)),
         view,
     )
@@ -69,7 +69,7 @@ def _object_route(kind: ObjectKind) -> Route:
 
     view.__name__ = f"get_{kind.singular.replace(' ', '_')}"
     view.__doc__ = f"Show one {kind.singular}.\n\nInstead of the id, a name is accepted if it is unique."
-    return _route(f"{kind.address}/{{key:key}}", _answer_class(f"One{_stem(kind)}", kind.shape, Age), view)
+    return _route(f"{kind.endpoint}/{{key:key}}", _answer_class(f"One{_stem(kind)}", kind.shape, Age), view)
 
 
 def _route(path: str, response: type, view: Callable[..., HttpResponse]) -> Route:

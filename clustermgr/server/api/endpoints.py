@@ -13,7 +13,7 @@ from clustermgr.server.api.repeated_requests import creating_once
 from clusters.api.acting.actions import action_routes
 from clusters.api.caller import ApiRequest, Caller, identify
 from clusters.api.problems import ApiProblem
-from clusters.api.reading.addresses import kind_routes
+from clusters.api.reading.endpoints import kind_routes
 from clusters.api.routes import Route, declared
 from clusters.domain.messages import say
 from clusters.domain.requests.scopes import Scope
@@ -53,7 +53,7 @@ class Token(HttpBearer):
 
 
 def _refuse_unknown_parameters(request: HttpRequest, route: Route) -> None:
-    """Raise ApiProblem, so that nothing is changed if `check` is mistyped, or if the address cannot check."""
+    """Raise ApiProblem, so that nothing is changed if `check` is mistyped, or if the endpoint cannot check."""
     for name in request.GET:
         if name != "check" or not route.can_check:
             field = legible(name[:100])
@@ -96,7 +96,7 @@ api = NinjaAPI(
 )
 for _error in (Exception, Http404, HttpError, ValidationError):  # those that ninja would answer itself
     api.add_exception_handler(_error, _pass_on)
-# An id can contain "/", so addresses that end with one come last.
+# An id can contain "/", so endpoints that end with one come last.
 for _route in sorted(ROUTES, key=lambda route: (route.path.rpartition("/")[2].startswith("{"), route.path)):
     _add(creating_once(_route))
 urlpatterns = [path(PREFIX, api.urls)]
