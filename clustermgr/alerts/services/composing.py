@@ -1,4 +1,4 @@
-"""Finds the incidents that must be reported to an address."""
+"""Finds the incidents that must be reported to a receiver."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -21,22 +21,24 @@ LOOK_BACK = timedelta(days=7)  # incidents that ended before are no longer repor
 
 def compose(process: str, now: datetime) -> int:
     """Store the messages that are due about the clusters that this process controls. Return their number."""
-    addresses = list(AlertAddress.objects.prefetch_related("clusters"))
-    _correct_times(addresses, now)
-    addresses = [address for address in addresses if not SERVICES[address.service].is_for_events]
-    if not addresses or not (incidents := _incidents(process, now)):
+    receivers = list(AlertAddress.objects.prefetch_related("clusters"))
+    _correct_times(receivers, now)
+    receivers = [receiver for receiver in receivers if not SERVICES[receiver.service].is_for_events]
+    if not receivers or not (incidents := _incidents(process, now)):
         return 0
     circumstances = _Circumstances(incidents, now)
-    due = ((address, messages) for address in addresses for messages in circumstances.due_by_cluster(address).values())
-    return sum(store(address, messages, now) for address, messages in due)
+    due = (
+        (receiver, messages) for receiver in receivers for messages in circumstances.due_by_cluster(receiver).values()
+    )
+    return sum(store(receiver, messages, now) for receiver, messages in due)
 
 
-def _correct_times(addresses: list[AlertAddress], now: datetime) -> None:
-    """Correct addresses that were added while the clock was ahead: all incidents would be older than they are."""
-    for address in addresses:
-        if address.created_at > now:
-            address.created_at = now
-            address.save(update_fields=["created_at"])
+def _correct_times(receivers: list[AlertAddress], now: datetime) -> None:
+    """Correct receivers that were added while the clock was ahead: all incidents would be older than they are."""
+    for receiver in receivers:
+        if receiver.created_at > now:
+            receiver.created_at = now
+            receiver.save(update_fields=["created_at"])
 
 
 class _Circumstances:
@@ -51,12 +53,12 @@ class _Circumstances:
         self._rules = {cluster: settings.of(cluster) for cluster in {incident.cluster_id for incident in incidents}}
         self._covering = Covering(incidents, self._rules)
 
-    def due_by_cluster(self, address: AlertAddress) -> Mapping[int, list[Due]]:
-        """Return the messages that are due to this address."""
+    def due_by_cluster(self, receiver: AlertAddress) -> Mapping[int, list[Due]]:
+        """Return the messages that are due to this receiver."""
         due = defaultdict(list)
         for incident in self._incidents:
-            earlier = self._earlier.get((address.pk, incident.pk), ())
-            if (earlier or _is_meant_for(address, incident)) and (stage := self._stage(incident, earlier)):
+            earlier = self._earlier.get((receiver.pk, incident.pk), ())
+            if (earlier or _is_meant_for(receiver, incident)) and (stage := self._stage(incident, earlier)):
                 due[incident.cluster_id].append(Due(incident, stage, earlier))
         return due
 
@@ -90,20 +92,20 @@ def _incidents(process: str, now: datetime) -> list[Incident]:
 
 
 def _earlier_messages(incidents: list[Incident]) -> Mapping[tuple[int, int], tuple[SentMessage, ...]]:
-    """Return by address and incident what was reported, the oldest first."""
+    """Return by receiver and incident what was reported, the oldest first."""
     messages: dict[tuple[int, int], tuple[SentMessage, ...]] = defaultdict(tuple)
     rows = AlertMessage.objects.filter(incident__in=[incident.pk for incident in incidents], event="").order_by("id")
-    for address, incident, stage, level, at in rows.values_list("address", "incident", "stage", "level", "created_at"):
+    for receiver, incident, stage, level, at in rows.values_list("address", "incident", "stage", "level", "created_at"):
         if incident is not None:
-            messages[address, incident] += (SentMessage(AlertStage(stage), level, at),)
+            messages[receiver, incident] += (SentMessage(AlertStage(stage), level, at),)
     return messages
 
 
-def _is_meant_for(address: AlertAddress, incident: Incident) -> bool:
-    """Return whether the address receives alerts of this level and cluster, and is older than the incident."""
+def _is_meant_for(receiver: AlertAddress, incident: Incident) -> bool:
+    """Return whether the receiver receives alerts of this level and cluster, and is older than the incident."""
     level = incident.highest_level if incident.ended_at else incident.level
     return (
-        level >= address.least_level
-        and address.receives_since(incident.cluster) <= incident.recorded_at
-        and address.receives(incident.cluster)
+        level >= receiver.least_level
+        and receiver.receives_since(incident.cluster) <= incident.recorded_at
+        and receiver.receives(incident.cluster)
     )

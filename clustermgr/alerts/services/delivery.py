@@ -1,4 +1,4 @@
-"""Sends the stored messages, to several addresses at the same time."""
+"""Sends the stored messages, to several receivers at the same time."""
 
 import asyncio
 import logging
@@ -15,7 +15,7 @@ from clusters.ledger.database.threads import in_database_thread
 
 MAX_ADDRESSES = 8  # at the same time, without those that are slow
 MAX_THREADS = 64
-SLOW_SECONDS = 2.0  # an address that has not answered by then no longer takes the place of others
+SLOW_SECONDS = 2.0  # a receiver that has not answered by then no longer takes the place of others
 RETRY_SECONDS = 3.0
 OUTAGE_SECONDS = 15.0  # without a look at the messages; other processes then get as long to store their results
 
@@ -29,14 +29,14 @@ class Delivery:
     """The messages that this process is sending."""
 
     def __init__(self) -> None:
-        self._tasks: dict[int, asyncio.Task[None]] = {}  # by address
+        self._tasks: dict[int, asyncio.Task[None]] = {}  # by receiver
         self._quick: set[int] = set()  # those of them that may still answer quickly
         self._is_closing = False
         self._contact = RegularReads(OUTAGE_SECONDS, OUTAGE_SECONDS)
         self.has_place = asyncio.Event()  # for the next message
 
     async def start_due(self) -> int:
-        """Start to send the messages that are due, one for each address. Return their number."""
+        """Start to send the messages that are due, one for each receiver. Return their number."""
         started = 0
         while len(self._quick) < MAX_ADDRESSES and len(self._tasks) < MAX_THREADS:
             claimed = await in_database_thread(self._claim, frozenset(self._tasks))
@@ -94,7 +94,7 @@ def _send(claimed: Claimed) -> Message:
     except NotDelivered as failure:
         return failure.message
     except Exception as error:
-        # Without its text, which may contain the address.
+        # Without its text, which may contain the receiver.
         log.error("alert %s could not be sent: %s", claimed.message_id, type(error).__name__)
         return say("alert-rejected")
     return NOTHING

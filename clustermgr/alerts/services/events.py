@@ -55,36 +55,36 @@ class EventComposer:
     def compose(self, process: str, now: datetime) -> None:
         """Store the messages about what has happened since the last call. The first call looks for missing ones."""
         services = [name for name, channel in SERVICES.items() if channel.is_for_events]
-        addresses = list(AlertAddress.objects.filter(service__in=services).prefetch_related("clusters"))
+        receivers = list(AlertAddress.objects.filter(service__in=services).prefetch_related("clusters"))
         ledgers = Ledger.objects.filter(lease_holder=process, cluster__enabled=True).select_related("cluster")
         examined = {}
-        for ledger in ledgers if addresses else ():
+        for ledger in ledgers if receivers else ():
             history = (ledger.cluster_id, ledger.epoch)
             if (seq := self._examined.get(history, -1)) != ledger.seq:
-                since = max(now - LOOK_BACK, min(address.created_at for address in addresses))
+                since = max(now - LOOK_BACK, min(receiver.created_at for receiver in receivers))
                 events = sorted(_events(ledger.cluster, seq, since), key=lambda event: event.at)
-                for address in addresses:
+                for receiver in receivers:
                     self._store(
-                        address, ledger.cluster, [e for e in events if _is_meant_for(address, ledger.cluster, e)], now
+                        receiver, ledger.cluster, [e for e in events if _is_meant_for(receiver, ledger.cluster, e)], now
                     )
             examined[history] = ledger.seq
         self._examined = examined
 
-    def _store(self, address: AlertAddress, cluster: Cluster, events: list[_Event], now: datetime) -> None:
+    def _store(self, receiver: AlertAddress, cluster: Cluster, events: list[_Event], now: datetime) -> None:
         for first in range(0, len(events), PART):
             part = events[first : first + PART]
-            stored = address.messages.filter(event__in=[event.key for event in part])
+            stored = receiver.messages.filter(event__in=[event.key for event in part])
             known = set(stored.values_list("event", flat=True))
-            with translation.override(address.language):
-                rows = [self._message(address, cluster, event, now) for event in part if event.key not in known]
+            with translation.override(receiver.language):
+                rows = [self._message(receiver, cluster, event, now) for event in part if event.key not in known]
             AlertMessage.objects.bulk_create(rows, ignore_conflicts=True)  # another process may have stored one
 
-    def _message(self, address: AlertAddress, cluster: Cluster, event: _Event, now: datetime) -> AlertMessage:
+    def _message(self, receiver: AlertAddress, cluster: Cluster, event: _Event, now: datetime) -> AlertMessage:
         row = event.row
         data = import_string(DESCRIBE)(cluster, event.row)
         name = row.name if isinstance(row, Incident) else row.subject_name
         message = AlertMessage(
-            address=address,
+            address=receiver,
             event=event.key,
             place=None,
             level=AlertAddress.Level.WARNING,
@@ -124,10 +124,10 @@ def _changed_incidents(cluster_id: int, seq: int, since: datetime) -> QuerySet[I
     return Incident.objects.filter(recent, cluster_id=cluster_id, seq__gt=seq).order_by("id")
 
 
-def _is_meant_for(address: AlertAddress, cluster: Cluster, event: _Event) -> bool:
-    """Return whether the address receives events of this cluster and level, and is older than the event."""
-    is_important = not isinstance(event.row, Incident) or event.row.highest_level >= address.least_level
-    return is_important and address.receives(cluster) and address.receives_since(cluster) <= event.at
+def _is_meant_for(receiver: AlertAddress, cluster: Cluster, event: _Event) -> bool:
+    """Return whether the receiver receives events of this cluster and level, and is older than the event."""
+    is_important = not isinstance(event.row, Incident) or event.row.highest_level >= receiver.least_level
+    return is_important and receiver.receives(cluster) and receiver.receives_since(cluster) <= event.at
 
 
 def _time(value: datetime) -> str:

@@ -34,49 +34,49 @@ class Due:
         return max((message.level for message in self.earlier), default=self.incident.highest_level)
 
 
-def store(address: AlertAddress, messages: Sequence[Due], now: datetime) -> int:
+def store(receiver: AlertAddress, messages: Sequence[Due], now: datetime) -> int:
     """Store messages that are due together. Return their number; 0 if another process has stored them."""
-    with translation.override(address.language):
-        rows = [_message(address, due, now) for due in messages]
+    with translation.override(receiver.language):
+        rows = [_message(receiver, due, now) for due in messages]
         try:
             with transaction.atomic():
                 for row in rows:
                     row.save()
-                if (ready := [row for row in rows if not row.held]) and not _follows_incidents(address):
-                    _combine(address, ready, now)
+                if (ready := [row for row in rows if not row.held]) and not _follows_incidents(receiver):
+                    _combine(receiver, ready, now)
         except IntegrityError:
             return 0
     return len(rows)
 
 
 def release(now: datetime) -> None:
-    """Send what quiet hours have held back, in one message for each address."""
+    """Send what quiet hours have held back, in one message for each receiver."""
     due = AlertMessage.objects.filter(held=True).exclude(due_at__range=pauses.ending(DAY, now))
-    for address in AlertAddress.objects.filter(pk__in=due.values("address")):
-        with transaction.atomic(), translation.override(address.language):
-            held = list(due.filter(address=address).select_for_update().order_by("id"))
-            if _follows_incidents(address):
+    for receiver in AlertAddress.objects.filter(pk__in=due.values("address")):
+        with transaction.atomic(), translation.override(receiver.language):
+            held = list(due.filter(address=receiver).select_for_update().order_by("id"))
+            if _follows_incidents(receiver):
                 for incident in {row.incident_id for row in held}:
-                    _release(address, [row for row in held if row.incident_id == incident], now)
+                    _release(receiver, [row for row in held if row.incident_id == incident], now)
             elif held:
-                _release(address, held, now)
+                _release(receiver, held, now)
 
 
-def _follows_incidents(address: AlertAddress) -> bool:
-    """Return whether the address needs a message for each incident, because its service closes them one by one."""
-    return address.shown in SERVICES[address.service].incident_services
+def _follows_incidents(receiver: AlertAddress) -> bool:
+    """Return whether the receiver needs a message for each incident, because its service closes them one by one."""
+    return receiver.shown in SERVICES[receiver.service].incident_services
 
 
-def _release(address: AlertAddress, held: Sequence[AlertMessage], now: datetime) -> None:
+def _release(receiver: AlertAddress, held: Sequence[AlertMessage], now: datetime) -> None:
     """Send one message in place of these."""
     # Only the last message of each incident: the others are outdated.
-    newest = _combine(address, list({row.incident_id: row for row in held}.values()), now)
+    newest = _combine(receiver, list({row.incident_id: row for row in held}.values()), now)
     rows = AlertMessage.objects.filter(pk__in=[row.pk for row in held])
     rows.exclude(pk=newest.pk).update(held=False, summary=newest, due_at=None)
     rows.filter(pk=newest.pk).update(held=False)
 
 
-def _combine(address: AlertAddress, rows: Sequence[AlertMessage], now: datetime) -> AlertMessage:
+def _combine(receiver: AlertAddress, rows: Sequence[AlertMessage], now: datetime) -> AlertMessage:
     """Store one message in place of several, and return it. A single message stays as it is."""
     if len(rows) < 2:
         return rows[0]
@@ -85,15 +85,15 @@ def _combine(address: AlertAddress, rows: Sequence[AlertMessage], now: datetime)
     rest = len(rows) - 1
     title = ngettext("%(first)s, and %(count)s more alert", "%(first)s, and %(count)s more alerts", rest)
     links = [(row.subject, incident_url(row.incident)) for row in rows if row.incident]
-    together = _row(address, summary(links, title % {"first": first.subject, "count": rest}, level), level, now)
+    together = _row(receiver, summary(links, title % {"first": first.subject, "count": rest}, level), level, now)
     together.save()
     AlertMessage.objects.filter(pk__in=[row.pk for row in rows]).update(summary=together, due_at=None)
     return together
 
 
-def _message(address: AlertAddress, due: Due, now: datetime) -> AlertMessage:
+def _message(receiver: AlertAddress, due: Due, now: datetime) -> AlertMessage:
     first_at = due.earlier[0].at if due.earlier else None
-    row = _row(address, report(due.incident, due.stage, first_at), due.level, now)
+    row = _row(receiver, report(due.incident, due.stage, first_at), due.level, now)
     row.incident, row.stage, row.place = due.incident, due.stage.value, len(due.earlier) + 1
     if until := quiet.held_until(due.level, now):
         row.held = True
@@ -101,10 +101,10 @@ def _message(address: AlertAddress, due: Due, now: datetime) -> AlertMessage:
     return row
 
 
-def _row(address: AlertAddress, content: Report, level: int, now: datetime) -> AlertMessage:
-    channel = SERVICES[address.service]
+def _row(receiver: AlertAddress, content: Report, level: int, now: datetime) -> AlertMessage:
+    channel = SERVICES[receiver.service]
     return AlertMessage(
-        address=address,
+        address=receiver,
         level=level,
         subject=content.subject,
         text=channel.text(content),

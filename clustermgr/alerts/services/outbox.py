@@ -38,11 +38,11 @@ class Claimed:
 
 
 def claim(now: datetime, busy: frozenset[int], is_steady: bool = False) -> Claimed | None:
-    """Reserve the next message that is due for this process. `busy` are addresses to which it is already sending.
+    """Reserve the next message that is due for this process. `busy` are receivers to which it is already sending.
 
     `is_steady`: the database has been available for a while, so that a process that is absent has ended.
     """
-    if busy.issuperset(address for (address,) in _waiting_addresses()):
+    if busy.issuperset(receiver for (receiver,) in _waiting_addresses()):
         return None  # as usual, and the next query takes long to build
     for message in _due(now).exclude(address__in=busy)[:EXAMINED]:
         if message.sender and not _is_free(message, now) and not (is_steady and _is_absent(message.sender, now)):
@@ -57,7 +57,7 @@ def record(claimed: Claimed, now: datetime, took_s: float, reason: Message = NOT
     """Store the result of an attempt. After a failure, the next one follows later."""
     message = AlertMessage.objects.filter(pk=claimed.message_id, sender=processes.own_name()).first()
     if message is None:
-        return  # the address was removed meanwhile
+        return  # the receiver was removed meanwhile
     message.sender = ""
     message.sender_until = None
     if not reason:
@@ -98,7 +98,7 @@ def undelivered() -> QuerySet[AlertMessage]:
 
 
 def first_failures() -> dict[int, AlertMessage]:
-    """Return the oldest undelivered message by the id of its address, without loading the thousands that may follow."""
+    """Return the oldest undelivered message by the id of its receiver, without loading the thousands that may follow."""
     oldest = undelivered().order_by().values("address").annotate(first=Min("id")).values("first")
     return {message.address_id: message for message in undelivered().filter(pk__in=oldest)}
 
@@ -137,7 +137,7 @@ def _is_free(message: AlertMessage, now: datetime) -> bool:
     """Whether the process that reserved the message has ended, or had enough time."""
     first, last = pauses.ending(SENDER_TIME, now)
     has_time = message.sender_until is not None and first <= message.sender_until <= last
-    # This process is not sending to the address, so the database has failed just after the reservation.
+    # This process is not sending to the receiver, so the database has failed just after the reservation.
     return not has_time or message.sender == processes.own_name() or processes.is_dead(message.sender)
 
 
@@ -146,15 +146,15 @@ def _is_absent(sender: str, now: datetime) -> bool:
 
 
 def _prepare(message: AlertMessage) -> Claimed:
-    address = message.address
+    receiver = message.address
     try:
-        url = addresses.decrypt(address)
+        url = addresses.decrypt(receiver)
     except UnreadableSecret as unreadable:
-        return Claimed(message.pk, address.pk, None, unreadable.message)
-    earlier = AlertMessage.objects.filter(address=address, incident=message.incident_id, pk__lt=message.pk)
+        return Claimed(message.pk, receiver.pk, None, unreadable.message)
+    earlier = AlertMessage.objects.filter(address=receiver, incident=message.incident_id, pk__lt=message.pk)
     first = earlier.exclude(incident=None).order_by("id").first()
     parcel = Parcel(
-        service=address.service,
+        service=receiver.service,
         url=url,
         subject=message.subject,
         text=message.text,
@@ -164,7 +164,7 @@ def _prepare(message: AlertMessage) -> Claimed:
         incident=incident_id(message.incident) if message.incident else "",
         urgency=_urgency(message),
     )
-    return Claimed(message.pk, address.pk, parcel)
+    return Claimed(message.pk, receiver.pk, parcel)
 
 
 def _urgency(message: AlertMessage) -> Urgency:

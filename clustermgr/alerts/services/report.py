@@ -51,7 +51,7 @@ class ReportRow:
     name: str = ""
     word: str = ""
     tone: str = ""
-    is_link: bool = False  # the text is an address
+    is_link: bool = False  # the text is a receiver
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +130,7 @@ def one_line(text: str) -> str:
 
 
 def incident_url(row: Incident) -> str:
-    """Return the address of the incident's page."""
+    """Return the receiver of the incident's page."""
     return settings.CONSOLE_URL + reverse("incident", args=[row.cluster.slug, row.pk])
 
 
@@ -230,7 +230,7 @@ def _steps(row: Incident, incident: Value, names: Names) -> Section:
 
 
 def summary(subjects: Sequence[tuple[str, str]], title: str, level: int) -> Report:
-    """Return one message for several. `subjects` are their subjects and addresses."""
+    """Return one message for several. `subjects` are their subjects and receivers."""
     is_critical = level == IncidentLevel.CRITICAL
     return Report(
         subject=one_line(title),

@@ -17,35 +17,35 @@ from clusters.domain.audit.events import AuditEvent
 from clusters.domain.messages import NOTHING, Message
 
 
-def request(address: AlertAddress, by: User, now: datetime) -> Message:
+def request(receiver: AlertAddress, by: User, now: datetime) -> Message:
     """Record who wants a test message, and send it. Return why it was not delivered, or NOTHING."""
-    record(AuditEvent.DELIVERY_REQUESTED, by, address.name, object="test message")
-    return send(address, now)
+    record(AuditEvent.DELIVERY_REQUESTED, by, receiver.name, object="test message")
+    return send(receiver, now)
 
 
-def send(address: AlertAddress, now: datetime) -> Message:
-    """Send a test message and store its result with the address. Return why it was not delivered, or NOTHING."""
+def send(receiver: AlertAddress, now: datetime) -> Message:
+    """Send a test message and store its result with the receiver. Return why it was not delivered, or NOTHING."""
     began = time.monotonic()
     reason = NOTHING
     try:
-        channels.send(_parcel(address, now))
+        channels.send(_parcel(receiver, now))
     except (NotDelivered, UnreadableSecret) as failure:
         reason = failure.message
-    address.tested_at, address.test_s = now, time.monotonic() - began
-    address.test_error = codec.encode(reason) if reason else {}
-    address.save(update_fields=["tested_at", "test_s", "test_error"])
+    receiver.tested_at, receiver.test_s = now, time.monotonic() - began
+    receiver.test_error = codec.encode(reason) if reason else {}
+    receiver.save(update_fields=["tested_at", "test_s", "test_error"])
     return reason
 
 
-def _parcel(address: AlertAddress, now: datetime) -> Parcel:
-    url = addresses.decrypt(address)
-    with translation.override(address.language):
+def _parcel(receiver: AlertAddress, now: datetime) -> Parcel:
+    url = addresses.decrypt(receiver)
+    with translation.override(receiver.language):
         text = _("This is a test. Alerts will arrive here in the same way.")
-        is_for_events = channels.SERVICES[address.service].is_for_events
+        is_for_events = channels.SERVICES[receiver.service].is_for_events
         return Parcel(
-            service=address.service,
+            service=receiver.service,
             url=url,
             subject=_("Test message from the Cluster Console"),
             text=events.body("test", now, None, {}) if is_for_events else f"{text}\n\n{mails.alerts_url()}",
-            id=f"test-{address.pk}-{now:%Y%m%d%H%M%S%f}@{outbox.mail_domain()}",
+            id=f"test-{receiver.pk}-{now:%Y%m%d%H%M%S%f}@{outbox.mail_domain()}",
         )
