@@ -12,7 +12,7 @@ METHODS = ("GET", "HEAD")
 
 
 def download(request: HttpRequest) -> HttpResponse | None:
-    """Return the file; None if the request has another endpoint. Raises ApiProblem, Http404."""
+    """Return the file; None if the request has another path. Raises ApiProblem, Http404."""
     folder, _, name = request.path_info.rpartition("/")
     if f"{folder}/" not in (FOR_TOKENS, "/downloads/"):
         return None

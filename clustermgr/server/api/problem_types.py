@@ -1,4 +1,4 @@
-"""Answers the endpoint that an error has as its `type`."""
+"""Answers the URL that an error has as its `type`."""
 
 from typing import cast
 

@@ -77,7 +77,7 @@ def _json(update: Update) -> HttpResponse:
 
 
 def _given_position(request: ApiRequest, query: ChangesQuery, cluster_id: int) -> LedgerMark | None:
-    # The header first: a client that reconnects repeats its old endpoint.
+    # The header first: a client that reconnects repeats its old URL.
     for field, text in (("Last-Event-ID", request.headers.get("Last-Event-ID", "")), ("since", query.since)):
         if text.strip():
             parts = POSITION.fullmatch(text.strip())

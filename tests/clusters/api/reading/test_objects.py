@@ -48,9 +48,9 @@ def test_every_kind_has_a_list_and_single_objects_that_fit_the_schema(reader, cl
     schema()
     assert {kind for action in registry.ACTIONS.values() for kind in action.kinds} <= {*shown_kinds(), "cluster"}
     for kind in shown_kinds().values():
-        listed = reader.get(f"clusters/ams/{kind.address}").json()
+        listed = reader.get(f"clusters/ams/{kind.endpoint}").json()
         last = listed["items"][-1]
-        one = reader.get(f"clusters/ams/{kind.address}/{quote(last['id'], safe='')}").json()
+        one = reader.get(f"clusters/ams/{kind.endpoint}/{quote(last['id'], safe='')}").json()
         assert one == last | {name: listed[name] for name in ("position", "observed_at", "stale")}
 
 

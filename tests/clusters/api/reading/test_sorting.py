@@ -56,7 +56,7 @@ def test_no_object_is_skipped_or_repeated_while_all_values_change(reader, cluste
 @pytest.mark.slow
 def test_every_list_can_be_sorted_by_all_its_single_values(reader):
     for kind in shown_kinds().values():
-        address = f"clusters/ams/{kind.address}"
+        address = f"clusters/ams/{kind.endpoint}"
         found = reader.get(address, sort=sorted(sortable_fields(kind.shape)), limit=1000).json()
         assert sorted(found["items"], key=lambda one: one["id"]) == all_parts(reader, address)
         assert found["total"] == len(found["items"])
