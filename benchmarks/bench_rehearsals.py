@@ -18,7 +18,7 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
 
 from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.machines import samples
-from clustermgr.rehearsals.domain.results import Verdict
+from clustermgr.rehearsals.domain.results import RehearsalVerdict
 from clustermgr.rehearsals.services.low_priority import call_with_low_priority
 from clustermgr.server.backend_table.rehearsals import run_rehearsals
 from clusters.domain.items import key_of
@@ -53,7 +53,7 @@ async def measure(state: State) -> Figures:
         "delay of the caller, 99th percentile, ms": 1000 * sorted(delays)[len(delays) * 99 // 100],
         "delay of the caller, longest, ms": 1000 * max(delays),
         "rows": len(report.outcomes),
-        "rows without a result": sum(outcome.verdict is Verdict.UNKNOWN for outcome in report.outcomes),
+        "rows without a result": sum(outcome.verdict is RehearsalVerdict.UNKNOWN for outcome in report.outcomes),
         "findings": len(report.findings),
     }
 

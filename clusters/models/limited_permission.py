@@ -9,7 +9,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from clusters.domain.actions.permits import Limit, LimitKind, Permit
+from clusters.domain.actions.permits import LimitKind, Permit, PermitScope
 from clusters.domain.requests.rights.action_sets import ActionSet, is_operator, permit_of, possible_actions
 from clusters.domain.values.releases import present_release, release_from
 from clusters.models.cluster import Cluster
@@ -92,7 +92,7 @@ class LimitedPermission(models.Model):
     @property
     def permit(self) -> Permit:
         """The limit and the actions, for the policy."""
-        limit = Limit(LimitKind(self.limit_kind), self.limit_value)
+        limit = PermitScope(LimitKind(self.limit_kind), self.limit_value)
         return permit_of(limit, ActionSet(self.action_set), self.actions, release_from(self.release))
 
     @property

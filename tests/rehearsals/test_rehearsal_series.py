@@ -9,7 +9,7 @@ from clustermgr.backends.simulator.machines import samples
 from clustermgr.backends.simulator.machines.rehearsals import MACHINES
 from clustermgr.backends.simulator.rehearsals import series
 from clustermgr.rehearsals.domain.comparison import by_key
-from clustermgr.rehearsals.domain.results import Change, Obstacle, Verdict
+from clustermgr.rehearsals.domain.results import Obstacle, RehearsalVerdict, SuggestedChange
 from clusters.domain import codec
 from clusters.domain.affinity import AffinityRule, Strength
 from clusters.domain.items import Disk, Node, Resource, Role, key_of
@@ -46,9 +46,9 @@ def test_healthy_cluster_survives_nodes_and_patching():
     rows = by_key(report.outcomes)
     for node in state.nodes():
         outcome = rows[f"node:{node.id}"]
-        assert (outcome.verdict, outcome.restarted) == (Verdict.SURVIVES, 2)
+        assert (outcome.verdict, outcome.restarted) == (RehearsalVerdict.SURVIVES, 2)
         assert 10 < outcome.interruption_s < 120
-    assert rows["patching:"].verdict is Verdict.SURVIVES
+    assert rows["patching:"].verdict is RehearsalVerdict.SURVIVES
     assert rows["patching:"].duration_s > 3 * 240
     assert sum(outcome.lost for outcome in report.outcomes if outcome.is_expected) == 6
     assert report.findings == ()
@@ -62,9 +62,12 @@ def test_role_with_one_possible_owner_is_lost_and_blocks_patching():
     report = run(state)
     rows, finding = by_key(report.outcomes), only(report, Obstacle.OWNERS)
     assert rows[f"node:{state.find(Role, 'VM-0001').owner}"].lost == 1
-    assert rows["patching:"].verdict is Verdict.BLOCKED
+    assert rows["patching:"].verdict is RehearsalVerdict.BLOCKED
     assert [role.name for role in finding.roles] == ["VM-0001"]
-    assert (finding.cure.change, finding.cure.after.verdict) == (Change.ALLOW_OWNERS, Verdict.SURVIVES)
+    assert (finding.cure.change, finding.cure.after.verdict) == (
+        SuggestedChange.ALLOW_OWNERS,
+        RehearsalVerdict.SURVIVES,
+    )
     assert all(resource.possible_owners for resource in state.all(Resource) if resource.role == "VM-0001")
 
 
@@ -76,7 +79,7 @@ def test_proposed_memory_is_enough_for_all_rehearsals():
         )
 
     cure = only(run(with_memory(16_384)), Obstacle.MEMORY).cure
-    assert (cure.change, cure.before.lost, cure.after.lost) == (Change.ADD_MEMORY, 2, 0)
+    assert (cure.change, cure.before.lost, cure.after.lost) == (SuggestedChange.ADD_MEMORY, 2, 0)
     assert Obstacle.MEMORY not in {finding.obstacle for finding in run(with_memory(16_384 + cure.memory_mb)).findings}
 
 
@@ -89,7 +92,8 @@ def test_change_that_does_not_help_is_not_proposed():
 
 
 @pytest.mark.parametrize(
-    ("obstacle", "change"), [(Obstacle.RULES, Change.RELAX_RULES), (Obstacle.NO_AUTO_START, Change.AUTO_START)]
+    ("obstacle", "change"),
+    [(Obstacle.RULES, SuggestedChange.RELAX_RULES), (Obstacle.NO_AUTO_START, SuggestedChange.AUTO_START)],
 )
 def test_settings_that_keep_a_role_offline_are_found(obstacle, change):
     state = cluster()
@@ -106,9 +110,9 @@ def test_site_with_the_disk_witness_stops_the_cluster_until_the_witness_is_elsew
     sites = (replace(node, site="East" if number < 3 else "West") for number, node in enumerate(state.nodes()))
     report = run(changed(state, sites))
     finding = only(report, Obstacle.QUORUM)
-    assert by_key(report.outcomes)["site:East"].verdict is Verdict.STOPS
+    assert by_key(report.outcomes)["site:East"].verdict is RehearsalVerdict.STOPS
     assert (finding.votes_left, finding.votes) == (3, 7)
-    assert (finding.cure.change, finding.cure.after.verdict) == (Change.WITNESS, Verdict.SURVIVES)
+    assert (finding.cure.change, finding.cure.after.verdict) == (SuggestedChange.WITNESS, RehearsalVerdict.SURVIVES)
     controllers = next(finding for finding in report.findings if finding.group == "DC-PROD")
     assert (controllers.cure.role.name, controllers.cure.before.lost, controllers.cure.after.lost) == (
         "DC-PROD-02",
@@ -120,7 +124,7 @@ def test_site_with_the_disk_witness_stops_the_cluster_until_the_witness_is_elsew
 def test_two_nodes_need_two_more_to_lose_the_witness_and_a_node():
     report = run(samples.utrecht(AT).state())
     cure = only(report, Obstacle.QUORUM).cure
-    assert (cure.change, cure.nodes) == (Change.ADD_NODE, 2)
+    assert (cure.change, cure.nodes) == (SuggestedChange.ADD_NODE, 2)
     assert by_key(report.outcomes)["patching:"].reason.code == "drain-not-in-version"
 
 
@@ -135,8 +139,8 @@ def test_unknown_memory_gives_no_result_where_it_decides():
     state = cluster()
     report = run(changed(state, [replace(node, memory_mb=None) for node in state.nodes()[1:]]))
     outcomes = by_key(report.outcomes)
-    assert outcomes[f"node:{state.nodes()[0].id}"].verdict is outcomes["patching:"].verdict is Verdict.UNKNOWN
-    assert Verdict.SURVIVES in {outcome.verdict for outcome in report.outcomes}
+    assert outcomes[f"node:{state.nodes()[0].id}"].verdict is outcomes["patching:"].verdict is RehearsalVerdict.UNKNOWN
+    assert RehearsalVerdict.SURVIVES in {outcome.verdict for outcome in report.outcomes}
 
 
 def test_rehearsals_without_time_have_no_result():

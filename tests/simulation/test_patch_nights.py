@@ -15,7 +15,7 @@ from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine, tied_machines
 from clusters.domain.items import Role
 from clusters.domain.operations import ENDINGS, Phase
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.role_needs import way_of_drain
 from clusters.domain.requests.out_of_service import run_refusal
 from tests.simulation.weak_clusters import serving, settle, weak_cluster
@@ -35,7 +35,7 @@ def planned_run(engine):
 def patch_night(engine, month):
     """Return the run, whether it has asked for a person, and the roles that stopped without an announcement."""
     run, before, state = planned_run(engine), serving(engine), engine.state()
-    restarting = {role.id for role in state.all(Role) if way_of_drain(state, role) is not Way.LIVE}
+    restarting = {role.id for role in state.all(Role) if way_of_drain(state, role) is not ArrivalMethod.LIVE}
     announced = {machine.role for machine in run.may_shut_down} | restarting
     sent, stopped, asked = {}, set(), ""
     while not run.has_ended:

@@ -16,7 +16,7 @@ from clustermgr.accounts.services import giving
 from clustermgr.accounts.services.given_rights import WHOLE_CLUSTER, AccessRole, Right
 from clustermgr.accounts.services.holders import Holder, key_of, name_of
 from clustermgr.accounts.services.right_words import ROLES, label_with_object, limit_name, permitted_label
-from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.items import Node, Role
 from clusters.domain.requests.rights.action_sets import BEST, possible_actions
 from clusters.domain.states import RoleType
@@ -139,7 +139,7 @@ class RightForm(forms.Form):
         if giving.is_given(self.right, self.old):
             raise ValidationError(already_given(holder), ALREADY_GIVEN)
 
-    def _limit(self, cluster: Cluster | None) -> Limit:
+    def _limit(self, cluster: Cluster | None) -> PermitScope:
         kind = LimitKind(self.cleaned_data["limit"])
         value = self.cleaned_data["value"]
         if kind is LimitKind.CLUSTER:
@@ -149,10 +149,10 @@ class RightForm(forms.Form):
         if kind is LimitKind.TAG:
             if "," in value:
                 raise ValidationError(_("Enter one tag. Add another permission for each further tag."))
-            return Limit(kind, value)
+            return PermitScope(kind, value)
         if cluster is None:
             raise ValidationError(_("Select the cluster of this machine or node."))
-        return Limit(kind, _identity(cluster, kind, value))
+        return PermitScope(kind, _identity(cluster, kind, value))
 
     def _end(self) -> datetime | None:
         end = self.cleaned_data["end"]

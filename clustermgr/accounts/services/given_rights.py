@@ -10,13 +10,13 @@ from django.contrib.auth.models import Group, User
 from django.db.models import QuerySet
 
 from clustermgr.accounts.services.holders import Holder
-from clusters.domain.actions.permits import Limit, LimitKind, Permit
+from clusters.domain.actions.permits import LimitKind, Permit, PermitScope
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.values.releases import PRESENT, Release, release_from
 from clusters.models import Cluster, Grant, GroupGrant, LimitedPermission
 
 Row = User | Grant | GroupGrant | LimitedPermission
-WHOLE_CLUSTER = Limit(LimitKind.CLUSTER)
+WHOLE_CLUSTER = PermitScope(LimitKind.CLUSTER)
 
 
 class AccessRole(StrEnum):
@@ -37,7 +37,7 @@ class Right:
     holder: Holder
     role: AccessRole
     cluster: Cluster | None = None
-    limit: Limit = WHOLE_CLUSTER
+    limit: PermitScope = WHOLE_CLUSTER
     actions: tuple[str, ...] = ()  # of the role CHOSEN
     expires_at: datetime | None = None
     table: str = ""
@@ -117,7 +117,7 @@ def _limited(row: LimitedPermission) -> Right:
     assert holder is not None  # a constraint of the table
     if not row.is_understood or (row.action_set == ActionSet.CHOSEN and not row.actions):
         return Right(holder, AccessRole.READER, row.cluster, expires_at=row.expires_at, table="limited", number=row.pk)
-    limit = Limit(LimitKind(row.limit_kind), row.limit_value)
+    limit = PermitScope(LimitKind(row.limit_kind), row.limit_value)
     role = AccessRole(row.action_set)
     return Right(
         holder=holder,

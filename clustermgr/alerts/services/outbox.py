@@ -98,7 +98,7 @@ def undelivered() -> QuerySet[AlertMessage]:
 
 
 def first_failures() -> dict[int, AlertMessage]:
-    """Return the oldest undelivered message by the id of its receiver, without loading the thousands that may follow."""
+    """Return the oldest undelivered message by the id of its receiver, without loading the thousands after it."""
     oldest = undelivered().order_by().values("address").annotate(first=Min("id")).values("first")
     return {message.address_id: message for message in undelivered().filter(pk__in=oldest)}
 

@@ -48,7 +48,7 @@ from clustermgr.backends.simulator.storage import (
     pool_events,
     volumes,
 )
-from clustermgr.backends.simulator.storage.physical_disk import PhysicalDisk
+from clustermgr.backends.simulator.storage.physical_disk import PhysicalDiskType
 from clustermgr.backends.simulator.storage.pool_building import claim_drives
 from clustermgr.backends.simulator.storage.volumes import DISK_TYPE
 
@@ -115,7 +115,7 @@ CLUSTER = Tables(
     commands=handlers(*WITH_COMMANDS),
     faults=faults.FAULTS,
     resource_types={
-        DISK_TYPE: PhysicalDisk(),
+        DISK_TYPE: PhysicalDiskType(),
         "network-name": FixedTimeResource(2000, 500),
         "ip-address": FixedTimeResource(1000, 200),
         "file-server": FixedTimeResource(3000, 1000),

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from clustermgr.bulk.admin import frame
-from clustermgr.bulk.domain.lines import Origin
+from clustermgr.bulk.domain.lines import EditSource
 from clustermgr.bulk.forms import released
 from clustermgr.bulk.forms.impacts import IMPACTS, field_value, read_field
 from clustermgr.bulk.models import BulkEdit
@@ -133,7 +133,7 @@ def _preview(
         "preview": preview,
         "key": row.key,
         "hidden": {**(hidden or {}), IMPACTS: field_value(_impacts(consequences))},
-        "has_form": bool(row.wishes) and row.origin in (Origin.FORM, Origin.RELEASED_FORM),
+        "has_form": bool(row.wishes) and row.origin in (EditSource.FORM, EditSource.RELEASED_FORM),
         "list_query": list_query(row),
         "reading": _read_progress(parts),
         "error": error,
@@ -153,13 +153,13 @@ def confirm(request: HttpRequest, key: str) -> HttpResponse:
     if row.confirmed_at is not None:
         return redirect(edit_url(key))
     consequences = _consequences(request, parts)
-    is_released = BUTTON not in request.POST and row.origin in (Origin.RELEASED_FORM, Origin.FILE)
+    is_released = BUTTON not in request.POST and row.origin in (EditSource.RELEASED_FORM, EditSource.FILE)
     _note_refusals(request, parts)
-    if row.origin == Origin.FILE and is_released_import(row.kind, request) and _changes_newer_settings(parts):
+    if row.origin == EditSource.FILE and is_released_import(row.kind, request) and _changes_newer_settings(parts):
         return _preview(request, parts, consequences, _("Check the preview, and confirm it again."))
     if error := _missing(request, Preview(parts, consequences), row, is_released):
         return _preview(request, parts, consequences, error)
-    reason = request.POST.get(REASON, "").strip() or (_("CSV file") if row.origin == Origin.FILE else "")
+    reason = request.POST.get(REASON, "").strip() or (_("CSV file") if row.origin == EditSource.FILE else "")
     shown = read_field(str(request.POST[IMPACTS])) if IMPACTS in request.POST else _impacts(consequences)
     edits.confirm([part.row for part in parts], reason, shown)
     for sent in edits.parts_of(request.user, key) if is_released else ():  # programs expect the operations to exist
@@ -174,7 +174,7 @@ def _changes_newer_settings(parts: Sequence[Part]) -> bool:
 
 
 def _missing(request: HttpRequest, preview: Preview, row: BulkEdit, is_released: bool) -> str:
-    if is_released and row.origin == Origin.FILE:
+    if is_released and row.origin == EditSource.FILE:
         return ""
     if not preview.changing:
         return _("Nothing would change.")
@@ -217,10 +217,10 @@ def stop(request: HttpRequest, key: str) -> HttpResponse:
 
 
 @require_POST
-def follow_up(request: HttpRequest, key: str, origin: Origin) -> HttpResponse:
+def follow_up(request: HttpRequest, key: str, origin: EditSource) -> HttpResponse:
     """Show the preview of an undo, or of another attempt."""
     rows = [part.row for part in parts_or_404(request, key) if part.row.confirmed_at and part.row.idle_since]
-    select = edits.to_undo if origin is Origin.UNDO else edits.to_try_again
+    select = edits.to_undo if origin is EditSource.UNDO else edits.to_try_again
     if not (selection := {row.cluster: selected for row in rows if (selected := select(row))}):
         messages.warning(request, _("Nothing would change."))
         return redirect(edit_url(key))

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from clustermgr.bulk.admin import frame, pages, selecting
 from clustermgr.bulk.admin.cards import ByConsoleRights
-from clustermgr.bulk.domain.lines import Origin
+from clustermgr.bulk.domain.lines import EditSource
 from clustermgr.bulk.forms.changes import fields_of
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters.parts import edit_url
@@ -50,7 +50,7 @@ class BulkEditAdmin(ByConsoleRights):
             *(re_path(f"{key}{name}/$", guarded(view), name=f"bulk_{name}") for name, view in views.items()),
             *(
                 re_path(f"{key}{origin}/$", guarded(pages.follow_up), {"origin": origin}, name=f"bulk_{origin}")
-                for origin in (Origin.AGAIN, Origin.UNDO)
+                for origin in (EditSource.AGAIN, EditSource.UNDO)
             ),
             *super().get_urls(),
         ]

@@ -16,7 +16,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.admin import frame, pages
-from clustermgr.bulk.domain.lines import Origin
+from clustermgr.bulk.domain.lines import EditSource
 from clustermgr.bulk.domain.planning import Selected
 from clustermgr.bulk.domain.wishes import Wish
 from clustermgr.bulk.forms import released
@@ -94,7 +94,7 @@ def begin(
         if "token" in request.POST or not registry.ACTIONS[name].questions:
             return _from_released_form(request, kind, name, chosen)
     elif name in POWER[kind]:
-        return _preview(request, Plan(kind=kind, origin=Origin.FORM, action=name), chosen.roles)
+        return _preview(request, Plan(kind=kind, origin=EditSource.FORM, action=name), chosen.roles)
     sent = request.POST if SENT in request.POST else None
     if name == CHANGE or name in released.SETTINGS:
         return settings_form(request, kind, name, chosen, sent)
@@ -112,7 +112,7 @@ def settings_form(
     form = ChangesForm(kind, selection, sent or {})
     if SENT in request.POST and not form.errors:
         if form.wishes:
-            plan = Plan(kind=kind, origin=Origin.FORM, wishes=form.wishes)
+            plan = Plan(kind=kind, origin=EditSource.FORM, wishes=form.wishes)
             return _preview(request, plan, chosen.with_wishes(form.wishes))
         error = _("Choose at least one change.")
     wanted = list(released.SETTINGS.get(name, {}).values())
@@ -134,7 +134,7 @@ def _move_form(
     form = MoveForm(kind, chosen.state, sent, name.removesuffix(BEST))
     if form.is_valid():
         action, answers = form.action()
-        return _preview(request, Plan(kind=kind, origin=Origin.FORM, action=action, answers=answers), chosen.roles)
+        return _preview(request, Plan(kind=kind, origin=EditSource.FORM, action=action, answers=answers), chosen.roles)
     title = _("Move %(what)s") % {"what": texts.counted(kind, len(chosen.ids))}
     content = {**_selection(name, chosen), "form": form, "error": error}
     return frame.render(request, kind, "move", title, content, frame.filters_of(request))
@@ -166,7 +166,7 @@ def _from_released_form(request: HttpRequest, kind: str, name: str, chosen: Chos
         return (settings_form if is_setting else _move_form)(request, kind, name, chosen, None, str(wrong))
     key, batch = released_keys(request, name, chosen.ids, answers, [repr(wish) for wish in wishes])
     plan = Plan(
-        kind=kind, origin=Origin.RELEASED_FORM, action="" if is_setting else name, answers=answers, wishes=wishes,
+        kind=kind, origin=EditSource.RELEASED_FORM, action="" if is_setting else name, answers=answers, wishes=wishes,
         key=key, batch=batch, list_query=frame.filters_of(request),
     )  # fmt: skip
     edits.preview(request.user, plan, chosen.with_wishes(wishes))

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from clustermgr.bulk.admin import frame, pages
 from clustermgr.bulk.admin.selecting import released_keys
-from clustermgr.bulk.domain.lines import Origin
+from clustermgr.bulk.domain.lines import EditSource
 from clustermgr.bulk.domain.planning import Selected
 from clustermgr.bulk.forms.released_sheet import ReleasedSheet
 from clustermgr.bulk.forms.settings_sheet import SettingsSheet
@@ -81,7 +81,7 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
                 key = request.POST.get("edit", key)
                 source = file.name if file else ""
                 plan = edits.Plan(
-                    kind=kind, origin=Origin.FILE, source=source, remarks=read.remarks, notices=read.notices, key=key,
+                    kind=kind, origin=EditSource.FILE, source=source, remarks=read.remarks, notices=read.notices, key=key,
                     batch=batch, list_query=frame.filters_of(request),
                 )  # fmt: skip
                 edits.replace_preview(request.user, plan, read.selection)
@@ -99,7 +99,7 @@ def _reads_file_again(kind: str, request: HttpRequest) -> bool:
     if "text" not in request.POST or not pages.is_released_import(kind, request):
         return False
     row = pages.parts_or_404(request, request.POST["edit"])[0].row
-    return row.origin == Origin.FILE and row.confirmed_at is None
+    return row.origin == EditSource.FILE and row.confirmed_at is None
 
 
 def _is_agreed(request: HttpRequest) -> bool:

@@ -11,7 +11,7 @@ CONFLICT = "bulk-conflict"
 """The parameters of this refusal are the exported values of the settings that both sides have changed."""
 
 
-class Origin(StrEnum):
+class EditSource(StrEnum):
     """How a bulk edit was made. The values are stored."""
 
     FORM = "form"

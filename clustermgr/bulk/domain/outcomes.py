@@ -43,7 +43,7 @@ MAY_HAVE_CHANGED = SUCCESSES | {Stage.PARTLY, Stage.UNKNOWN, Stage.FAILED}
 """A failed operation may have changed a part that the cluster reported later."""
 
 
-class Outcome(NamedTuple):
+class LineOutcome(NamedTuple):
     stage: Stage
     why: Message = NOTHING
 
@@ -57,39 +57,39 @@ class Report:
     ended_at: datetime | None
 
 
-def first_outcome(line: Line) -> Outcome:
+def first_outcome(line: Line) -> LineOutcome:
     if line.refusal:
-        return Outcome(Stage.REFUSED, line.refusal)
-    return Outcome(Stage.UNCHANGED if line.is_unchanged else Stage.WAITING)
+        return LineOutcome(Stage.REFUSED, line.refusal)
+    return LineOutcome(Stage.UNCHANGED if line.is_unchanged else Stage.WAITING)
 
 
-def outcome_of(line: Line, reports: Collection[Report], values: PresentValues, now: datetime) -> Outcome:
+def outcome_of(line: Line, reports: Collection[Report], values: PresentValues, now: datetime) -> LineOutcome:
     """Return the outcome of a line that has operations."""
     statuses = {report.status for report in reports}
     if statuses & OPEN:
-        return Outcome(Stage.WAITING if statuses <= {Status.QUEUED, Status.WAITING} else Stage.WORKING)
+        return LineOutcome(Stage.WAITING if statuses <= {Status.QUEUED, Status.WAITING} else Stage.WORKING)
     why = next((report.message for report in reports if report.status is not Status.SUCCEEDED), NOTHING)
     if statuses == {Status.REFUSED} or all(report.message.code == MORE_THAN_CONFIRMED for report in reports):
-        return Outcome(Stage.LEFT_OUT if why.code in LEFT_OUT else Stage.FAILED, why)
+        return LineOutcome(Stage.LEFT_OUT if why.code in LEFT_OUT else Stage.FAILED, why)
     reached = [is_reached(name, values.of(name, line.role), after) for name, _before, after in line.changes]
     if statuses == {Status.SUCCEEDED}:
         if all(reached):
-            return Outcome(Stage.NEXT_START if _waits(line, values) else Stage.DONE)
+            return LineOutcome(Stage.NEXT_START if _waits(line, values) else Stage.DONE)
         is_late = all(pauses.is_over(TIME_TO_REPORT, report.ended_at or now, now) for report in reports)
-        return Outcome(Stage.UNKNOWN, say("bulk-not-reported")) if is_late else Outcome(Stage.WORKING)
+        return LineOutcome(Stage.UNKNOWN, say("bulk-not-reported")) if is_late else LineOutcome(Stage.WORKING)
     if statuses & {Status.UNKNOWN, Status.LOST}:
-        return Outcome(Stage.UNKNOWN, why)
+        return LineOutcome(Stage.UNKNOWN, why)
     if Status.SUCCEEDED in statuses or any(reached):
-        return Outcome(Stage.PARTLY, why)
-    return Outcome(Stage.STOPPED if statuses == {Status.CANCELLED} else Stage.FAILED, why)
+        return LineOutcome(Stage.PARTLY, why)
+    return LineOutcome(Stage.STOPPED if statuses == {Status.CANCELLED} else Stage.FAILED, why)
 
 
-def as_start(outcome: Outcome) -> Outcome:
+def as_start(outcome: LineOutcome) -> LineOutcome:
     """A start that was refused because another one was faster has not failed."""
     why = outcome.why
     is_requested = why.code == "operation-in-progress" and ("action", StartRole.name) in why.params
     if is_requested or why.code == "already-running":
-        return Outcome(Stage.UNCHANGED, say("bulk-already-started"))
+        return LineOutcome(Stage.UNCHANGED, say("bulk-already-started"))
     return outcome
 
 
@@ -106,9 +106,9 @@ def repeatable(has_settings: bool) -> frozenset[Stage]:
     return frozenset({Stage.FAILED, Stage.PARTLY, Stage.STOPPED, Stage.UNKNOWN if has_settings else Stage.LEFT_OUT})
 
 
-def outcome_json(outcome: Outcome) -> list[Any]:
+def outcome_json(outcome: LineOutcome) -> list[Any]:
     return [outcome.stage.value, *message_json(outcome.why)]
 
 
-def read_outcome(stored: list[Any]) -> Outcome:
-    return Outcome(Stage(stored[0]), read_message(stored[1:]))
+def read_outcome(stored: list[Any]) -> LineOutcome:
+    return LineOutcome(Stage(stored[0]), read_message(stored[1:]))

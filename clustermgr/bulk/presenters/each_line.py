@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.lines import Change, Line
-from clustermgr.bulk.domain.outcomes import Outcome, Stage
+from clustermgr.bulk.domain.outcomes import LineOutcome, Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.parts import Part, short
 from clustermgr.bulk.presenters.preview import change_texts
@@ -20,7 +20,7 @@ from clusters.presenters.words.states import StateMark
 class ShownLine:
     part: Part
     line: Line
-    outcome: Outcome
+    outcome: LineOutcome
 
     @property
     def mark(self) -> StateMark:

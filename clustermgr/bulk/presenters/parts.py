@@ -9,8 +9,8 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from clustermgr.bulk.domain.lines import Line, Origin, read_message
-from clustermgr.bulk.domain.outcomes import Outcome, Stage
+from clustermgr.bulk.domain.lines import EditSource, Line, read_message
+from clustermgr.bulk.domain.outcomes import LineOutcome, Stage
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.services import edits
@@ -40,7 +40,7 @@ class Part:
         return edits.lines_of(self.row)
 
     @cached_property
-    def outcomes(self) -> list[Outcome]:
+    def outcomes(self) -> list[LineOutcome]:
         return edits.outcomes_of(self.row)
 
     @cached_property
@@ -107,13 +107,13 @@ def summary(part: Part) -> str:
         text = f"{action_label(row.action)} → {part.nodes.get(target, target)}" if target else action_label(row.action)
     elif row.wishes:
         text = "; ".join(short(texts.wish_text(wish, part.nodes)) for wish in edits.wishes_of(row))
-    elif row.origin == Origin.FILE and row.source:
+    elif row.origin == EditSource.FILE and row.source:
         text = _("Import of %(file)s") % {"file": row.source}
     else:
         text = _("Import settings")
-    if row.origin == Origin.UNDO:
+    if row.origin == EditSource.UNDO:
         return _("Undo: %(what)s") % {"what": text}
-    return _("Second attempt: %(what)s") % {"what": text} if row.origin == Origin.AGAIN else text
+    return _("Second attempt: %(what)s") % {"what": text} if row.origin == EditSource.AGAIN else text
 
 
 def short(text: str) -> str:

@@ -12,10 +12,10 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from clustermgr.bulk.domain.lines import CONFLICT, Line, Origin, line_json, message_json, read_line
+from clustermgr.bulk.domain.lines import CONFLICT, EditSource, Line, line_json, message_json, read_line
 from clustermgr.bulk.domain.outcomes import (
     MAY_HAVE_CHANGED,
-    Outcome,
+    LineOutcome,
     first_outcome,
     outcome_json,
     read_outcome,
@@ -49,7 +49,7 @@ class Plan:
     """What all parts of an edit have in common. `BulkEdit` explains the fields."""
 
     kind: str
-    origin: Origin
+    origin: EditSource
     action: str = ""
     answers: Mapping[str, str] = field(default_factory=dict)
     wishes: Sequence[Wish] = ()
@@ -144,7 +144,7 @@ def lines_of(part: BulkEdit) -> list[Line]:
     return list(map(read_line, part.lines))
 
 
-def outcomes_of(part: BulkEdit) -> list[Outcome]:
+def outcomes_of(part: BulkEdit) -> list[LineOutcome]:
     return list(map(read_outcome, part.outcomes))
 
 
@@ -156,7 +156,7 @@ def line_fields(lines: Sequence[Line]) -> dict[str, Any]:
     return {"lines": list(map(line_json, lines)), **outcome_fields(list(map(first_outcome, lines)))}
 
 
-def outcome_fields(outcomes: Sequence[Outcome]) -> dict[str, Any]:
+def outcome_fields(outcomes: Sequence[LineOutcome]) -> dict[str, Any]:
     counts = Counter(outcome.stage.value for outcome in outcomes)
     return {"outcomes": list(map(outcome_json, outcomes)), "counts": dict(counts)}
 

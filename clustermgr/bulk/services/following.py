@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from functools import cached_property
 
 from clustermgr.bulk.domain.lines import Line
-from clustermgr.bulk.domain.outcomes import OPEN_STAGES, Outcome, Report, Stage, as_start, outcome_of
+from clustermgr.bulk.domain.outcomes import OPEN_STAGES, LineOutcome, Report, Stage, as_start, outcome_of
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.services.edits import first_of_same, outcome_fields, outcomes_of
 from clustermgr.bulk.services.sending import line_number
@@ -43,7 +43,11 @@ class Follower:
         without_operation = self._without_operation(now)
         self._read_operations()
         values = PresentValues(snapshots.current(part.cluster_id).state)
-        unsent = Outcome(Stage.STOPPED, codec.decode(part.stop_reason)) if part.stop_reason else Outcome(Stage.WAITING)
+        unsent = (
+            LineOutcome(Stage.STOPPED, codec.decode(part.stop_reason))
+            if part.stop_reason
+            else LineOutcome(Stage.WAITING)
+        )
         outcomes = list(self._outcomes)
         for number, outcome in enumerate(outcomes):
             if outcome.stage not in OPEN_STAGES:
@@ -77,25 +81,25 @@ class Follower:
                 why = codec.decode(message) if message else NOTHING
                 self._reports[number][token] = Report(Status(status), why, ended_at)
 
-    def _without_operation(self, now: datetime) -> Outcome:
+    def _without_operation(self, now: datetime) -> LineOutcome:
         """Return the outcome of a line that counts as sent, and has no operation."""
         approval = Approval.objects.filter(pk=self._part.approval_id or 0).only("outcome", "decided_at").first()
         if approval is None:
-            return Outcome(Stage.UNKNOWN, say("bulk-operation-missing"))
+            return LineOutcome(Stage.UNKNOWN, say("bulk-operation-missing"))
         if self._is_repetition:
-            return Outcome(Stage.STOPPED, say("bulk-requested-before"))
+            return LineOutcome(Stage.STOPPED, say("bulk-requested-before"))
         if approvals.waiting(now).filter(pk=approval.pk).exists():
-            return Outcome(Stage.APPROVAL)
+            return LineOutcome(Stage.APPROVAL)
         approval.refresh_from_db(fields=["outcome", "decided_at"])
         if approval.outcome not in (Decision.APPROVED, Decision.SKIPPED):
             stop_reason = self._part.stop_reason
-            return Outcome(Stage.STOPPED, codec.decode(stop_reason) if stop_reason else say("bulk-not-approved"))
+            return LineOutcome(Stage.STOPPED, codec.decode(stop_reason) if stop_reason else say("bulk-not-approved"))
         is_late = pauses.is_over(TIME_TO_STORE, approval.decided_at or now, now)
-        return Outcome(Stage.UNKNOWN, say("bulk-operation-missing")) if is_late else Outcome(Stage.WAITING)
+        return LineOutcome(Stage.UNKNOWN, say("bulk-operation-missing")) if is_late else LineOutcome(Stage.WAITING)
 
 
 def end_after_restore(part: BulkEdit, now: datetime) -> None:
     """End an edit that was open in a backup: it may have been carried out or stopped since."""
-    unknown = Outcome(Stage.UNKNOWN, say("bulk-restored"))
+    unknown = LineOutcome(Stage.UNKNOWN, say("bulk-restored"))
     outcomes = [unknown if outcome.stage in OPEN_STAGES else outcome for outcome in outcomes_of(part)]
     BulkEdit.objects.filter(pk=part.pk).update(**outcome_fields(outcomes), idle_since=now)

@@ -34,7 +34,7 @@ class NodeRow:
 
 
 @dataclass(frozen=True, slots=True)
-class Progress:
+class DownloadProgress:
     """`version` changes with everything that is shown. `tone` is that of the result, and "" before the end."""
 
     download: LogDownload
@@ -60,12 +60,12 @@ def period(minutes: int) -> str:
     return ngettext("Last %(count)s minute", "Last %(count)s minutes", minutes) % {"count": minutes}
 
 
-def present_progress(download: LogDownload) -> Progress:
+def present_progress(download: LogDownload) -> DownloadProgress:
     shares = [1 if logs.stage in ENDED else logs.sent / logs.size if logs.size else 0 for logs in download.nodes]
     rows = tuple(_row(logs, has_failed=bool(download.failure)) for logs in download.nodes)
     version = str(crc32(ascii(download).encode()))
     percent = int(100 * sum(shares) / len(shares))
-    return Progress(download, version, period(download.minutes), *_status(download), percent, rows)
+    return DownloadProgress(download, version, period(download.minutes), *_status(download), percent, rows)
 
 
 def _status(download: LogDownload) -> tuple[str, str]:

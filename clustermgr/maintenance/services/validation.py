@@ -7,7 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clustermgr.maintenance.domain.validation import run as validation
-from clustermgr.maintenance.domain.validation.failover import Failover, Progress
+from clustermgr.maintenance.domain.validation.failover import DiskFailover, Progress
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import ValidationRun
 from clusters.access import permissions
@@ -96,7 +96,7 @@ def _run_tests(cluster: Cluster, run: Validation) -> Validation:
     return validation.run_next_category(run, snapshot.state, snapshot.at)
 
 
-def _move_disk(row: ValidationRun, failover: Failover, place: int) -> bool:
+def _move_disk(row: ValidationRun, failover: DiskFailover, place: int) -> bool:
     """Request a move of the failover, or store its result. Return whether it has ended."""
     operation = RUNS.operations(row).get(str(place))
     if operation is None and interruptions.was_interrupted(row.cluster_id, row.requested_at, timezone.now()):
@@ -116,7 +116,7 @@ def _move_disk(row: ValidationRun, failover: Failover, place: int) -> bool:
     return True
 
 
-def _request(row: ValidationRun, failover: Failover, place: int) -> Message:
+def _request(row: ValidationRun, failover: DiskFailover, place: int) -> Message:
     """Request the move. Return why it was refused, or NOTHING."""
     try:
         RUNS.request(row, failover.command(place), str(place))

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clustermgr.maintenance.presenters.calls import logs_call
-from clustermgr.maintenance.presenters.logs import HOUR, Progress, periods, present_progress
+from clustermgr.maintenance.presenters.logs import HOUR, DownloadProgress, periods, present_progress
 from clustermgr.maintenance.services.logs import downloads
 from clustermgr.maintenance.services.logs.responses import zip_file
 from clusters.domain.text.amounts import amount
@@ -71,6 +71,6 @@ def _minutes(text: str) -> int:
         return 0
 
 
-def _progress(access: ClusterAccess) -> Progress | None:
+def _progress(access: ClusterAccess) -> DownloadProgress | None:
     download = downloads.latest(access.cluster, timezone.now())
     return present_progress(download) if download else None

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 
 from clustermgr.rehearsals.domain.cases import RehearsalKind
-from clustermgr.rehearsals.domain.results import RANKS, Outcome, Verdict
+from clustermgr.rehearsals.domain.results import RANKS, Outcome, RehearsalVerdict
 
 ByKey = Mapping[str, Outcome]
 
@@ -13,7 +13,7 @@ def harm(outcome: Outcome) -> tuple[int, int]:
     each new machine would cause an alert."""
     if outcome.is_expected:
         return 0, 0
-    if outcome.verdict is Verdict.LOSES:
+    if outcome.verdict is RehearsalVerdict.LOSES:
         lost = outcome.lost_groups if outcome.case.drill is RehearsalKind.VOLUME else outcome.lost
         return RANKS[outcome.verdict], lost
     return RANKS[outcome.verdict], 0
@@ -35,13 +35,13 @@ def is_worse(outcome: Outcome, earlier: ByKey, accepted: ByKey) -> bool:
 def is_better(outcome: Outcome, earlier: ByKey) -> bool:
     """Return whether the cluster is known to lose less than earlier."""
     before = earlier.get(outcome.case.key)
-    return before is not None and outcome.verdict is not Verdict.UNKNOWN and harm(outcome) < harm(before)
+    return before is not None and outcome.verdict is not RehearsalVerdict.UNKNOWN and harm(outcome) < harm(before)
 
 
 def last_known(outcomes: Iterable[Outcome], earlier: ByKey) -> dict[str, Outcome]:
     """Return what the next run is compared with. The earlier outcome stays where the new one is unknown or missing, as
     for a node that is down for a night."""
-    return {**earlier, **by_key(outcome for outcome in outcomes if outcome.verdict is not Verdict.UNKNOWN)}
+    return {**earlier, **by_key(outcome for outcome in outcomes if outcome.verdict is not RehearsalVerdict.UNKNOWN)}
 
 
 def by_key(outcomes: Iterable[Outcome]) -> dict[str, Outcome]:

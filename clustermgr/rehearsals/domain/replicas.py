@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
-from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict
+from clustermgr.rehearsals.domain.results import Outcome, RehearsalVerdict, Report
 from clustermgr.replication.domain.pairs import should_run, without_replica
 from clustermgr.replication.domain.starts import Takeover, takeovers_of, verdict_on
 from clusters.domain.messages import NOTHING, say
@@ -12,7 +12,11 @@ from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.verdicts.verdict import VerdictAnswer
 
-RESULTS = {VerdictAnswer.YES: Verdict.SURVIVES, VerdictAnswer.NO: Verdict.LOSES, VerdictAnswer.UNKNOWN: Verdict.UNKNOWN}
+RESULTS = {
+    VerdictAnswer.YES: RehearsalVerdict.SURVIVES,
+    VerdictAnswer.NO: RehearsalVerdict.LOSES,
+    VerdictAnswer.UNKNOWN: RehearsalVerdict.UNKNOWN,
+}
 
 
 def with_replicas(report: Report, state: State) -> Report:
@@ -26,7 +30,7 @@ def _outcomes(state: State) -> Iterator[Outcome]:
             yield _of_replicas(takeover)
         elif roles := list(filter(should_run, without_replica(state))):
             reason = say("machines-without-replica", roles=listed(roles))
-            yield Outcome(Case(RehearsalKind.UNREPLICATED), Verdict.LOSES, lost=len(roles), reason=reason)
+            yield Outcome(Case(RehearsalKind.UNREPLICATED), RehearsalVerdict.LOSES, lost=len(roles), reason=reason)
 
 
 def _of_replicas(takeover: Takeover) -> Outcome:

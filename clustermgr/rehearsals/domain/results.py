@@ -9,7 +9,7 @@ from clusters.domain.messages import NOTHING, Message
 MAX_SUBJECTS = 20  # that a finding names
 
 
-class Verdict(StrEnum):
+class RehearsalVerdict(StrEnum):
     SURVIVES = "survives"
     UNKNOWN = "unknown"
     LOSES = "loses"  # roles that ran before do not run afterwards
@@ -17,7 +17,13 @@ class Verdict(StrEnum):
     STOPS = "stops"  # the cluster has no quorum
 
 
-RANKS = {Verdict.SURVIVES: 0, Verdict.UNKNOWN: 0, Verdict.LOSES: 1, Verdict.BLOCKED: 2, Verdict.STOPS: 3}
+RANKS = {
+    RehearsalVerdict.SURVIVES: 0,
+    RehearsalVerdict.UNKNOWN: 0,
+    RehearsalVerdict.LOSES: 1,
+    RehearsalVerdict.BLOCKED: 2,
+    RehearsalVerdict.STOPS: 3,
+}
 
 
 class Obstacle(StrEnum):
@@ -32,7 +38,7 @@ class Obstacle(StrEnum):
     OTHER = "other"
 
 
-class Change(StrEnum):
+class SuggestedChange(StrEnum):
     """What could be changed against an obstacle."""
 
     WITNESS = "witness"  # a witness outside the sites
@@ -62,7 +68,7 @@ class Outcome:
     """
 
     case: Case
-    verdict: Verdict
+    verdict: RehearsalVerdict
     restarted: int = 0
     lost: int = 0
     interruption_s: int = 0
@@ -75,14 +81,16 @@ class Outcome:
         """Whether only single machines on a failed volume are lost, or machines without a replica."""
         if self.case.drill is RehearsalKind.UNREPLICATED:
             return True
-        return self.case.drill is RehearsalKind.VOLUME and self.verdict is Verdict.LOSES and not self.lost_groups
+        return (
+            self.case.drill is RehearsalKind.VOLUME and self.verdict is RehearsalVerdict.LOSES and not self.lost_groups
+        )
 
 
 @dataclass(frozen=True, slots=True)
 class Cure:
     """A change that has helped on a second copy. `before` and `after` are the same rehearsal without and with it."""
 
-    change: Change
+    change: SuggestedChange
     before: Outcome
     after: Outcome
     memory_mb: int = 0  # added to each node
@@ -122,4 +130,4 @@ class Report:
 
 def badness(outcome: Outcome) -> tuple[int, bool, int, int]:
     """Return a key that sorts the best outcome first."""
-    return RANKS[outcome.verdict], outcome.verdict is Verdict.UNKNOWN, outcome.lost, outcome.interruption_s
+    return RANKS[outcome.verdict], outcome.verdict is RehearsalVerdict.UNKNOWN, outcome.lost, outcome.interruption_s

@@ -11,7 +11,15 @@ from django.utils.translation import ngettext
 from clustermgr.maintenance.presenters.validation.remedies import LABELS, RemedyButton
 from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import by_key
-from clustermgr.rehearsals.domain.results import Change, Cure, Finding, Obstacle, Outcome, Report, Verdict
+from clustermgr.rehearsals.domain.results import (
+    Cure,
+    Finding,
+    Obstacle,
+    Outcome,
+    RehearsalVerdict,
+    Report,
+    SuggestedChange,
+)
 from clustermgr.rehearsals.presenters.rows import Compared
 from clustermgr.rehearsals.words.outcomes import condition, lost_word, outcome_mark, outcome_sentence
 from clusters.domain.actions.registry import ACTIONS
@@ -23,8 +31,12 @@ from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 from clusters.presenters.words.values import memory
 
-ACTION_OF = {Change.MOVE_STORAGE: "move-storage", Change.AUTO_START: "set-priority"}
-PAGE_OF = {Change.ADD_NODE: "nodes", Change.ADD_MEMORY: "nodes", Change.RELAX_RULES: "placement"}
+ACTION_OF = {SuggestedChange.MOVE_STORAGE: "move-storage", SuggestedChange.AUTO_START: "set-priority"}
+PAGE_OF = {
+    SuggestedChange.ADD_NODE: "nodes",
+    SuggestedChange.ADD_MEMORY: "nodes",
+    SuggestedChange.RELAX_RULES: "placement",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +77,7 @@ def _is_done(finding: Finding, done: Collection[tuple[str, str]]) -> bool:
 
 
 def _mark(finding: Finding, outcomes: list[Outcome]) -> StateMark:
-    if finding.count and any(outcome.verdict is not Verdict.BLOCKED for outcome in outcomes):
+    if finding.count and any(outcome.verdict is not RehearsalVerdict.BLOCKED for outcome in outcomes):
         return StateMark("warn", "warn", lost_word(finding.count))
     return outcome_mark(outcomes[0])
 
@@ -135,18 +147,18 @@ def _names(finding: Finding) -> str:
 def _change(cure: Cure, report: Report) -> str:
     windows = _("Use a cloud witness, or a file share witness at a third site.")
     return {
-        Change.WITNESS: windows if report.is_windows else _("Add a quorum device at a third site."),
-        Change.VOTES: _("Give every node a vote."),
-        Change.ADD_NODE: ngettext(
+        SuggestedChange.WITNESS: windows if report.is_windows else _("Add a quorum device at a third site."),
+        SuggestedChange.VOTES: _("Give every node a vote."),
+        SuggestedChange.ADD_NODE: ngettext(
             "Add %(count)s node that does not fail together with the others.",
             "Add %(count)s nodes that do not fail together with the others.",
             cure.nodes,
         ),
-        Change.ALLOW_OWNERS: _("Allow all nodes as possible owners of these roles."),
-        Change.ADD_MEMORY: _("Add %(memory)s of memory to each node."),
-        Change.RELAX_RULES: _("Make the rules of these roles preferred instead of enforced."),
-        Change.AUTO_START: _("Give these roles the priority Low or a higher one."),
-        Change.MOVE_STORAGE: _("Move the disks of %(role)s to %(volume)s."),
+        SuggestedChange.ALLOW_OWNERS: _("Allow all nodes as possible owners of these roles."),
+        SuggestedChange.ADD_MEMORY: _("Add %(memory)s of memory to each node."),
+        SuggestedChange.RELAX_RULES: _("Make the rules of these roles preferred instead of enforced."),
+        SuggestedChange.AUTO_START: _("Give these roles the priority Low or a higher one."),
+        SuggestedChange.MOVE_STORAGE: _("Move the disks of %(role)s to %(volume)s."),
     }[cure.change] % {
         "count": cure.nodes, "memory": memory(cure.memory_mb),
         "role": cure.role.name if cure.role else "", "volume": cure.volume.name if cure.volume else "",
@@ -156,16 +168,16 @@ def _change(cure: Cure, report: Report) -> str:
 def _tried(cure: Cure) -> str:
     if cure.role:
         return _("%(role)s continues to run.") % {"role": cure.role.name}
-    if cure.after.verdict is Verdict.SURVIVES:
+    if cure.after.verdict is RehearsalVerdict.SURVIVES:
         return outcome_sentence(cure.after)
-    if cure.before.verdict is not Verdict.LOSES:
+    if cure.before.verdict is not RehearsalVerdict.LOSES:
         return " ".join((_("This cause is solved, but another one remains."), outcome_sentence(cure.after)))
     text = _("%(condition)s, fewer roles are lost: %(after)s instead of %(before)s.")
     return text % {"condition": condition(cure.after.case), "after": cure.after.lost, "before": cure.before.lost}
 
 
 def _button(finding: Finding, cure: Cure, slug: str) -> RemedyButton:
-    if cure.change in (Change.WITNESS, Change.VOTES):
+    if cure.change in (SuggestedChange.WITNESS, SuggestedChange.VOTES):
         return RemedyButton(f"{action_label('set-witness')}…", reverse("quorum", args=[slug]))
     if page := PAGE_OF.get(cure.change):
         return RemedyButton(str(LABELS[page]), reverse(page, args=[slug]))

@@ -4,7 +4,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.rehearsals.domain.comparison import harm
-from clustermgr.rehearsals.domain.results import Report, Verdict
+from clustermgr.rehearsals.domain.results import RehearsalVerdict, Report
 from clustermgr.rehearsals.services.runs import report_of, with_reports
 from clusters.models import Cluster
 from clusters.models.lookups import Prepared
@@ -31,6 +31,6 @@ def rehearsal_fact(cluster: Cluster) -> Fact:
 def _result(report: Report) -> str:
     if lost := sum(any(harm(outcome)) for outcome in report.outcomes):
         return ngettext("%(count)s case is not survived", "%(count)s cases are not survived", lost) % {"count": lost}
-    if unknown := sum(outcome.verdict is Verdict.UNKNOWN for outcome in report.outcomes):
+    if unknown := sum(outcome.verdict is RehearsalVerdict.UNKNOWN for outcome in report.outcomes):
         return ngettext("%(count)s case has no result", "%(count)s cases have no result", unknown) % {"count": unknown}
     return _("Survives")

@@ -9,7 +9,7 @@ from django.utils.translation import ngettext
 from clustermgr.maintenance.presenters.validation.report import Figure
 from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import harm, is_better
-from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict
+from clustermgr.rehearsals.domain.results import Outcome, RehearsalVerdict, Report
 from clustermgr.rehearsals.presenters.findings import ShownFinding, present_findings
 from clustermgr.rehearsals.presenters.rows import Compared, Section, sections
 from clustermgr.rehearsals.words.outcomes import outcome_sentence, row_name
@@ -68,11 +68,13 @@ def answer_of(compared: Compared) -> str:
     outcomes = compared.report.outcomes
     losses = [outcome for outcome in outcomes if any(harm(outcome))]
     open_losses = [outcome for outcome in losses if not compared.is_accepted(outcome)]
-    unknown = sum(outcome.verdict is Verdict.UNKNOWN for outcome in outcomes)
+    unknown = sum(outcome.verdict is RehearsalVerdict.UNKNOWN for outcome in outcomes)
     parts = []
-    if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes):
+    if all(outcome.verdict is RehearsalVerdict.SURVIVES for outcome in outcomes):
         return _("The cluster survives all rehearsals.")
-    if all(outcome.verdict is Verdict.SURVIVES for outcome in outcomes if outcome.case.drill is RehearsalKind.NODE):
+    if all(
+        outcome.verdict is RehearsalVerdict.SURVIVES for outcome in outcomes if outcome.case.drill is RehearsalKind.NODE
+    ):
         parts.append(_("The cluster survives the loss of any one node."))
     if open_losses:
         parts.append(outcome_sentence(max(open_losses, key=_importance)))
@@ -93,17 +95,17 @@ def _urgency(finding: ShownFinding) -> tuple[bool, bool]:
 
 def _importance(outcome: Outcome) -> tuple[bool, int, int]:
     return (
-        outcome.verdict is Verdict.STOPS,
+        outcome.verdict is RehearsalVerdict.STOPS,
         -list(RehearsalKind).index(outcome.case.drill),
         outcome.lost_groups or outcome.lost,
     )
 
 
 def _figures(outcomes: Sequence[Outcome], worse: int) -> Iterator[Figure]:
-    verdicts = [Verdict.SURVIVES if outcome.is_expected else outcome.verdict for outcome in outcomes]
-    good = verdicts.count(Verdict.SURVIVES)
-    stops = verdicts.count(Verdict.STOPS)
-    loses = verdicts.count(Verdict.LOSES) + verdicts.count(Verdict.BLOCKED)
+    verdicts = [RehearsalVerdict.SURVIVES if outcome.is_expected else outcome.verdict for outcome in outcomes]
+    good = verdicts.count(RehearsalVerdict.SURVIVES)
+    stops = verdicts.count(RehearsalVerdict.STOPS)
+    loses = verdicts.count(RehearsalVerdict.LOSES) + verdicts.count(RehearsalVerdict.BLOCKED)
     yield Figure(good, _("without avoidable losses"), "")
     yield Figure(loses, _("with avoidable losses, or blocked"), "warn" if loses else "")
     yield Figure(stops, ngettext("stops the cluster", "stop the cluster", stops), "crit" if stops else "")

@@ -8,7 +8,7 @@ from django.utils.translation import ngettext
 
 from clustermgr.rehearsals.domain.cases import RehearsalKind
 from clustermgr.rehearsals.domain.comparison import ByKey, harm, is_accepted, is_worse
-from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
+from clustermgr.rehearsals.domain.results import Outcome, RehearsalVerdict, Report, badness
 from clustermgr.rehearsals.words.outcomes import heading, lost_word, outcome_mark, row_name
 from clusters.presenters.sheets.sheets import Line
 from clusters.presenters.words.durations import duration
@@ -83,7 +83,7 @@ def rehearsal_lines(compared: Compared) -> Iterator[Line]:
     for outcome in compared.report.outcomes:
         row = _row(compared, outcome)
         figures = (outcome.restarted, outcome.lost, outcome.interruption_s)
-        cells = ("" if outcome.verdict is Verdict.UNKNOWN else str(figure) for figure in figures)
+        cells = ("" if outcome.verdict is RehearsalVerdict.UNKNOWN else str(figure) for figure in figures)
         yield heading(outcome.case.drill), row.name, row.mark.word, *cells, row.before, row.note
 
 
@@ -114,7 +114,9 @@ def _before(compared: Compared, outcome: Outcome) -> str:
         return _("Not rehearsed") if compared.earlier else ""
     word = outcome_mark(before).word
     if compared.is_worse(outcome):
-        return _("%(result)s, now worse") % {"result": lost_word(0) if before.verdict is Verdict.SURVIVES else word}
+        return _("%(result)s, now worse") % {
+            "result": lost_word(0) if before.verdict is RehearsalVerdict.SURVIVES else word
+        }
     return _("Same") if word == outcome_mark(outcome).word else word
 
 
@@ -126,4 +128,7 @@ def _not_printed(rest: list[Outcome]) -> str:
         "%(count)s more rehearsals, of which survived: %(survived)s",
         len(rest),
     )
-    return text % {"count": len(rest), "survived": sum(outcome.verdict is Verdict.SURVIVES for outcome in rest)}
+    return text % {
+        "count": len(rest),
+        "survived": sum(outcome.verdict is RehearsalVerdict.SURVIVES for outcome in rest),
+    }

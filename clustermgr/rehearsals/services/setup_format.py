@@ -11,7 +11,7 @@ from clusters.domain.messages import Message
 from clusters.domain.state import State
 
 
-class Difference(Protocol):
+class SetupDifference(Protocol):
     """Something that a copy cannot have. It `matters` if a rehearsal may end differently."""
 
     @property
@@ -25,7 +25,7 @@ class Difference(Protocol):
 class SetupFormat(Protocol):
     """See `clustermgr/server/backend_table/setups.py`."""
 
-    def differences(self, state: State) -> Sequence[Difference]: ...
+    def differences(self, state: State) -> Sequence[SetupDifference]: ...
     def replaced_ids(self, state: State, numbers: Mapping[str, int] | None = None) -> dict[str, str]: ...
     def replaced_setup(
         self, state: State, at: datetime, zone: tzinfo, name: str, earlier: Mapping[str, int] | None = None

@@ -4,7 +4,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
-from clustermgr.rehearsals.domain.results import Outcome, Verdict
+from clustermgr.rehearsals.domain.results import Outcome, RehearsalVerdict
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.states import StateMark
 
@@ -32,7 +32,7 @@ def row_name(outcome: Outcome) -> str:
         return _("Machines without a replica")
     if case.drill is not RehearsalKind.PATCHING:
         return case.name
-    has_ended = outcome.verdict in (Verdict.SURVIVES, Verdict.LOSES)
+    has_ended = outcome.verdict in (RehearsalVerdict.SURVIVES, RehearsalVerdict.LOSES)
     return _("All nodes, in %(time)s") % {"time": duration(outcome.duration_s)} if has_ended else _("All nodes")
 
 
@@ -52,9 +52,9 @@ def condition(case: Case) -> str:
 def outcome_sentence(outcome: Outcome) -> str:
     """Return what happens in a rehearsal with a known result."""
     count = outcome.lost or outcome.restarted
-    if outcome.verdict is Verdict.STOPS:
+    if outcome.verdict is RehearsalVerdict.STOPS:
         text = _("%(condition)s, the whole cluster stops.")
-    elif outcome.verdict is Verdict.BLOCKED:
+    elif outcome.verdict is RehearsalVerdict.BLOCKED:
         text = _("%(condition)s, the run does not reach its end.")
     elif outcome.lost_groups:
         count = outcome.lost_groups
@@ -84,9 +84,9 @@ def lost_word(count: int) -> str:
 
 def outcome_mark(outcome: Outcome) -> StateMark:
     return {
-        Verdict.SURVIVES: StateMark("running", "calm", _("Survives")),
-        Verdict.UNKNOWN: StateMark("unknown", "unk", _("No result")),
-        Verdict.LOSES: StateMark("warn", "warn", lost_word(outcome.lost)),
-        Verdict.BLOCKED: StateMark("warn", "warn", _("Blocked")),
-        Verdict.STOPS: StateMark("crit", "crit", _("Cluster stops")),
+        RehearsalVerdict.SURVIVES: StateMark("running", "calm", _("Survives")),
+        RehearsalVerdict.UNKNOWN: StateMark("unknown", "unk", _("No result")),
+        RehearsalVerdict.LOSES: StateMark("warn", "warn", lost_word(outcome.lost)),
+        RehearsalVerdict.BLOCKED: StateMark("warn", "warn", _("Blocked")),
+        RehearsalVerdict.STOPS: StateMark("crit", "crit", _("Cluster stops")),
     }[outcome.verdict]

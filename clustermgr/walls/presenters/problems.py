@@ -16,7 +16,7 @@ from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.causes import Cause, restarting
+from clusters.presenters.lists.causes import CommonCause, restarting
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.doubts import DOUBT, doubt_title
 from clusters.presenters.lists.down import MAX_NAMES, are_down, failure_title
@@ -52,7 +52,7 @@ def named_down(roles: Sequence[Role], names: WallNames) -> str:
     return are_down([shown.get(role.id, "") for role in roles])
 
 
-def _of_cause(cluster: Cluster, cause: Cause, settings: WallSettings) -> Finding:
+def _of_cause(cluster: Cluster, cause: CommonCause, settings: WallSettings) -> Finding:
     names, first = settings.names(cluster), cause.rows[0]
     incident = without_roles(first)
     title, detail = _lost_paths(cause, names) if cause.nodes else _texts(incident, cause, names)
@@ -74,7 +74,7 @@ def _of_cause(cluster: Cluster, cause: Cause, settings: WallSettings) -> Finding
     )
 
 
-def _texts(incident: Incident, cause: Cause, names: WallNames) -> tuple[str, str]:
+def _texts(incident: Incident, cause: CommonCause, names: WallNames) -> tuple[str, str]:
     kind = incident.subject.kind
     title = failure_title(replace(incident, name=names.of_subject(incident.subject, incident.name)))
     if incident.rule == RuleCode.NO_RESPONSE:
@@ -95,7 +95,7 @@ def _texts(incident: Incident, cause: Cause, names: WallNames) -> tuple[str, str
     return title, "" if is_in_title else names.sentence(incident.summary, names_of(state_of(names.cluster)))
 
 
-def _lost_paths(cause: Cause, names: WallNames) -> tuple[str, str]:
+def _lost_paths(cause: CommonCause, names: WallNames) -> tuple[str, str]:
     real = names_of(state_of(names.cluster))
     nodes = names.of_objects("node", {node: real.get(node, node) for node in cause.nodes})
     count = len(cause.rows)

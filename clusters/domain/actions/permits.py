@@ -26,7 +26,7 @@ class LimitKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, order=True)
-class Limit:
+class PermitScope:
     """`value` is the id of a node, the id of a machine's role, or a tag in any letter case."""
 
     kind: LimitKind
@@ -54,7 +54,7 @@ class Permit:
     One that `is_from_1_2` cannot silence alerts, and is spared the conditions that later versions have added.
     """
 
-    limit: Limit
+    limit: PermitScope
     actions: frozenset[str]
     only_machines: bool = False
     may_destroy: bool = True
@@ -112,7 +112,7 @@ def refusal(rights: Rights, action: str, state: State, key: Key) -> Message:
     return _outside(state, {permit.limit for permit in with_action})
 
 
-def _outside(state: State, limits: Collection[Limit]) -> Message:
+def _outside(state: State, limits: Collection[PermitScope]) -> Message:
     """Return the message that names the limits."""
     kinds = {limit.kind for limit in limits}
     values = sorted(limit.value for limit in limits)

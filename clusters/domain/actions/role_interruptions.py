@@ -14,7 +14,7 @@ from clusters.domain.editing.dependencies import dependents
 from clusters.domain.impacts.grades import Treatment, grade_of
 from clusters.domain.items import Disk, Network, Node, Resource, Role, key_of
 from clusters.domain.messages import say
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.role_needs import way_of_drain
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, NetworkUse, ResourceState
@@ -203,7 +203,7 @@ def _taken_offline(state: State, roles: Iterable[str]) -> Iterator[CommandEffect
 
 def _moved(state: State, roles: Iterable[Role]) -> Iterator[CommandEffect]:
     for role in filter(may_run, roles):
-        if way_of_drain(state, role) is not Way.LIVE:
+        if way_of_drain(state, role) is not ArrivalMethod.LIVE:
             message = say("roles-restart-elsewhere", names=role.name)
             yield CommandEffect(Risk.INTERRUPTS, message, role=role.id, down=grade_of(state, role, Treatment.DRAINED))
 

@@ -13,7 +13,7 @@ from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import NodeCandidate, rank
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.versions.profiles import number
@@ -172,7 +172,7 @@ class _Plan:
         }
         if not fitting:
             return ""
-        ranking = rank(self._state, role.id, {role.owner}, self._capacity, Way.LIVE)
+        ranking = rank(self._state, role.id, {role.owner}, self._capacity, ArrivalMethod.LIVE)
         # To break a rule would be worse than a full node (C12).
         allowed = (candidate.node for candidate in ranking.candidates if not _breaks_rule(candidate))
         return next((node for node in allowed if node in fitting), "")

@@ -11,7 +11,7 @@ from clusters.domain.bookings import INACTIVE, Bookings, nodes_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import host_memory
-from clusters.domain.placement.needs import Lacks, Needs, Way
+from clusters.domain.placement.needs import ArrivalMethod, Lacks, Needs
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.role_needs import needs_of
 from clusters.domain.state import State
@@ -84,7 +84,7 @@ class Capacity:
         # Windows keeps roles at their site if it can.
         self.sites = {node.id: node.site for node in self.nodes if node.site} if profile and profile.start_sets else {}
         self.enforces_anti_affinity = dict(state.cluster.properties).get("ClusterEnforcedAntiAffinity", "0") == "1"
-        self._needs: dict[Way, Needs] = {}
+        self._needs: dict[ArrivalMethod, Needs] = {}
         self._rooms: list[Room] | None = None
 
     def _leaving_mb(self) -> Counter[str]:
@@ -109,14 +109,14 @@ class Capacity:
     def without_needs(self) -> "Capacity":
         """Return a view for a role that stays offline, and so needs no switch or file of its node. Do not change it."""
         other = copy(self)
-        other._needs = dict.fromkeys(Way, Needs(self.state, ()))
+        other._needs = dict.fromkeys(ArrivalMethod, Needs(self.state, ()))
         return other
 
-    def lacks(self, role: Role, way: Way = Way.STARTS) -> Lacks:
+    def lacks(self, role: Role, way: ArrivalMethod = ArrivalMethod.STARTS) -> Lacks:
         """Return what nodes lack for the role."""
         return self.needs(way).lacks(role)
 
-    def needs(self, way: Way = Way.STARTS) -> Needs:
+    def needs(self, way: ArrivalMethod = ArrivalMethod.STARTS) -> Needs:
         if way not in self._needs:
             self._needs[way] = Needs(self.state, needs_of(way))
         return self._needs[way]

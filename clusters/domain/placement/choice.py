@@ -12,7 +12,7 @@ from clusters.domain.bookings import nodes_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement.capacity import REFUSING_STATES, Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 
@@ -68,7 +68,7 @@ def rank(
     role_id: str,
     exclude: Collection[str] = frozenset(),
     capacity: Capacity | None = None,
-    way: Way = Way.STARTS,
+    way: ArrivalMethod = ArrivalMethod.STARTS,
 ) -> Ranking:
     """Return all nodes, sorted for one role. `exclude` are nodes to leave out, such as the owner."""
     role = state.find(Role, role_id)
@@ -82,7 +82,9 @@ def rank(
     return Ranking(tuple(_candidate(role, node, capacity, way) for node in fit), refusals)
 
 
-def best(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS) -> str:
+def best(
+    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: ArrivalMethod = ArrivalMethod.STARTS
+) -> str:
     """Return the best node, or "". Like `rank`, but without reasons and faster."""
     if _is_chosen_by_memory(role, capacity, exclude):
         preferred = first_preferred_owner(role, capacity, exclude, way) if role.preferred_owners else ""
@@ -103,14 +105,14 @@ def _is_chosen_by_memory(role: Role, capacity: Capacity, exclude: Collection[str
 
 
 def first_preferred_owner(
-    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS
+    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: ArrivalMethod = ArrivalMethod.STARTS
 ) -> str:
     """Return the first preferred owner that can take the role, or ""."""
     there = (node for node in role.preferred_owners if node in capacity.by_id and node not in exclude)
     return next((node for node in there if not refusal(role, node, capacity, way)), "")
 
 
-def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collection[str], way: Way) -> str:
+def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collection[str], way: ArrivalMethod) -> str:
     """Return the same as `_sort_key` does for a role without preferences, but faster."""
     if _exceeds_cluster_limit(role, capacity):
         return ""
@@ -132,18 +134,20 @@ def _node_with_most_free_memory(role: Role, capacity: Capacity, exclude: Collect
     return doubtful
 
 
-def fits(role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS) -> bool:
+def fits(
+    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: ArrivalMethod = ArrivalMethod.STARTS
+) -> bool:
     """Return whether any node can take the role."""
     return any(not reason for _, reason in _check_nodes(role, capacity, exclude, way))
 
 
-def refusal(role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> Message:
+def refusal(role: Role, node: str, capacity: Capacity, way: ArrivalMethod = ArrivalMethod.STARTS) -> Message:
     """Return why the node cannot take the role now, or NOTHING."""
     member = capacity.by_id.get(node)
     return _refusal(role, member, capacity, way) if member else say("no-such-node", node=node)
 
 
-def doubts(role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> tuple[Message, ...]:
+def doubts(role: Role, node: str, capacity: Capacity, way: ArrivalMethod = ArrivalMethod.STARTS) -> tuple[Message, ...]:
     """Return the missing facts because of which a node that does not refuse the role may still fail to run it."""
     lacks = capacity.lacks(role, way)
     found = lacks.doubts(node) if node in lacks.doubtful else ()
@@ -154,7 +158,7 @@ def doubts(role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> 
 
 
 def why_nowhere(
-    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: Way = Way.STARTS
+    role: Role, capacity: Capacity, exclude: Collection[str] = frozenset(), way: ArrivalMethod = ArrivalMethod.STARTS
 ) -> Message:
     """Return why no node can take a role for which `best` has found none."""
     return no_node(tuple(reason for _node, reason in _check_nodes(role, capacity, exclude, way)))
@@ -177,7 +181,9 @@ def no_node(reasons: tuple[Message, ...]) -> Message:
     return say("no-possible-owner") if own else say("no-node-can-host")
 
 
-def _check_nodes(role: Role, capacity: Capacity, exclude: Collection[str], way: Way) -> Iterator[tuple[Node, Message]]:
+def _check_nodes(
+    role: Role, capacity: Capacity, exclude: Collection[str], way: ArrivalMethod
+) -> Iterator[tuple[Node, Message]]:
     for node in capacity.nodes:
         if node.id in exclude:
             yield node, say("already-owner") if node.id == role.owner else say("excluded-from-selection")
@@ -185,7 +191,7 @@ def _check_nodes(role: Role, capacity: Capacity, exclude: Collection[str], way: 
             yield node, _refusal(role, node, capacity, way)
 
 
-def _refusal(role: Role, node: Node, capacity: Capacity, way: Way) -> Message:
+def _refusal(role: Role, node: Node, capacity: Capacity, way: ArrivalMethod) -> Message:
     """Return the first reason: node state, possible owners (P17), needs, enforced rules (P23), limits, memory."""
     if capacity.node_refusals[node.id]:
         return capacity.node_refusals[node.id]
@@ -247,7 +253,7 @@ def _forbids(rule: AffinityRule, role: Role, capacity: Capacity) -> bool:
     return rule.strength is Strength.ENFORCED and not (rule.rule_type in TOGETHER and may_lead)
 
 
-def _sort_key(role: Role, node: Node, capacity: Capacity, way: Way) -> tuple[int | str, ...]:
+def _sort_key(role: Role, node: Node, capacity: Capacity, way: ArrivalMethod) -> tuple[int | str, ...]:
     """Return the sort key of a node: enforced rules, preferred owners, missing facts, site, affinity, free memory,
     number of roles, name."""
     # The name makes the result unique: the forecast must be the same as what happens.
@@ -274,7 +280,7 @@ def _is_other_site(role: Role, node: Node, capacity: Capacity) -> bool:
     return site is not None and capacity.sites.get(node.id) != site
 
 
-def _candidate(role: Role, node: Node, capacity: Capacity, way: Way) -> NodeCandidate:
+def _candidate(role: Role, node: Node, capacity: Capacity, way: ArrivalMethod) -> NodeCandidate:
     notes = []
     if node.id in role.preferred_owners:
         notes.append(say("preferred-owner", rank=role.preferred_owners.index(node.id) + 1))

@@ -12,7 +12,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 
 
-class Way(StrEnum):
+class ArrivalMethod(StrEnum):
     """How a role gets to a node."""
 
     STARTS = "starts"  # it boots, as after a failure

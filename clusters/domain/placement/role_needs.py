@@ -8,7 +8,7 @@ from ipaddress import ip_address, ip_network
 from clusters.domain.items import Disk, Interface, Network, Resource, Role, VolumeAccess
 from clusters.domain.messages import say
 from clusters.domain.placement.migration_networks import unconnected_for_migrations
-from clusters.domain.placement.needs import Lack, LacksOf, Need, Way
+from clusters.domain.placement.needs import ArrivalMethod, Lack, LacksOf, Need
 from clusters.domain.state import State
 from clusters.domain.states import AccessState, DiskState, DiskUse, NetworkState, NodeState, RoleType
 from clusters.domain.values.registries import ListRegistry
@@ -41,16 +41,18 @@ def needed_volumes(state: State, role: str) -> set[str]:
     return {volume for find in NEEDED_VOLUMES for volume in find(state, role)}
 
 
-def way_of_drain(state: State, role: Role) -> Way:
+def way_of_drain(state: State, role: Role) -> ArrivalMethod:
     """Return how a drain moves the role."""
     if any(moves_live(state, role) for moves_live in MOVES_LIVE):
-        return Way.LIVE
+        return ArrivalMethod.LIVE
     return way_of_move(state, role, is_drained=True)
 
 
-def way_of_move(state: State, role: Role, is_drained: bool = False) -> Way:
+def way_of_move(state: State, role: Role, is_drained: bool = False) -> ArrivalMethod:
     """Return how the role arrives if it is not live migrated."""
-    return Way.SAVED if any(is_saved(state, role, is_drained) for is_saved in IS_SAVED) else Way.STARTS
+    return (
+        ArrivalMethod.SAVED if any(is_saved(state, role, is_drained) for is_saved in IS_SAVED) else ArrivalMethod.STARTS
+    )
 
 
 def accepting_ids(state: State) -> frozenset[str]:
@@ -196,7 +198,7 @@ MEMORY_NEEDS: ListRegistry[Need] = ListRegistry()
 """What a role needs to continue with its memory, live or saved."""
 
 
-def needs_of(way: Way) -> tuple[Need, ...]:
-    if way is Way.STARTS:
+def needs_of(way: ArrivalMethod) -> tuple[Need, ...]:
+    if way is ArrivalMethod.STARTS:
         return *NEEDS, *START_NEEDS
-    return *NEEDS, *(LIVE_NEEDS if way is Way.LIVE else START_NEEDS), *MEMORY_NEEDS
+    return *NEEDS, *(LIVE_NEEDS if way is ArrivalMethod.LIVE else START_NEEDS), *MEMORY_NEEDS

@@ -15,7 +15,7 @@ from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.states import RoleState
 
 ORDER_DECIDES = say("fits-only-if-early")
@@ -30,7 +30,7 @@ class AnyOrder:
     def __init__(self) -> None:
         self._free_mb: Mapping[str, int] = {}  # by node, before those roles
         self._roles: dict[str, Role] = {}
-        self._ways: dict[str, Way] = {}
+        self._ways: dict[str, ArrivalMethod] = {}
         self._turns: list[Sequence[Role]] = []  # of the present outage
 
     def copy(self) -> "AnyOrder":
@@ -52,7 +52,7 @@ class AnyOrder:
                 self._roles.update((role.id, role) for role in turn)
             yield from turn
 
-    def note_way(self, role: Role, way: Way) -> None:
+    def note_way(self, role: Role, way: ArrivalMethod) -> None:
         self._ways[role.id] = way
 
     def doubtful(self, capacity: Capacity, placed: Mapping[str, str], former: Iterable[str]) -> Iterator[Role]:
@@ -123,7 +123,7 @@ class AnyOrder:
 
     def _nodes(self, role: Role, capacity: Capacity) -> set[str]:
         """Return the nodes that certainly have what the role needs."""
-        lacks = capacity.lacks(role, self._ways.get(role.id, Way.STARTS))
+        lacks = capacity.lacks(role, self._ways.get(role.id, ArrivalMethod.STARTS))
         possible = capacity.bookings.possible.get(role.id, self._free_mb)
         accepting = {node for node in possible if not capacity.node_refusals.get(node, True)}
         return accepting - lacks.closed - lacks.doubtful

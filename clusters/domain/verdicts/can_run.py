@@ -9,7 +9,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import TARGET_UNKNOWN, Capacity
 from clusters.domain.placement.host_memory import NEAR_LIMIT
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.role_needs import NO_PATH, needed_volumes
 from clusters.domain.state import State
 from clusters.domain.states import USABLE_ACCESS, AccessState, DiskState, DiskUse
@@ -31,7 +31,9 @@ OF_STORAGE = frozenset({"volume-not-reached-there", "volume-access-unknown", "di
 UNUSABLE = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
 
 
-def can_run(state: State, role: Role, node: str, way: Way = Way.STARTS, capacity: Capacity | None = None) -> Verdict:
+def can_run(
+    state: State, role: Role, node: str, way: ArrivalMethod = ArrivalMethod.STARTS, capacity: Capacity | None = None
+) -> Verdict:
     """Return whether the role would run on the node. Pass one `capacity` of the state when you ask for many."""
     capacity = capacity or Capacity(state)
     if refusal := choice.refusal(role, node, capacity, way):
@@ -44,14 +46,20 @@ def starts_roles(state: State, roles: Collection[str] = ()) -> Verdict:
     return join((votes.at_present(state), _starts(state, roles)))
 
 
-def on_chosen_node(state: State, role: Role, node: str, capacity: Capacity, way: Way = Way.STARTS) -> Iterator[Verdict]:
+def on_chosen_node(
+    state: State, role: Role, node: str, capacity: Capacity, way: ArrivalMethod = ArrivalMethod.STARTS
+) -> Iterator[Verdict]:
     """Yield the rest of `can_run`, for a node that does not refuse the role."""
     yield from (unknown(limit_of(doubt), doubt, [role.id]) for doubt in choice.doubts(role, node, capacity, way))
     yield from _volumes(state, role, node)
 
 
 def judged_ranking(
-    state: State, role: Role, exclude: Collection[str] = (), way: Way = Way.STARTS, capacity: Capacity | None = None
+    state: State,
+    role: Role,
+    exclude: Collection[str] = (),
+    way: ArrivalMethod = ArrivalMethod.STARTS,
+    capacity: Capacity | None = None,
 ) -> choice.Ranking:
     """Return the nodes in the order of `choice.rank`, each with the answer of `can_run`.
 

@@ -11,7 +11,7 @@ from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.partners import Partners
 from clusters.domain.state import State
 from clusters.domain.verdicts.can_run import on_chosen_node, starts_roles
@@ -110,5 +110,5 @@ class JointMove:
             return ()
         return self._of_cluster, *on_chosen_node(self.state, role, node, capacity, self._way(role))
 
-    def _way(self, role: Role) -> Way:
-        return Way.LIVE if self.is_live and role.state not in INACTIVE else Way.STARTS
+    def _way(self, role: Role) -> ArrivalMethod:
+        return ArrivalMethod.LIVE if self.is_live and role.state not in INACTIVE else ArrivalMethod.STARTS

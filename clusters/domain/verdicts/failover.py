@@ -11,7 +11,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.preemption import (
     MAY_PREEMPT_FROM,
     NEVER_PREEMPTED_FROM,
@@ -284,8 +284,8 @@ class Failover:
             self._record(role, role.target)  # its memory is booked there already
             return
         # Asking how it moves takes long, and matters only if a live migration needs more than a start.
-        needs_more = self.capacity.lacks(role, Way.LIVE).found != self.capacity.lacks(role).found
-        way = way_of_drain(self.state, role) if needs_more else Way.STARTS
+        needs_more = self.capacity.lacks(role, ArrivalMethod.LIVE).found != self.capacity.lacks(role).found
+        way = way_of_drain(self.state, role) if needs_more else ArrivalMethod.STARTS
         if target := choice.best(role, self.capacity, unwanted, way):
             self.capacity.affinity.add(role.id, source, -1)
             # The console tells Pacemaker this target. Only another preferred owner can outweigh that.
@@ -300,10 +300,10 @@ class Failover:
             self.capacity.bookings.add_starting(role := _stopped(role, source), source, -1)
         if manner is Manner.FAIL:
             return self._start(self._booting(role), findings)
-        needs_more = self.capacity.lacks(role, Way.SAVED).found != self.capacity.lacks(role).found
-        return self._start(role, findings, way_of_move(self.state, role) if needs_more else Way.STARTS)
+        needs_more = self.capacity.lacks(role, ArrivalMethod.SAVED).found != self.capacity.lacks(role).found
+        return self._start(role, findings, way_of_move(self.state, role) if needs_more else ArrivalMethod.STARTS)
 
-    def _start(self, role: Role, findings: RoleFindings, way: Way = Way.STARTS) -> Collection[Role]:
+    def _start(self, role: Role, findings: RoleFindings, way: ArrivalMethod = ArrivalMethod.STARTS) -> Collection[Role]:
         """Place the role, and return the roles that are taken offline for it."""
         if target := choice.best(role, self.capacity, way=way):
             self._place(role, target, findings, way)
@@ -341,7 +341,12 @@ class Failover:
         yield from (role for role in self._sorted[node][1] if not role.target or role.id in self.moved)
 
     def _place(
-        self, role: Role, target: str, findings: RoleFindings, way: Way = Way.STARTS, is_told: bool = False
+        self,
+        role: Role,
+        target: str,
+        findings: RoleFindings,
+        way: ArrivalMethod = ArrivalMethod.STARTS,
+        is_told: bool = False,
     ) -> None:
         doubts = choice.doubts(role, target, self.capacity, way)
         if doubts and not self._has_certain_node(role, way):
@@ -353,7 +358,7 @@ class Failover:
         self._order.note_way(role, way)
         self._record(replace(role, state=RoleState.ONLINE, owner=target) if role.state in INACTIVE else role, target)
 
-    def _has_certain_node(self, role: Role, way: Way) -> bool:
+    def _has_certain_node(self, role: Role, way: ArrivalMethod) -> bool:
         """Return whether the cluster has another choice if the role does not start on its preferred owner."""
         if not role.preferred_owners:
             return False  # then such a node would have been chosen
@@ -364,7 +369,13 @@ class Failover:
         self.hosted[target].append(replace(role, owner=target, target="") if role.target else role)
         self.moved[role.id] = target
 
-    def _lose(self, role: Role, findings: RoleFindings, way: Way = Way.STARTS, unwanted: Collection[str] = ()) -> None:
+    def _lose(
+        self,
+        role: Role,
+        findings: RoleFindings,
+        way: ArrivalMethod = ArrivalMethod.STARTS,
+        unwanted: Collection[str] = (),
+    ) -> None:
         why = choice.why_nowhere(role, self.capacity, unwanted, way)
         findings.lost[limit_of(why), why].append(role)
 

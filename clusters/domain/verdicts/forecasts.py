@@ -12,7 +12,7 @@ from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import limit_of
@@ -30,7 +30,7 @@ SAFETY_UNKNOWN = "forecast-safety-unknown"
 WOULD_BE_REFUSED = "would-be-refused"
 """The code with which a planner says that the checks of the operation itself would end it."""
 LOSSES = frozenset({RoleEffect.STOPS, RoleEffect.UNWATCHED, RoleEffect.STAYS})
-WAYS = {Method.LIVE: Way.LIVE, Method.QUICK: Way.SAVED}
+WAYS = {Method.LIVE: ArrivalMethod.LIVE, Method.QUICK: ArrivalMethod.SAVED}
 MAX_REASONS = 4
 
 
@@ -67,7 +67,7 @@ def wrong_targets(forecast: Forecast, state: State) -> Iterator[Verdict]:
 def _lacking(forecast: Forecast, capacity: Capacity) -> Iterator[tuple[ForecastOutcome, Message]]:
     for move in (one for one in forecast.outcomes if one.effect is RoleEffect.MOVES and one.method is not Method.OWNER):
         if role := capacity.state.find(Role, move.role):
-            why = capacity.lacks(role, WAYS.get(move.method, Way.STARTS)).refusal(move.target)
+            why = capacity.lacks(role, WAYS.get(move.method, ArrivalMethod.STARTS)).refusal(move.target)
             if why and why not in role.failed_nodes:  # these are the planner's own business
                 yield move, why
 

@@ -13,7 +13,7 @@ from clusters.domain.placement import backups, choice
 from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.dependents import carried_along, depending_on
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.role_needs import way_of_drain, way_of_move
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, RoleType
@@ -26,7 +26,7 @@ from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
-MOVES = {"move-role": Way.STARTS, "quick-migrate": Way.SAVED, "live-migrate": Way.LIVE}
+MOVES = {"move-role": ArrivalMethod.STARTS, "quick-migrate": ArrivalMethod.SAVED, "live-migrate": ArrivalMethod.LIVE}
 """By the name of the command."""
 STOPS = frozenset({"stop-role", "save-vm", "shut-down-vm", "turn-off-vm"})
 FURTHER_VERDICTS: ListRegistry[Callable[[State, Sequence[Command]], Verdict]] = ListRegistry()
@@ -110,7 +110,7 @@ def _moving_too(moves: Iterable[Command], state: State) -> Verdict:
     roles = filter(None, (state.find(Role, command.subject.id) for command in moves))
     moved = {role.id for role in roles if role.state not in INACTIVE}
     machines = (role for role in carried_along(state, moved) if role.type is RoleType.VIRTUAL_MACHINE)
-    others = [role for role in machines if way_of_drain(state, role) is not Way.LIVE]
+    others = [role for role in machines if way_of_drain(state, role) is not ArrivalMethod.LIVE]
     if not others:
         return YES
     return no(Limit.OWNERS, say("verdict-others-move-too", roles=listed(others)), (role.id for role in others))
@@ -127,7 +127,7 @@ def _start(command: Command, state: State, failover: Failover) -> Verdict:
     if not target:
         why = choice.why_nowhere(role, capacity)
         return no(limit_of(why), why, [role.id])
-    return _booked(role, target, Way.STARTS, capacity)
+    return _booked(role, target, ArrivalMethod.STARTS, capacity)
 
 
 def booked_move(command: Command, state: State, capacity: Capacity) -> tuple[str, Verdict]:
@@ -143,7 +143,7 @@ def booked_move(command: Command, state: State, capacity: Capacity) -> tuple[str
     return target, _booked(role, target, way, capacity)
 
 
-def _booked(role: Role, target: str, way: Way, capacity: Capacity) -> Verdict:
+def _booked(role: Role, target: str, way: ArrivalMethod, capacity: Capacity) -> Verdict:
     verdict = can_run(capacity.state, role, target, way, capacity)
     if not verdict.reasons:
         capacity.add_role(role, target)

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from clusters.domain.commands import Command, PauseNode, StopNode
 from clusters.domain.items import Role
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.verdicts.failover import Failover
@@ -29,7 +29,7 @@ def _has_wrong_choice(machines: Sequence[Role], nodes: Sequence[str], capacity: 
     needed_mb = sum(role.known_memory_mb for role in machines if not has_capacities(role))
     if needed_mb and any(capacity.free_mb(node) - capacity.doubtful_mb.get(node.id, 0) < needed_mb for node in others):
         return True
-    lacks = {capacity.lacks(role, Way.LIVE) for role in machines}
+    lacks = {capacity.lacks(role, ArrivalMethod.LIVE) for role in machines}
     return any(len({(node.id in lack.closed, node.id in lack.doubtful) for node in others}) > 1 for lack in lacks)
 
 

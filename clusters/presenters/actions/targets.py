@@ -19,7 +19,7 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.placement.apart import meetings
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.migration_slots import Slots
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.spreading import spread_out
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
@@ -67,7 +67,7 @@ def node_options(
             if node.id not in excluded
         ]
         return (*best, *up)
-    way = Way.LIVE if uses_migration_slot and role.state not in INACTIVE else Way.STARTS
+    way = ArrivalMethod.LIVE if uses_migration_slot and role.state not in INACTIVE else ArrivalMethod.STARTS
     capacity = Capacity(state)
     ranking = judged_ranking(state, role, {role.owner}, way, capacity)
     ranking = spread_out(ranking, role, capacity) if spreads else ranking

@@ -95,7 +95,7 @@ class Period:
 
 
 @dataclass(frozen=True, slots=True)
-class Reason:
+class HistoryReason:
     """A cause of moves, to filter by."""
 
     name: str
@@ -116,7 +116,7 @@ class History:
     moves: tuple[PastMove, ...]
     timeline: Timeline | None
     periods: tuple[Period, ...]
-    causes: tuple[Reason, ...]
+    causes: tuple[HistoryReason, ...]
     sheet: str
     slug: str
 
@@ -163,13 +163,15 @@ def _count_by_cause(subject: TabSubject) -> Counter[str]:
     return Counter(dict(changes.values_list("cause").annotate(Count("pk"))))
 
 
-def _causes(counts: Counter[str], selected: str) -> tuple[Reason, ...]:
+def _causes(counts: Counter[str], selected: str) -> tuple[HistoryReason, ...]:
     """Return the causes to filter by, most frequent first. The selected one is included even without moves."""
     names = [name for name, _count in counts.most_common()]
     if selected and selected not in counts:
         names.append(selected)
     causes = ((name, values.CAUSES.get(name, values.CAUSES["unknown"])) for name in names)
-    return tuple(Reason(name, str(word), icon, counts[name], name == selected) for name, (icon, _css, word) in causes)
+    return tuple(
+        HistoryReason(name, str(word), icon, counts[name], name == selected) for name, (icon, _css, word) in causes
+    )
 
 
 def _period(past: tuple[PastMove, ...], now: datetime | None, selected: str) -> str:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import first_preferred_owner
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.presenters.actions.gentlest_moves import gentlest_move
@@ -35,7 +35,7 @@ def return_offer(state: State, slug: str, role: Role) -> ReturnOffer | None:
         return None
     key = key_of(role)
     action = gentlest_move(state, key)
-    way = Way.LIVE if action and action.uses_migration_slot else Way.STARTS
+    way = ArrivalMethod.LIVE if action and action.uses_migration_slot else ArrivalMethod.STARTS
     target = state.find(Node, first_preferred_owner(role, Capacity(state), way=way))
     if action is None or target is None:
         return None

@@ -14,7 +14,7 @@ from clusters.domain.items import Role
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.choice import NodeCandidate
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.verdicts.can_run import judged_ranking
 from clusters.models import Cluster
@@ -50,7 +50,7 @@ def placement_reasons(cluster: Cluster, forecast: Forecast, role: str) -> Placem
     if outcome is None or moving is None:
         return None
     capacity = _room_before(state, forecast, outcome)
-    way = Way.LIVE if outcome.method is Method.LIVE else Way.STARTS
+    way = ArrivalMethod.LIVE if outcome.method is Method.LIVE else ArrivalMethod.STARTS
     ranking = judged_ranking(state, moving, {outcome.source}, way, capacity)
     names = names_of(state)
     possible = [_possible(candidate, outcome, names) for candidate in ranking.candidates]

@@ -31,7 +31,7 @@ from clusters.presenters.past_records import open_incidents
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Cause:
+class CommonCause:
     """The open incidents with one cause. The first of the `rows` names it.
 
     `roles` are the ids of the other roles that its incidents wait for, and `down` those roles that do not serve now.
@@ -71,7 +71,7 @@ class Cause:
 
 
 @cached_until_change
-def open_causes(cluster: Cluster) -> tuple[Cause, ...]:
+def open_causes(cluster: Cluster) -> tuple[CommonCause, ...]:
     """Return the causes of all open incidents, the most harmful first."""
     rows = open_incidents(cluster, _incidents(cluster.pk)) if moment_of(cluster) else _open_now(cluster.pk)
     groups = by_cause(rows, cause_of_row)
@@ -135,7 +135,7 @@ def _waited_for(incidents: Sequence[Incident]) -> dict[str, str]:
     return {role["id"]: role["state"] for row in incidents for role in row.roles if role["state"] not in SETTLED}
 
 
-def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: Sequence[Role]) -> Cause:
+def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: Sequence[Role]) -> CommonCause:
     first = incidents[0]
     waited_for = _waited_for(incidents)
     found = (state.find(Role, role) for role in waited_for)
@@ -150,7 +150,7 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     place = rank(harm, len(down), spare, is_acknowledged, began_at)
     if first.rule == RuleCode.QUORUM and first.level == IncidentLevel.CRITICAL and not state.cluster.has_quorum:
         place = rank_of_lost_quorum(state, is_acknowledged, began_at)
-    return Cause(
+    return CommonCause(
         rows=tuple(incidents),
         rank=place,
         began_at=began_at,

@@ -10,7 +10,7 @@ from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role
 from clusters.incidents.records import without_roles
-from clusters.presenters.lists.causes import Cause, restarting
+from clusters.presenters.lists.causes import CommonCause, restarting
 from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import Names
 
@@ -39,7 +39,7 @@ def down_or_unknown(down: int, unknown: int) -> str:
     return ngettext("%(count)s role down", "%(count)s roles down", down) % {"count": down} if down else ""
 
 
-def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[Cause], nodes: Sequence[Node]) -> str:
+def down_sentence(roles: Sequence[Role], unknown: int, causes: Sequence[CommonCause], nodes: Sequence[Node]) -> str:
     """Return what has failed and which roles are down, or else the `nodes` that are down; "" if nothing is down."""
     if unknown:
         counted = f"{down_or_unknown(len(roles), unknown)}."

@@ -21,7 +21,7 @@ from clusters.domain.values.role_statuses import CRITICAL, UNKNOWN
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.lists.causes import Cause, open_causes, spare_nodes
+from clusters.presenters.lists.causes import CommonCause, open_causes, spare_nodes
 from clusters.presenters.lists.planned_restarts import restarting_nodes
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, RoleCounts, role_severity
@@ -58,7 +58,7 @@ class Issue:
     href: str
     seen_by: str = ""
     since: datetime | None = None  # cluster time
-    cause: Cause | None = field(default=None, compare=False)
+    cause: CommonCause | None = field(default=None, compare=False)
     rank: Rank = field(default=LAST, compare=False)
 
 
@@ -137,7 +137,7 @@ def _harm_of_role(role: Role) -> Harm:
     return Harm.UNKNOWN if is_unknown(role) else Harm.WARNING
 
 
-def _of_cause(slug: str, found: Mapping[Key, Issue], cause: Cause, roles: RoleCounts, names: Names) -> Issue:
+def _of_cause(slug: str, found: Mapping[Key, Issue], cause: CommonCause, roles: RoleCounts, names: Names) -> Issue:
     """Return one issue for all objects with this cause."""
     failed = filter(None, (roles.with_issues.get(key.id) for key in cause.subjects if key.kind == Role.kind))
     own = [
@@ -158,7 +158,7 @@ def _of_cause(slug: str, found: Mapping[Key, Issue], cause: Cause, roles: RoleCo
     return replace(issue, seen_by=cause.seen_by, cause=cause, rank=cause.rank)
 
 
-def _of_incident(slug: str, cause: Cause, names: Names) -> Issue:
+def _of_incident(slug: str, cause: CommonCause, names: Names) -> Issue:
     """Return the issue of a cause that the state of its object does not show, or no longer."""
     incident = without_roles(cause.rows[0])
     mark = level_mark(incident.level)
@@ -174,7 +174,7 @@ def _of_incident(slug: str, cause: Cause, names: Names) -> Issue:
     )
 
 
-def _joined_volumes(issue: Issue, volumes: Sequence[Issue], cause: Cause, names: Names, slug: str) -> Issue:
+def _joined_volumes(issue: Issue, volumes: Sequence[Issue], cause: CommonCause, names: Names, slug: str) -> Issue:
     """Return one issue for the volumes to which nodes have lost their path. It is an issue of the first node."""
     node = cause.nodes[0]
     text = ngettext(
@@ -237,7 +237,7 @@ def _pool_issues(slug: str, state: State, names: Names) -> Iterator[Issue]:
             yield Issue(level, pool.kind, pool.id, pool.name, mark, sentence(pool.information, names), link)
 
 
-def _health_issues(slug: str, state: State, names: Names, causes: Sequence[Cause]) -> Iterator[Issue]:
+def _health_issues(slug: str, state: State, names: Names, causes: Sequence[CommonCause]) -> Iterator[Issue]:
     """Yield the problems of pools and their disks, which the states of cluster resources do not show."""
     for problem in pool_problems(state):
         key = problem.subject

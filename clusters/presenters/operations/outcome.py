@@ -16,7 +16,7 @@ MAX_NAMES = 12
 
 
 @dataclass(frozen=True, slots=True)
-class Reason:
+class RefusalLine:
     """Why some objects were refused. `more` is the number of those that are not named.
 
     There are no names if the text begins with the only one.
@@ -32,7 +32,7 @@ class Outcome:
     """The content of `clusters/operations/_outcome.html`."""
 
     title: str
-    reasons: tuple[Reason, ...]
+    reasons: tuple[RefusalLine, ...]
     refused: int
     again_href: str  # URL to post to, which requests the refused ones again; "" if they must be confirmed again
     dialog_href: str  # the dialog of the action for the refused objects
@@ -61,7 +61,7 @@ def present_outcome(
     )
 
 
-def present_reasons(refused: Sequence[Operation], names: Names) -> tuple[Reason, ...]:
+def present_reasons(refused: Sequence[Operation], names: Names) -> tuple[RefusalLine, ...]:
     """Return each reason once, with the names of its objects."""
     names_by_reason: dict[str, dict[str, None]] = {}  # without duplicates: several changes of an object may be refused
     for operation in refused:
@@ -69,7 +69,7 @@ def present_reasons(refused: Sequence[Operation], names: Names) -> tuple[Reason,
     return tuple(_reason(text, tuple(subjects)) for text, subjects in names_by_reason.items())
 
 
-def _reason(text: str, subjects: tuple[str, ...]) -> Reason:
+def _reason(text: str, subjects: tuple[str, ...]) -> RefusalLine:
     if len(subjects) == 1 and text.startswith(f"{subjects[0]} "):
-        return Reason(text, (), 0)
-    return Reason(text, subjects[:MAX_NAMES], max(0, len(subjects) - MAX_NAMES))
+        return RefusalLine(text, (), 0)
+    return RefusalLine(text, subjects[:MAX_NAMES], max(0, len(subjects) - MAX_NAMES))

@@ -16,7 +16,7 @@ from clusters.domain.values.role_statuses import CRITICAL, role_severity
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.listing import present_cause
-from clusters.presenters.lists.causes import Cause, down_roles, open_causes
+from clusters.presenters.lists.causes import CommonCause, down_roles, open_causes
 from clusters.presenters.lists.summary import node_mark, shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.words import states
@@ -104,7 +104,7 @@ def _verdict(cluster: Cluster) -> Iterator[HandoverLine]:
     yield HandoverLine(cluster.name, href, cluster.name, summary.page_mark, " ".join(filter(None, parts)))
 
 
-def _incident(cluster: Cluster, cause: Cause) -> HandoverLine:
+def _incident(cluster: Cluster, cause: CommonCause) -> HandoverLine:
     line = present_cause(cluster, cause.rows)
     return HandoverLine(
         name=line.title,

@@ -72,7 +72,7 @@ class Earlier:
 
 
 @dataclass(frozen=True, slots=True)
-class Risk:
+class RiskLine:
     """A sentence about what the cluster can still lose."""
 
     text: str
@@ -106,7 +106,7 @@ class IncidentDetails:
     restarted: tuple[RoleOutcome, ...]
     restarted_on: tuple[NodeCount, ...]
     steps: tuple[NextStep, ...]
-    risks: tuple[Risk, ...]
+    risks: tuple[RiskLine, ...]
     meters: tuple[Meter, ...]
     happenings: tuple[Happening, ...]
     acknowledged_by: str
@@ -209,7 +209,7 @@ def _restarted_on(cluster: Cluster, incident: Incident, names: Names) -> tuple[N
     )
 
 
-def _risks(cluster: Cluster) -> tuple[Risk, ...]:
+def _risks(cluster: Cluster) -> tuple[RiskLine, ...]:
     """Return what the status strip says about quorum, witness and memory."""
     strip = present_strip(cluster)
     texts = (
@@ -217,4 +217,4 @@ def _risks(cluster: Cluster) -> tuple[Risk, ...]:
         (strip.witness, strip.witness_tone),
         (strip.capacity, strip.capacity_tone),
     )
-    return tuple(Risk(f"{text.removesuffix('.')}.", tone) for text, tone in texts if text)
+    return tuple(RiskLine(f"{text.removesuffix('.')}.", tone) for text, tone in texts if text)

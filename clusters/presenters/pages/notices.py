@@ -13,7 +13,7 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.incidents.listing import present_cause
-from clusters.presenters.lists.causes import Cause, open_causes
+from clusters.presenters.lists.causes import CommonCause, open_causes
 from clusters.presenters.words.copies import marked_name
 from clusters.presenters.words.states import StateMark
 
@@ -58,7 +58,7 @@ def notices(cluster: Cluster) -> Notices:
     )
 
 
-def _listed(causes: list[Cause]) -> list[Cause]:
+def _listed(causes: list[CommonCause]) -> list[CommonCause]:
     """The newest cause is always listed, so that browsers announce it."""
     newest = max(causes, key=lambda cause: max(row.recorded_at for row in cause.rows), default=None)
     if newest is None or newest in causes[:MAX_ENTRIES]:
@@ -66,7 +66,7 @@ def _listed(causes: list[Cause]) -> list[Cause]:
     return [*causes[: MAX_ENTRIES - 1], newest]
 
 
-def _notice(cluster: Cluster, cause: Cause) -> Notice:
+def _notice(cluster: Cluster, cause: CommonCause) -> Notice:
     rows = [row for row in cause.rows if not row.acknowledged_at]
     first = present_cause(cluster, rows)
     return Notice(

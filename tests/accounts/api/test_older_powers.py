@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from clusters.domain import codec
-from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.requests.rights import requests
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.requests.scopes import Scope
@@ -104,5 +104,5 @@ def test_a_changed_right_keeps_its_version_unless_it_gets_another_role(superuser
     ],
 )
 def test_an_older_operator_of_machines_may_still_choose_the_stop_action(cluster, release, setting, is_refused):
-    rights = frozenset({permit_of(Limit(LimitKind.CLUSTER), ActionSet.OPERATE_MACHINES, release=release)})
+    rights = frozenset({permit_of(PermitScope(LimitKind.CLUSTER), ActionSet.OPERATE_MACHINES, release=release)})
     assert bool(requests.refusal(rights, SetMachine("dc-01", (setting,)), state_of(cluster))) == is_refused

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import composing
-from clustermgr.rehearsals.domain.results import Obstacle, Verdict
+from clustermgr.rehearsals.domain.results import Obstacle, RehearsalVerdict
 from clustermgr.rehearsals.models import DrillRun
 from clustermgr.server.backend_table import create_simulator
 from clustermgr.server.backend_table.rehearsals import MACHINES, run_all
@@ -76,7 +76,9 @@ def test_the_demo_has_a_weakness_that_no_node_failure_meets_and_its_past_raises_
     now = snapshots.current(cluster.pk)
     report = run_all(now.state, now.at, UTC, MACHINES, lambda _: None)
     assert (Obstacle.ONE_VOLUME, "DC-PROD") in {(finding.obstacle, finding.group) for finding in report.findings}
-    assert {outcome.verdict for outcome in report.outcomes if outcome.case.drill != "volume"} == {Verdict.SURVIVES}
+    assert {outcome.verdict for outcome in report.outcomes if outcome.case.drill != "volume"} == {
+        RehearsalVerdict.SURVIVES
+    }
 
 
 @pytest.mark.parametrize("is_demo", [True, False])

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
-from clustermgr.maintenance.domain.validation.failover import Failover, FailoverMove
+from clustermgr.maintenance.domain.validation.failover import DiskFailover, FailoverMove
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching, validation
@@ -128,7 +128,7 @@ def test_no_time_passes_for_a_simulated_cluster_while_the_console_is_off(books, 
 
 
 def test_a_validation_moves_no_disk_after_a_long_outage(controlled):
-    run = Validation(failover=Failover("disk", "Disk", (FailoverMove("n2", "N2"), FailoverMove("n1", "N1"))))
+    run = Validation(failover=DiskFailover("disk", "Disk", (FailoverMove("n2", "N2"), FailoverMove("n1", "N1"))))
     row = validation.RUNS.start(controlled.cluster, run, controlled.user, "", controlled.now)
     switch_off(controlled, LONG)
     asyncio.run(controlled.steps(1))

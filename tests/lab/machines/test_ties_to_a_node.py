@@ -4,7 +4,7 @@ import pytest
 
 from clusters.domain.commands import PauseNode, ResumeNode, StartNode
 from clusters.domain.items import Node, Role
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.quorum import votes_without
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts.can_run import can_run
@@ -38,7 +38,7 @@ def has_parts(seen):
 async def test_a_machine_with_a_pipe_of_one_node_gets_no_yes(lab, backend, tied):
     ids, seen = await names(backend), (await until(backend, has_parts))[-1]
     assert machine(seen, "tied").host_parts == (("<parallel type='pipe'>", "doubtful"),)
-    found = can_run(seen.state, seen.state.find(Role, "tied"), ids["node2"], Way.STARTS)
+    found = can_run(seen.state, seen.state.find(Role, "tied"), ids["node2"], ArrivalMethod.STARTS)
     assert "host-part-may-be-missing" in [one.message.code for one in found.missing]
     # A copy without disks, so that only the pipe can keep it from starting.
     copy = "s|<name>tied|<name>copy|;s|<uuid>.*</uuid>||;/<disk/,/<.disk>/d;w /run/copy.xml"

@@ -12,7 +12,7 @@ from clustermgr.backends.windows.recorder.replay import recorded_state
 from clustermgr.backends.windows.recorder.script import script_text
 from clustermgr.rehearsals.domain.cases import cases_of
 from clustermgr.rehearsals.domain.judged import verdict_on_case
-from clustermgr.rehearsals.domain.results import Verdict
+from clustermgr.rehearsals.domain.results import RehearsalVerdict
 from clustermgr.server.backend_table.setup_check import checked
 from clustermgr.server.backend_table.setups import engine_from_setup, write_setup
 from clusters.domain.verdicts.loses import OutageAnalysis
@@ -48,7 +48,7 @@ def without(name, way="failed"):
 
 def good_outcomes(state):
     outcomes = run_all(state, NOW, UTC, MACHINES, lambda percent: None).outcomes
-    return [outcome for outcome in outcomes if outcome.verdict is Verdict.SURVIVES or outcome.is_expected]
+    return [outcome for outcome in outcomes if outcome.verdict is RehearsalVerdict.SURVIVES or outcome.is_expected]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
@@ -65,7 +65,7 @@ def test_a_complete_recording_gets_the_verdicts_of_its_original():
             verdict_on_case(OutageAnalysis(copy), case, {}).answer
             == verdict_on_case(OutageAnalysis(original), case, {}).answer
         )
-    assert {outcome.verdict for outcome in good_outcomes(copy)} == {Verdict.SURVIVES, Verdict.LOSES}
+    assert {outcome.verdict for outcome in good_outcomes(copy)} == {RehearsalVerdict.SURVIVES, RehearsalVerdict.LOSES}
     assert margin(copy).certain
 
 

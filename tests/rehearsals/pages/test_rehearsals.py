@@ -14,7 +14,16 @@ from django.utils import timezone
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind
 from clustermgr.rehearsals.domain.nights import is_due
-from clustermgr.rehearsals.domain.results import Change, Cure, Finding, Obstacle, Outcome, Report, Subject, Verdict
+from clustermgr.rehearsals.domain.results import (
+    Cure,
+    Finding,
+    Obstacle,
+    Outcome,
+    RehearsalVerdict,
+    Report,
+    Subject,
+    SuggestedChange,
+)
 from clustermgr.rehearsals.models import AcceptedLoss, DrillRun, NightlyDrill
 from clustermgr.rehearsals.presenters.report import present_rehearsals
 from clustermgr.rehearsals.presenters.rows import Compared
@@ -297,9 +306,9 @@ def test_the_report_says_what_has_become_better(cluster, alice):
 
 
 def test_a_volume_counts_by_its_groups_and_a_move_is_offered_until_it_is_done():
-    single = Outcome(Case(RehearsalKind.VOLUME, "a", "A"), Verdict.LOSES, lost=25)
-    group = Outcome(Case(RehearsalKind.VOLUME, "b", "B"), Verdict.LOSES, lost=24, lost_groups=1)
-    cure = Cure(Change.MOVE_STORAGE, group, single, role=Subject("web", "web"))
+    single = Outcome(Case(RehearsalKind.VOLUME, "a", "A"), RehearsalVerdict.LOSES, lost=25)
+    group = Outcome(Case(RehearsalKind.VOLUME, "b", "B"), RehearsalVerdict.LOSES, lost=24, lost_groups=1)
+    cure = Cure(SuggestedChange.MOVE_STORAGE, group, single, role=Subject("web", "web"))
     report = Report((single, group), (Finding(Obstacle.ONE_VOLUME, (group.case,), 2, cure=cure),), 49, 2)
     for moved in ("web", "other"):
         shown = present_rehearsals(Compared(report, {}, {}, {}, {}), "ams", {("move-storage", moved)})

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clustermgr.rehearsals.domain.comparison import by_key
-from clustermgr.rehearsals.domain.results import Obstacle, Verdict
+from clustermgr.rehearsals.domain.results import Obstacle, RehearsalVerdict
 from clustermgr.rehearsals.services.copies import create_copy
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.commands import InjectFault
@@ -46,8 +46,8 @@ def test_ready_made_rehearsals_run_on_an_observed_cluster(db, read, restarted, o
     rows = by_key(report.outcomes)
     nodes = [rows[f"node:{node.id}"] for node in state.nodes()]
     assert [outcome.restarted for outcome in nodes] == restarted
-    assert {outcome.verdict for outcome in (*nodes, rows["patching:"])} == {Verdict.SURVIVES}
-    assert {outcome.verdict for outcome in report.outcomes} <= {Verdict.SURVIVES, Verdict.LOSES}
+    assert {outcome.verdict for outcome in (*nodes, rows["patching:"])} == {RehearsalVerdict.SURVIVES}
+    assert {outcome.verdict for outcome in report.outcomes} <= {RehearsalVerdict.SURVIVES, RehearsalVerdict.LOSES}
     assert {finding.obstacle for finding in report.findings} == obstacles
 
 

@@ -19,7 +19,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
 from clustermgr.alerts.services import outbox
 from clustermgr.connections.models import SelfTestRun
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
-from clustermgr.maintenance.domain.validation.failover import Failover, FailoverMove
+from clustermgr.maintenance.domain.validation.failover import DiskFailover, FailoverMove
 from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching, validation
@@ -74,7 +74,7 @@ def open_work(controlled):
     Blob.objects.create(cluster=cluster, name=f"journal/{sent.pk}", at=now, body=b"{}")
     services.request(cluster, MoveRole("web02", "n3"), user)
     patching.start(cluster, Run((NodeWork("n1"),), controlled.engine.at, restarts=True), user, "", now)
-    moves = Failover("disk", "Disk", (FailoverMove("n2", "N2"),))
+    moves = DiskFailover("disk", "Disk", (FailoverMove("n2", "N2"),))
     validation.RUNS.start(cluster, Validation(failover=moves), user, "", now)
     approvals.store(cluster, user, approvals.removal(cluster), "")
     address = AlertAddress.objects.create(name="Desk", service="webhook", ciphertext=b"", created_at=now)

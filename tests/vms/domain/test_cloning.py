@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.observing.identities import created_by
@@ -96,7 +96,7 @@ def test_space_memory_and_names_are_checked_for_all_copies_together(first, items
 def test_no_limited_right_includes_cloning():
     limits = {LimitKind.TAG: "web", LimitKind.MACHINE: "web", LimitKind.NODE: "N1", LimitKind.CLUSTER: ""}
     permits = frozenset(
-        permit_of(Limit(kind, value), actions, ["clone-machine"])
+        permit_of(PermitScope(kind, value), actions, ["clone-machine"])
         for kind, value in limits.items()
         for actions in ActionSet
         if not is_operator(kind, actions)

@@ -93,7 +93,7 @@ class Transferred:
 
 
 @dataclass(frozen=True, slots=True)
-class Job:
+class MigrationJob:
     """A live migration, as reported by its source. `mb_s` is its mean speed."""
 
     total: int
@@ -189,7 +189,7 @@ def _mb(kib: int | None) -> int | None:
     return None if kib is None else kib // 1024
 
 
-def read_job(text: str) -> Job | None:
+def read_job(text: str) -> MigrationJob | None:
     """Return the progress of a migration from this host, or None."""
     values = _numbers(text)
     if values.get("operation") != OUTGOING_MIGRATION:
@@ -199,7 +199,7 @@ def read_job(text: str) -> Job | None:
     copied = values.get("memory_processed") or 0
     elapsed_ms = values.get("time_elapsed") or 0
     mb_s = copied / elapsed_ms / 1000 if elapsed_ms > 0 else 0.0
-    return Job(total, left, values.get("memory_iteration") or 0, max(mb_s, 0.0))
+    return MigrationJob(total, left, values.get("memory_iteration") or 0, max(mb_s, 0.0))
 
 
 def read_blackout(text: str) -> int | None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.libvirt.checks.responses import Responses
-from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, read_domstats, read_job, read_nodeinfo
+from clustermgr.backends.pacemaker.libvirt.domain_stats import MigrationJob, read_domstats, read_job, read_nodeinfo
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.machines import Host
 from clustermgr.backends.pacemaker.libvirt.readings.blackouts import Blackouts
@@ -124,7 +124,7 @@ async def _statistics(transport: Transport) -> str:
     raise ProgramFailed(transport.node, program="virsh", exit=f"rc {finished.code}", reason=reason)
 
 
-async def _job(transport: Transport, name: str) -> Job | None:
+async def _job(transport: Transport, name: str) -> MigrationJob | None:
     """Return the progress of a migration. None if the host does not respond: the migration may have just ended."""
     argv = (*VIRSH_READ, "domjobinfo", "--rawstats", "--domain", name)
     try:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, Load, Stats, Transferred
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Load, MigrationJob, Stats, Transferred
 from clustermgr.backends.pacemaker.libvirt.drift import drift
 from clustermgr.backends.pacemaker.libvirt.offline import offline_action, state_file
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
@@ -51,7 +51,7 @@ class Host:
     """
 
     machines: Mapping[str, Stats]
-    jobs: Mapping[str, Job]
+    jobs: Mapping[str, MigrationJob]
     at: datetime
     load: Load | None = None
     # Definitions of running machines, by name; some are from earlier observations
@@ -199,7 +199,7 @@ def _power(subject: Subject, host: Host | None, stats: Stats | None, before: Vir
     return DEFAULT_POWER.get(role.status, Power.UNKNOWN)
 
 
-def _with_migration(vm: VirtualMachine, job: Job | None, before: VirtualMachine | None) -> VirtualMachine:
+def _with_migration(vm: VirtualMachine, job: MigrationJob | None, before: VirtualMachine | None) -> VirtualMachine:
     if job is None:
         progress = before.migration_progress if before else None
         state = MigrationState.SETUP if progress is None else MigrationState.MOVE

@@ -8,7 +8,7 @@ from clustermgr.backends.pacemaker.libvirt.guest_services import with_guest_serv
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import CLOUD_IMAGE, FoundFile, Image
 from clustermgr.backends.pacemaker.libvirt.offers import Offers, VolumeContent
-from clustermgr.backends.pacemaker.libvirt.readings.need_reports import Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import NeedsReport
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import disk_name
 from clustermgr.backends.pacemaker.libvirt.xml.named_files import NamedFile
@@ -168,7 +168,7 @@ def _rounded(volume: VolumeContent) -> int:
     return volume.used_mb // step * step
 
 
-def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str], report: Report | None) -> HostOffer:
+def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str], report: NeedsReport | None) -> HostOffer:
     offer = offers.nodes[name]
     errors = offers.migrations.errors_from(name)
     switches = tuple(dict.fromkeys((*offer.networks, *offer.bridges)))

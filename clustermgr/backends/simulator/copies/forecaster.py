@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime, tzinfo
 
 from clustermgr.backends.simulator.copies.from_state import engine_from_state
-from clustermgr.backends.simulator.copies.unknowns import Comparison, assumptions, missing_memory
+from clustermgr.backends.simulator.copies.unknowns import Prediction, assumptions, missing_memory
 from clustermgr.backends.simulator.engine.engine import Tables
 from clustermgr.backends.simulator.forecast import FORECAST_THREADS, forecast
 from clusters.contract.backend import Answer, Question
@@ -25,7 +25,7 @@ class Forecaster:
     """`assumed` returns the assumptions about what `tables` add to a cluster. `zone` is that of failback windows."""
 
     tables: Tables
-    assumed: Callable[[Comparison], Iterable[Message]]
+    assumed: Callable[[Prediction], Iterable[Message]]
     zone: tzinfo = UTC
     clock: Callable[[], datetime] = lambda: datetime.now(UTC)
 
@@ -53,7 +53,7 @@ class Forecaster:
         after = _with_observed_owners(engine.state(), state)
         baseline = _with_observed_owners(answer.baseline, state) if answer.baseline else None
         roles = _concerned(state, baseline or state, after, commands)
-        comparison = Comparison(state, after, commands, roles, answer.transitions)
+        comparison = Prediction(state, after, commands, roles, answer.transitions)
         if missing := missing_memory(comparison):
             return Answer((missing,))
         messages = (*answer.messages, *assumptions(comparison), *self.assumed(comparison))

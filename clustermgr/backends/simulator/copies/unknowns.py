@@ -20,7 +20,7 @@ from clusters.domain.versions.profiles import number
 
 
 @dataclass(frozen=True, slots=True)
-class Comparison:
+class Prediction:
     """The observed state, and the predicted one. `roles` are those that the commands concern, in both states."""
 
     before: State
@@ -30,7 +30,7 @@ class Comparison:
     transitions: Sequence[Transition]
 
 
-def missing_memory(comparison: Comparison) -> Message:
+def missing_memory(comparison: Prediction) -> Message:
     """Return which unknown memory decides where roles go, or NOTHING."""
     placed = [role for role, later in comparison.roles if role.memory_mb != 0 and _needs_node(comparison, role, later)]
     if unknown := [role for role in placed if role.memory_mb is None]:
@@ -39,7 +39,7 @@ def missing_memory(comparison: Comparison) -> Message:
     return say("forecast-needs-memory-of-nodes", names=listed(nodes)) if placed and nodes else NOTHING
 
 
-def assumptions(comparison: Comparison) -> Iterator[Message]:
+def assumptions(comparison: Prediction) -> Iterator[Message]:
     """Yield the assumptions on which this result depends."""
     before = comparison.before
     roles = comparison.roles
@@ -55,7 +55,7 @@ def assumptions(comparison: Comparison) -> Iterator[Message]:
         yield say("forecast-assumes-no-isolation", seconds=seconds)
 
 
-def _needs_node(comparison: Comparison, role: Role, later: Role) -> bool:
+def _needs_node(comparison: Prediction, role: Role, later: Role) -> bool:
     """Return whether the simulator has looked for a node with free memory for the role, with or without success."""
     if later.state in INACTIVE:
         return later.status == RoleStatus.WAITING
@@ -63,7 +63,7 @@ def _needs_node(comparison: Comparison, role: Role, later: Role) -> bool:
     return is_drained or later.owner != role.owner or role.state in INACTIVE
 
 
-def _candidates(comparison: Comparison) -> list[Node]:
+def _candidates(comparison: Prediction) -> list[Node]:
     """Return the nodes that could get roles, as they were observed."""
     accepting = {node.id for node in comparison.after.all(Node) if not node_refusal(node)}
     targets = {target_in(command) for command in comparison.commands}

@@ -14,7 +14,7 @@ from clusters.domain.commands import MoveRole
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.states import ResourceState
 from vms.domain import commands, offline
@@ -36,7 +36,7 @@ def live_migrate(engine: Engine, key: str, command: commands.LiveMigrate) -> Non
         return
     capacity = free_capacity(engine)
     # If no node is fit for a live migration, Windows tries one, and reports why it fails.
-    target = command.target or placement.best(role, capacity, {role.owner}, Way.LIVE)
+    target = command.target or placement.best(role, capacity, {role.owner}, ArrivalMethod.LIVE)
     target = target or placement.best(role, capacity, {role.owner})
     if power is not Power.RUNNING:
         reason = say("invalid-state", power=power)

@@ -18,7 +18,7 @@ from clusters.domain.operations import Phase
 from clusters.domain.placement import backups
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.recovery import MoveMethod, by_priority
 from clusters.domain.states import DrainState, RoleState
 
@@ -174,7 +174,7 @@ def _move_role(engine: Engine, drain: Drain, role: Role, capacity: Capacity) -> 
         return
     # Stopping the service (D14) takes roles offline with their offline action, as it does without a drain.
     method = _method(engine, role) if drain.gentle else MoveMethod.MOVE
-    way = {MoveMethod.LIVE: Way.LIVE, MoveMethod.QUICK: Way.SAVED}.get(method, Way.STARTS)
+    way = {MoveMethod.LIVE: ArrivalMethod.LIVE, MoveMethod.QUICK: ArrivalMethod.SAVED}.get(method, ArrivalMethod.STARTS)
     placed = role if role.state not in INACTIVE or role.persistent_online else replace(role, memory_mb=0)
     # If no node is fit for a live migration, Windows tries one, and reports why it fails.
     target = drain.target or required_node(engine, role) or placement.best(placed, capacity, {drain.node}, way)

@@ -7,7 +7,7 @@ from functools import partial
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.rehearsals.machines import Machines
 from clustermgr.rehearsals.domain.cases import serving_nodes, witness_kind
-from clustermgr.rehearsals.domain.results import Change, Obstacle, Subject
+from clustermgr.rehearsals.domain.results import Obstacle, Subject, SuggestedChange
 from clusters.domain.affinity import AffinityRule, Strength
 from clusters.domain.commands import AddNode, SetWitness
 from clusters.domain.commands.quorum import present_settings
@@ -24,7 +24,7 @@ MAX_VOLUMES_TRIED = 3
 class Candidate:
     """A change, how it is made, and the details that a `Cure` names."""
 
-    change: Change
+    change: SuggestedChange
     make: Callable[[Engine], None]
     memory_mb: int = 0
     role: Subject | None = None
@@ -38,15 +38,15 @@ def candidates(obstacle: Obstacle, state: State, roles: Collection[str], missing
         case Obstacle.QUORUM:
             yield from _for_quorum(state)
         case Obstacle.OWNERS:
-            yield Candidate(Change.ALLOW_OWNERS, partial(_allow_owners, roles))
+            yield Candidate(SuggestedChange.ALLOW_OWNERS, partial(_allow_owners, roles))
         case Obstacle.RULES:
-            yield Candidate(Change.RELAX_RULES, partial(_relax_rules, roles))
+            yield Candidate(SuggestedChange.RELAX_RULES, partial(_relax_rules, roles))
         case Obstacle.NO_AUTO_START:
-            yield Candidate(Change.AUTO_START, partial(_start_automatically, roles))
+            yield Candidate(SuggestedChange.AUTO_START, partial(_start_automatically, roles))
         case Obstacle.MEMORY:
             least = max(-(-missing_mb // MEMORY_STEP_MB), 1) * MEMORY_STEP_MB
             for memory_mb in (least, 2 * least, 4 * least):
-                yield Candidate(Change.ADD_MEMORY, partial(_add_memory, memory_mb), memory_mb)
+                yield Candidate(SuggestedChange.ADD_MEMORY, partial(_add_memory, memory_mb), memory_mb)
 
 
 def moves(state: State, machines: Machines, role: Subject, volume: str) -> Iterator[Candidate]:
@@ -58,7 +58,7 @@ def moves(state: State, machines: Machines, role: Subject, volume: str) -> Itera
     )
     for disk in others[:MAX_VOLUMES_TRIED]:
         make = partial(Engine.submit, key=KEY, command=machines.move_storage(role.id, disk.id))
-        yield Candidate(Change.MOVE_STORAGE, make, role=role, volume=Subject(disk.id, disk.name))
+        yield Candidate(SuggestedChange.MOVE_STORAGE, make, role=role, volume=Subject(disk.id, disk.name))
 
 
 def set_property(engine: Engine, name: str, value: str) -> None:
@@ -69,11 +69,11 @@ def set_property(engine: Engine, name: str, value: str) -> None:
 
 def _for_quorum(state: State) -> Iterator[Candidate]:
     if witness_kind(state) in (WitnessKind.NONE, WitnessKind.DISK):
-        yield Candidate(Change.WITNESS, _use_remote_witness)
+        yield Candidate(SuggestedChange.WITNESS, _use_remote_witness)
     if not all(node.assigned_vote for node in state.nodes()):
-        yield Candidate(Change.VOTES, _give_votes)
+        yield Candidate(SuggestedChange.VOTES, _give_votes)
     for count in (1, 2):
-        yield Candidate(Change.ADD_NODE, partial(_add_nodes, count), nodes=count)
+        yield Candidate(SuggestedChange.ADD_NODE, partial(_add_nodes, count), nodes=count)
 
 
 def _use_remote_witness(engine: Engine) -> None:

@@ -10,7 +10,15 @@ from clustermgr.backends.simulator.rehearsals.changes import Candidate
 from clustermgr.backends.simulator.rehearsals.machines import Machines
 from clustermgr.backends.simulator.rehearsals.trial import MAX_TIMERS, Subjects, Trial, rehearse
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, failing_nodes, faults_of, serving_nodes
-from clustermgr.rehearsals.domain.results import MAX_SUBJECTS, Cure, Finding, Obstacle, Subject, Verdict, badness
+from clustermgr.rehearsals.domain.results import (
+    MAX_SUBJECTS,
+    Cure,
+    Finding,
+    Obstacle,
+    RehearsalVerdict,
+    Subject,
+    badness,
+)
 from clusters.domain.faults import FaultType
 from clusters.domain.items import Witness
 from clusters.domain.messages import NOTHING
@@ -42,7 +50,7 @@ class Investigation:
             if met := [trial for trial in worst_first if obstacle in trial.obstacles.values()]:
                 yield self._about_roles(obstacle, met)
         for trial in worst_first:
-            if trial.outcome.verdict is Verdict.BLOCKED and not (trial.obstacles or trial.lacks_quorum):
+            if trial.outcome.verdict is RehearsalVerdict.BLOCKED and not (trial.obstacles or trial.lacks_quorum):
                 yield Finding(Obstacle.OTHER, (trial.outcome.case,), reason=trial.outcome.reason)
         groups = [(members, trial) for trial in worst_first for members in trial.groups]
         groups.sort(key=lambda pair: (-self._priority(pair[0]), self.subjects.groups[pair[0]]))
@@ -99,7 +107,11 @@ class Investigation:
             if not rest.settle(engine, MAX_CHANGE_MS, MAX_TIMERS):
                 continue
             after = rehearse(engine, before.outcome.case, self.subjects, self.may_continue)
-            if after.outcome.verdict is not Verdict.UNKNOWN and not remains(after) and _is_better(after, before):
+            if (
+                after.outcome.verdict is not RehearsalVerdict.UNKNOWN
+                and not remains(after)
+                and _is_better(after, before)
+            ):
                 details = candidate.memory_mb, candidate.role, candidate.volume, candidate.nodes
                 return Cure(candidate.change, before.outcome, after.outcome, *details)
         return None

@@ -17,7 +17,7 @@ from clustermgr.backends.simulator.rehearsals.machines import Machines, groups_o
 from clustermgr.backends.simulator.rehearsals.trial import MAX_TIMERS, Subjects, Trial, rehearse
 from clustermgr.rehearsals.domain.cases import Case, cases_of, serving_nodes, witness_kind
 from clustermgr.rehearsals.domain.judged import Plans, plan_of, verdict_on_case
-from clustermgr.rehearsals.domain.results import Outcome, Report, Verdict, badness
+from clustermgr.rehearsals.domain.results import Outcome, RehearsalVerdict, Report, badness
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.placement.backups import without_backups
@@ -95,7 +95,7 @@ def _rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Calla
     except Exception:
         # A real cluster can be in a state that the simulator never reaches by itself.
         log.exception("cluster %r: the rehearsal %r has failed", start.facts.cluster.name, case.key)
-        return Trial(Outcome(case, Verdict.UNKNOWN, reason=say("drill-simulator-failed")))
+        return Trial(Outcome(case, RehearsalVerdict.UNKNOWN, reason=say("drill-simulator-failed")))
 
 
 def _rows(outcomes: Sequence[Outcome]) -> Iterator[Outcome]:

@@ -11,7 +11,7 @@ from clustermgr.backends.simulator.rehearsals.patching import patch_all
 from clustermgr.maintenance.domain.patching.run import NodeWork
 from clustermgr.rehearsals.domain.cases import Case, RehearsalKind, failing_nodes, faults_of
 from clustermgr.rehearsals.domain.judged import obstacles_in, verdict_on_case
-from clustermgr.rehearsals.domain.results import Obstacle, Outcome, Verdict
+from clustermgr.rehearsals.domain.results import Obstacle, Outcome, RehearsalVerdict
 from clusters.domain.commands import InjectFault
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.out_of_service import patching_verdict
@@ -57,9 +57,9 @@ def rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Callab
         duration_s = (engine.now - start.now) // 1000
         _fail(engine, case, interruptions, subjects)
     except TimeoutError:
-        return Trial(Outcome(case, Verdict.UNKNOWN, reason=TOO_LONG))
+        return Trial(Outcome(case, RehearsalVerdict.UNKNOWN, reason=TOO_LONG))
     if not engine.facts.cluster.has_quorum:
-        return Trial(Outcome(case, Verdict.STOPS, lost=len(subjects.running)), lacks_quorum=True)
+        return Trial(Outcome(case, RehearsalVerdict.STOPS, lost=len(subjects.running)), lacks_quorum=True)
     trial = _losses(start, engine, case, interruptions, subjects)
     trial = replace(trial, outcome=replace(trial.outcome, duration_s=duration_s))
     return _blocked(engine, trial, blocked) if blocked else trial
@@ -95,7 +95,9 @@ def _losses(start: Engine, engine: Engine, case: Case, interruptions: Interrupti
     count = len(lost) - len(as_set)
     seconds = -(-max(returned, default=0) // 1000)
     note = say("verdict-roles-not-started", roles=listed(as_set)) if as_set else NOTHING
-    outcome = Outcome(case, Verdict.LOSES if count else Verdict.SURVIVES, len(returned), count, seconds, reason=note)
+    outcome = Outcome(
+        case, RehearsalVerdict.LOSES if count else RehearsalVerdict.SURVIVES, len(returned), count, seconds, reason=note
+    )
     if case.drill is not RehearsalKind.VOLUME:
         obstacles = _obstacles(start, engine, case, sorted(lost))
         others = (engine.facts.role(role).information for role, found in obstacles.items() if found is Obstacle.OTHER)
@@ -114,7 +116,7 @@ def _obstacles(start: Engine, engine: Engine, case: Case, lost: Sequence[str]) -
 
 def _blocked(engine: Engine, trial: Trial, work: NodeWork) -> Trial:
     """Return the trial of a patching run that has stopped at this node."""
-    outcome = replace(trial.outcome, verdict=Verdict.BLOCKED, reason=work.message)
+    outcome = replace(trial.outcome, verdict=RehearsalVerdict.BLOCKED, reason=work.message)
     stranded = obstacles_in(patching_verdict(engine.facts, work.node))
     lacks_quorum = work.message.code == "patching-costs-quorum"
     return Trial(outcome, {**trial.obstacles, **stranded}, lacks_quorum=lacks_quorum, other_reason=work.message)

@@ -10,7 +10,7 @@ from clusters.domain.states import DiskState
 
 
 @dataclass(frozen=True, slots=True)
-class PhysicalDisk:
+class PhysicalDiskType:
     """An ordinary clustered disk, which one node owns at a time (F03)."""
 
     survives_isolation: bool = True

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Unread
 from clustermgr.backends.windows.acting.own_moves import OwnMoves
 from clustermgr.backends.windows.acting.search_pace import SearchPace
-from clustermgr.backends.windows.history.records import Record, parse_records
+from clustermgr.backends.windows.history.records import EventRecord, parse_records
 from clustermgr.backends.windows.observing.interpreter import Monitored
 from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
@@ -75,7 +75,7 @@ class Inspector:
         """Return a read for each log of the node with this name, after the last event that the console knows."""
         return await self._observer.interpreter.log_reads(node)
 
-    async def read_log(self, read: Read) -> list[Record]:
+    async def read_log(self, read: Read) -> list[EventRecord]:
         """Return events, which the console also stores; none if the node does not return them."""
         try:
             replies = await self._observer.read_now([read])

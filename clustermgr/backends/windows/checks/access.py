@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from clustermgr.backends.windows.checks.completeness import LIMIT_SECONDS
 from clustermgr.backends.windows.checks.contacts import contacts, obstacle
 from clustermgr.backends.windows.checks.membership import membership
-from clustermgr.backends.windows.checks.reading import Reading
+from clustermgr.backends.windows.checks.reading import ReadAccessTest
 from clustermgr.backends.windows.checks.report import MAX_SECONDS, REFUSED, report
 from clustermgr.backends.windows.options import Address, Settings, parse_options
 from clustermgr.backends.windows.reads import Part, Read
@@ -58,7 +58,7 @@ async def _from_any_node(settings: Settings, secrets: Secrets) -> Membership:
         except RemotingError as error:
             if error.message.code == REFUSED:
                 raise PasswordRefused(error.message) from None
-            errors.append(Reading(settings).cluster_failure(error, address.name))
+            errors.append(ReadAccessTest(settings).cluster_failure(error, address.name))
     raise Refused([*errors, *obstacles.values()][0])
 
 

@@ -58,7 +58,7 @@ def _contact(address: Address, settings: Settings) -> NodeContact:
     return NodeContact()
 
 
-def _described(shown: certificates.Certificate, address: Address) -> NodeContact:
+def _described(shown: certificates.ServerCertificate, address: Address) -> NodeContact:
     """Return the certificate. An expired one cannot be confirmed, but stays confirmed."""
     certificate = Certificate(
         _name(shown.subject), _name(shown.issuer), shown.valid_until, shown.thumbprint.lower(), shown.fingerprint,

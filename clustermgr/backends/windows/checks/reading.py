@@ -33,7 +33,7 @@ ROLES = {
 
 
 @dataclass(slots=True)
-class Reading:
+class ReadAccessTest:
     """Tests one node after the other, or several. `snapshot` is the cluster as the first node described it."""
 
     settings: Settings

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.checks import findings
 from clustermgr.backends.windows.checks.contacts import contacts, obstacle
 from clustermgr.backends.windows.checks.findings import LOGON, POWERSHELL, REACH
 from clustermgr.backends.windows.checks.membership import membership
-from clustermgr.backends.windows.checks.reading import Reading
+from clustermgr.backends.windows.checks.reading import ReadAccessTest
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.errors import RemotingError
@@ -43,7 +43,7 @@ class NodeTests:
     """One run of the tests. `found` has the results so far, by node."""
 
     def __init__(self, settings: Settings, secrets: Secrets, responses: Mapping[str, NodeContact]) -> None:
-        self.reading = Reading(settings)
+        self.reading = ReadAccessTest(settings)
         self.found = {address.name: _before_logon(responses[address.name], address) for address in settings.nodes}
         self.is_refused = False
         self._account = Account(settings, secrets)

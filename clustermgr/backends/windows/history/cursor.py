@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from clustermgr.backends.windows.history.records import LOGS, Record
+from clustermgr.backends.windows.history.records import LOGS, EventRecord
 
 NodeLog = tuple[str, str]
 """The name of a node in small letters, and the name of one of its logs."""
@@ -17,12 +17,12 @@ class Position:
     number: int = 0
     time_ms: int = 0
 
-    def unknown(self, records: Sequence[Record], asked_after: int) -> list[Record]:
+    def unknown(self, records: Sequence[EventRecord], asked_after: int) -> list[EventRecord]:
         """Return the new records of a reply. Their numbers begin again when somebody clears the log."""
         is_cleared = bool(records) and records[0].number <= asked_after == self.number
         return [record for record in records if is_cleared or record.number > self.number or _ms(record) > self.time_ms]
 
-    def after(self, records: Sequence[Record]) -> "Position":
+    def after(self, records: Sequence[EventRecord]) -> "Position":
         return Position(records[-1].number, max(self.time_ms, *map(_ms, records)))
 
 
@@ -68,5 +68,5 @@ def parse_cursor(text: str) -> Cursor:
     return Cursor(*cursor_numbers(text), positions)
 
 
-def _ms(record: Record) -> int:
+def _ms(record: EventRecord) -> int:
     return int(record.time.timestamp() * 1000)

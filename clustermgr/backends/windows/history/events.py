@@ -5,7 +5,7 @@ from datetime import datetime
 from clustermgr.backends.windows.history.cursor import NodeLog
 from clustermgr.backends.windows.history.directory import MACHINE, Directory
 from clustermgr.backends.windows.history.layouts import EARLIER_LAYOUTS, LAYOUTS, SUBJECTS_BY_NAME, Layout
-from clustermgr.backends.windows.history.records import CLUSTER_LOGS, LOGS, Record
+from clustermgr.backends.windows.history.records import CLUSTER_LOGS, LOGS, EventRecord
 from clusters.domain.items import Node, Resource, Role, Witness
 from clusters.domain.keys import Key
 from clusters.domain.log import LogEntry
@@ -15,7 +15,7 @@ MAX_TEXT = 4000
 FIRST_MACHINE_EVENT = 12000  # lower IDs mean something else in the logs of Hyper-V
 
 
-def to_entry(record: Record, log: NodeLog, at: datetime, state: State, directory: Directory) -> LogEntry:
+def to_entry(record: EventRecord, log: NodeLog, at: datetime, state: State, directory: Directory) -> LogEntry:
     """Return the event. Where the console describes it, the message of Windows is its parameter `text`."""
     node = directory.find(Node.kind, log[0])
     layout = _layout(record, log[1])
@@ -37,14 +37,14 @@ def to_entry(record: Record, log: NodeLog, at: datetime, state: State, directory
     )
 
 
-def _layout(record: Record, log: str) -> Layout | None:
+def _layout(record: EventRecord, log: str) -> Layout | None:
     layout = LAYOUTS.get(record.code)
     if layout is None or (log in CLUSTER_LOGS) is not (record.code < FIRST_MACHINE_EVENT):
         return None
     return layout if len(record.values) >= len(layout.params) else EARLIER_LAYOUTS.get(record.code, layout)
 
 
-def _params(record: Record, layout: Layout, node: str) -> dict[str, str]:
+def _params(record: EventRecord, layout: Layout, node: str) -> dict[str, str]:
     params = {name: value[:MAX_TEXT] for name, value in zip(layout.params, record.values, strict=False) if name != "_"}
     if "blackout_ms" in params:
         params["blackout_ms"] = _milliseconds(params["blackout_ms"])
@@ -61,7 +61,7 @@ def _milliseconds(seconds: str) -> str:
 
 
 def _subject(
-    record: Record, log: str, layout: Layout | None, params: dict[str, str], state: State, directory: Directory
+    record: EventRecord, log: str, layout: Layout | None, params: dict[str, str], state: State, directory: Directory
 ) -> Key | None:
     if layout and layout.subject == Witness.kind:
         return Key(Witness.kind, "witness")

@@ -10,10 +10,17 @@ from clustermgr.backends.windows.history.directory import MACHINE, Directory
 from clustermgr.backends.windows.history.events import to_entry
 from clustermgr.backends.windows.history.evidence import role_evidence, state_evidence
 from clustermgr.backends.windows.history.explanations import KEPT
-from clustermgr.backends.windows.history.journal import HistoryReport, Journal
+from clustermgr.backends.windows.history.journal import ChangeLog, HistoryReport
 from clustermgr.backends.windows.history.log_choice import Choice, can_answer
 from clustermgr.backends.windows.history.past import Past
-from clustermgr.backends.windows.history.records import CLUSTER_LOGS, LOGS, MAX_RECORDS, SYSTEM, Record, parse_records
+from clustermgr.backends.windows.history.records import (
+    CLUSTER_LOGS,
+    LOGS,
+    MAX_RECORDS,
+    SYSTEM,
+    EventRecord,
+    parse_records,
+)
 from clustermgr.backends.windows.history.role_causes import RoleCauses
 from clustermgr.backends.windows.history.state_causes import StateCauses
 from clustermgr.backends.windows.reads import Part, Planned, Read, Reply
@@ -37,14 +44,14 @@ class History:
     def __init__(self, cursor: str, last_seen: State) -> None:
         stored = parse_cursor(cursor)
         self._positions = dict(stored.positions)
-        self._journal = Journal(stored)
+        self._journal = ChangeLog(stored)
         self._roles, self._others = RoleCauses(self._journal), StateCauses(self._journal)
         self._past, self._clocks, self._directory = Past(last_seen), Clocks(), Directory()
         self._state = last_seen
         self._is_observing = False
         self._directory.update(diff(State(), last_seen))
         self._orders: dict[NodeLog, int] = {}  # of the newest reply
-        self._early: list[tuple[Reply, list[Record]]] = []  # replies that came before the first state
+        self._early: list[tuple[Reply, list[EventRecord]]] = []  # replies that came before the first state
         self._asked: set[NodeLog] = set()  # because of a change
         self._missed: dict[NodeLog, Read] = {}
         self._has_read_nodes = False  # since the last state
@@ -124,7 +131,7 @@ class History:
         self._missed.clear()
         return [Planned(self._read(node, log), LOG_DELAY_SECONDS) for node, log in logs]
 
-    def _add_records(self, reply: Reply, records: Sequence[Record]) -> Sequence[Planned]:
+    def _add_records(self, reply: Reply, records: Sequence[EventRecord]) -> Sequence[Planned]:
         log = reply.read.node.casefold(), reply.read.log
         if reply.order < self._orders.get(log, reply.order):
             return ()  # the newer reply contained all of this one
@@ -143,7 +150,7 @@ class History:
             self._roles.confirm_manual(self._directory.id_of(Node.kind, log[0]), reply.at)
         return [Planned(self._read(reply.read.node, reply.read.log))] if is_full else ()
 
-    def _entry(self, record: Record, log: NodeLog, read_at: datetime) -> LogEntry:
+    def _entry(self, record: EventRecord, log: NodeLog, read_at: datetime) -> LogEntry:
         return to_entry(record, log, self._clocks.convert(log[0], record.time, read_at), self._state, self._directory)
 
     def _use(self, entry: LogEntry, reply: Reply) -> None:

@@ -37,7 +37,7 @@ class _Batch:
     entries: Sequence[LogEntry]
 
 
-class Journal:
+class ChangeLog:
     """Numbers changes and batches of events, so that each follows exactly one cursor."""
 
     def __init__(self, stored: Cursor) -> None:

@@ -22,7 +22,7 @@ LEVELS = {1: Level.CRITICAL, 2: Level.ERROR, 3: Level.WARNING}
 
 
 @dataclass(frozen=True, slots=True)
-class Record:
+class EventRecord:
     """An event as a node wrote it. `values` are its data, in the order in which its message numbers them."""
 
     number: int
@@ -34,7 +34,7 @@ class Record:
     values: tuple[str, ...]
 
 
-def parse_records(tables: Tables) -> list[Record]:
+def parse_records(tables: Tables) -> list[EventRecord]:
     """Return the records of a reply, oldest first. Raises Malformed."""
     try:
         return sorted(map(_record, tables["log"].rows()), key=lambda record: record.number)
@@ -48,7 +48,7 @@ def parse_time(text: str) -> datetime:
     return time.astimezone(UTC) if time.tzinfo else time.replace(tzinfo=UTC)
 
 
-def _record(row: Row) -> Record:
+def _record(row: Row) -> EventRecord:
     number = int(row["RecordId"])
     code = int(row["Id"])
     if not 0 <= code <= MAX_CODE:
@@ -56,7 +56,7 @@ def _record(row: Row) -> Record:
     level = LEVELS.get(int(row.get("Level") or 0), Level.INFORMATION)
     names = _texts(row.get("Names"))
     values = _texts(row.get("Values"))
-    return Record(number, parse_time(row["Time"]), code, level, _text(row.get("Message")), names, values)
+    return EventRecord(number, parse_time(row["Time"]), code, level, _text(row.get("Message")), names, values)
 
 
 def _texts(values: Any) -> tuple[str, ...]:

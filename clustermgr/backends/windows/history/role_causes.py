@@ -17,7 +17,7 @@ from clustermgr.backends.windows.history.explanations import (
     with_reason,
     without_old,
 )
-from clustermgr.backends.windows.history.journal import Journal
+from clustermgr.backends.windows.history.journal import ChangeLog
 from clustermgr.backends.windows.history.node_reasons import NodeChange, explain_by_node
 from clusters.domain.items import Role
 from clusters.domain.log import Cause, ChangeReason, Transition
@@ -33,7 +33,7 @@ WRITTEN_WITHIN = timedelta(seconds=1)  # so long after a change, its event is in
 class RoleCauses:
     """The recent episodes of each role, and its recent events that explain none of them yet."""
 
-    def __init__(self, journal: Journal) -> None:
+    def __init__(self, journal: ChangeLog) -> None:
         self.lost_unobserved: set[str] = set()  # nodes that left while the cluster was not observed, or had no quorum
         self._journal = journal
         self._episodes: dict[str, list[Episode]] = {}

@@ -11,7 +11,7 @@ from clustermgr.backends.windows.history.explanations import (
     with_reason,
     without_old,
 )
-from clustermgr.backends.windows.history.journal import Journal
+from clustermgr.backends.windows.history.journal import ChangeLog
 from clusters.domain.events.narration import MANUAL_FIELDS
 from clusters.domain.items import Item, Node
 from clusters.domain.keys import Key
@@ -26,7 +26,7 @@ STATE_FIELDS = ("state", "has_quorum")
 class StateCauses:
     """The recent transitions without a cause, and the recent events without a transition."""
 
-    def __init__(self, journal: Journal) -> None:
+    def __init__(self, journal: ChangeLog) -> None:
         self._journal = journal
         self._waiting: dict[Key, list[Transition]] = {}
         self._unused: dict[Key, list[StateEvidence]] = {}

@@ -17,13 +17,13 @@ from clustermgr.backends.windows.hyperv.replication import (
     with_replication,
     with_unknown_replication,
 )
-from clustermgr.backends.windows.hyperv.settings import Settings
+from clustermgr.backends.windows.hyperv.settings import MachineSettingsCache
 from clustermgr.backends.windows.hyperv.summaries import Summaries, Summary
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.facts import Facts
-from clustermgr.backends.windows.state.groups import Group, Member
+from clustermgr.backends.windows.state.groups import Group, GroupMember
 from clustermgr.backends.windows.state.resources import CONFIGURATION, MACHINE, state_of
 from clustermgr.backends.windows.state.roles import Guest
 from clustermgr.backends.windows.state.shares import Folders
@@ -64,7 +64,7 @@ class Machines:
     def __init__(self, facts: Facts, roles: Mapping[str, str]) -> None:
         seen = facts.draft.all(VirtualMachine)
         self.summaries = Summaries({machine.uuid: machine.started_at for machine in seen if machine.started_at})
-        self.settings = Settings()
+        self.settings = MachineSettingsCache()
         self.parents = ParentDisks(facts)
         self.moves = Moves(facts)
         self.jobs = Jobs(facts)
@@ -94,7 +94,7 @@ class Machines:
         self.undescribed |= roles
         return roles
 
-    def update(self, group: Group, member: Member, folders: Folders) -> tuple[VirtualMachine, Guest]:
+    def update(self, group: Group, member: GroupMember, folders: Folders) -> tuple[VirtualMachine, Guest]:
         """Return the machine of a role, and what the role shows of it. `member` is the resource of the machine."""
         facts = self._facts
         old = self._facts.draft.find(VirtualMachine, group.id)
@@ -140,7 +140,7 @@ class Machines:
             facts.plan_on(machine.owner, Part.LOCAL_MACHINES)
         return None
 
-    def _is_inferred(self, machine: VirtualMachine, member: Member) -> bool:
+    def _is_inferred(self, machine: VirtualMachine, member: GroupMember) -> bool:
         if machine.id not in self.undescribed:
             return False
         if state_of(member) in (ResourceState.OFFLINE, ResourceState.FAILED):
@@ -182,7 +182,7 @@ def _unknown(machine: VirtualMachine) -> VirtualMachine:
     )  # fmt: skip
 
 
-def _with_policy(machine: VirtualMachine, member: Member, owner: str) -> VirtualMachine:
+def _with_policy(machine: VirtualMachine, member: GroupMember, owner: str) -> VirtualMachine:
     parameters = member.parameters
     action = member.row.number_or("EmbeddedFailureAction", RECOVERS_APPLICATIONS)
     machine = updated(machine, owner=owner, monitor_applications=action == RECOVERS_APPLICATIONS)

@@ -6,7 +6,7 @@ from clustermgr.backends.windows.hyperv.power import STOPPED
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.facts import Facts
-from clustermgr.backends.windows.state.groups import Group, Member
+from clustermgr.backends.windows.state.groups import Group, GroupMember
 from clustermgr.backends.windows.state.records import UNLIMITED, Record
 from clustermgr.backends.windows.state.resources import state_of
 from clustermgr.backends.windows.state.roles import CANNOT_START, QUEUED
@@ -77,7 +77,7 @@ class Moves:
         return roles
 
     def update(
-        self, group: Group, member: Member, machine: VirtualMachine, old_owner: str
+        self, group: Group, member: GroupMember, machine: VirtualMachine, old_owner: str
     ) -> tuple[VirtualMachine, str]:
         """Return the machine with its migration, and the status "live-migrating", "queued" or ""."""
         doing = activity(member.row)
@@ -128,7 +128,7 @@ class Moves:
         found = self._facts.draft.find(Node, node)
         return found is not None and (found.state in IN_SERVICE or found.state is NodeState.QUARANTINED)
 
-    def _is_switching(self, group: Group, member: Member, machine: VirtualMachine, old_owner: str) -> bool:
+    def _is_switching(self, group: Group, member: GroupMember, machine: VirtualMachine, old_owner: str) -> bool:
         """Return whether a migration is at its end, where the resource goes offline and comes online on the target."""
         source = self._sources.get(group.id, old_owner if machine.migration in UNDER_WAY else "")
         is_wanted = group.row.is_on("PersistentState") and not group.row.flags("StatusInformation") & CANNOT_START
@@ -140,7 +140,7 @@ def _position(row: Record) -> tuple[str, int, int]:
     return row.lookup("OwnerNode"), row.code("State"), activity(row)
 
 
-def _migrating(machine: VirtualMachine, group: Group, member: Member, move: Move | None) -> VirtualMachine:
+def _migrating(machine: VirtualMachine, group: Group, member: GroupMember, move: Move | None) -> VirtualMachine:
     if activity(member.row) != MIGRATING:
         state = MigrationState.MOVE
         progress = machine.migration_progress

@@ -15,7 +15,7 @@ OF_ONE = ("dvds", "services", "options", "boot")
 Tables = dict[str, Rows]
 
 
-class Settings:
+class MachineSettingsCache:
     """The newest complete rows of each machine, whichever host has returned them."""
 
     def __init__(self) -> None:

@@ -14,7 +14,7 @@ STORAGE_GROUPS = (2, 4)  # GroupType: available storage, shared volume
 
 
 @dataclass(slots=True)
-class Needed:
+class NeededReads:
     """Parts of the cluster, and the names of single roles."""
 
     parts: set[Part] = field(default_factory=set)
@@ -44,9 +44,9 @@ class Names:
             self._groups.update(groups)
             self._disks, self._storage_groups = self._disks | disks, self._storage_groups.union(storage)
 
-    def needed_after(self, events: Iterable[Row]) -> Needed:
+    def needed_after(self, events: Iterable[Row]) -> NeededReads:
         """Return what must be read after these rows of the table "events"."""
-        needed = Needed()
+        needed = NeededReads()
         for event in events:
             if (kind := event.get("EventObjectType")) in (GROUP, RESOURCE):
                 self._add_role(event, needed)
@@ -57,7 +57,7 @@ class Names:
                 needed.parts.add(Part.CLUSTER)
         return needed
 
-    def _add_role(self, event: Row, needed: Needed) -> None:
+    def _add_role(self, event: Row, needed: NeededReads) -> None:
         name = str(event.get("EventObjectName") or "")
         is_group = event["EventObjectType"] == GROUP
         # Only changes of the state name the group of a resource.

@@ -28,7 +28,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.placement import choice as placement
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.states import RoleState, RoleType
 from clusters.domain.values.role_statuses import LIVE_STATUSES
@@ -85,7 +85,7 @@ async def plan_move(run: Run, group: str, choose: Callable[[Role], str], name: s
     return MovePlan(*await run.step(f"{name}: plan", plan))
 
 
-def choose_target(run: Run, role: Role, wanted: str, way: Way = Way.STARTS) -> str:
+def choose_target(run: Run, role: Role, wanted: str, way: ArrivalMethod = ArrivalMethod.STARTS) -> str:
     """Return the wanted node, or else the best one. Roles that are on their way count there. Raises Failed."""
     capacity = run.own_moves.capacity(run.state)
     if wanted:

@@ -18,7 +18,7 @@ WRONG_NAME = frozenset({62, 64})
 
 
 @dataclass(frozen=True, slots=True)
-class Certificate:
+class ServerCertificate:
     """`fingerprint` is the SHA-256; Windows shows `thumbprint`, the SHA-1. `objection` says why the certificate is not
     accepted without a confirmed fingerprint."""
 
@@ -54,7 +54,7 @@ def verification_failure(error: ssl.SSLCertVerificationError, address: Address) 
     return say("windows-certificate-untrusted", node=address.name)
 
 
-def read_certificate(address: Address, authority: str = "") -> Certificate:
+def read_certificate(address: Address, authority: str = "") -> ServerCertificate:
     """Return the certificate that the node shows. Blocks, and raises OSError or ValueError."""
     try:
         encoded = _shown(address, verifying_context(authority))
@@ -62,7 +62,7 @@ def read_certificate(address: Address, authority: str = "") -> Certificate:
     except ssl.SSLCertVerificationError as error:
         encoded, objection = _shown(address, unverified_context()), verification_failure(error, address)
     certificate = x509.load_der_x509_certificate(encoded)
-    return Certificate(
+    return ServerCertificate(
         fingerprint=hashlib.sha256(encoded).hexdigest(),
         thumbprint=hashlib.sha1(encoded, usedforsecurity=False).hexdigest().upper(),
         subject=certificate.subject.rfc4514_string(),

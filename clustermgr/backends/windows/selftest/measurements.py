@@ -19,7 +19,7 @@ LOGS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Call:
+class MeasuredCall:
     """One read. After an `error`, there are no tables. `omitted` counts the rows of a log that were not kept."""
 
     read: Read
@@ -38,14 +38,14 @@ class Visit:
     open_s: float | None = None
     powershell: str = ""
     error: RemotingError | None = None
-    calls: list[Call] = field(default_factory=list)
+    calls: list[MeasuredCall] = field(default_factory=list)
 
     def rows(self, part: Part, table: str) -> list[Row]:
         """Return the rows of the first read of this part."""
         call = self.call(part)
         return rows_of(call.tables, table) if call else []
 
-    def call(self, part: Part) -> Call | None:
+    def call(self, part: Part) -> MeasuredCall | None:
         return next((call for call in self.calls if call.read.part is part), None)
 
 
@@ -70,12 +70,12 @@ class Measurements:
     settings: Settings
     visits: list[Visit]
     main: Visit | None = None
-    last: Call | None = None
-    scale_units: Call | None = None  # not recorded, because a copy of the cluster has no use for them
-    migrations: list[Call] = field(default_factory=list)
+    last: MeasuredCall | None = None
+    scale_units: MeasuredCall | None = None  # not recorded, because a copy of the cluster has no use for them
+    migrations: list[MeasuredCall] = field(default_factory=list)
     subscription: Subscription = field(default_factory=Subscription)
 
-    def calls(self) -> list[tuple[str, Call]]:
+    def calls(self) -> list[tuple[str, MeasuredCall]]:
         """Return all reads in the order of their replies, each with the node that replied."""
         calls = [(visit.node, call) for visit in self.visits for call in visit.calls]
         later = [(self.main.node, call) for call in (*self.migrations, self.last) if self.main and call]

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.reads import Read
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.errors import RemotingError
 from clustermgr.backends.windows.remoting.session import Session, short_session
-from clustermgr.backends.windows.selftest.measurements import Call, Visit
+from clustermgr.backends.windows.selftest.measurements import MeasuredCall, Visit
 
 LIMIT_SECONDS = 300  # longer than the console waits, so that the time of a slow read is known
 MAX_LOG_ROWS = 100  # of each log of each node, the newest
@@ -45,7 +45,7 @@ class NodeReader:
             if call := await self.measure(read):
                 self.visit.calls.append(call)
 
-    async def measure(self, read: Read) -> Call | None:
+    async def measure(self, read: Read) -> MeasuredCall | None:
         """Return the result of a read without keeping it; None without a session."""
         if (session := await self.open()) is None:
             return None
@@ -53,15 +53,15 @@ class NodeReader:
         try:
             tables = await session.read(read, LIMIT_SECONDS)
         except RemotingError as error:
-            return Call(read, clock.now(), clock.monotonic() - began, error=error)
-        return _with_short_log(Call(read, clock.now(), clock.monotonic() - began, tables))
+            return MeasuredCall(read, clock.now(), clock.monotonic() - began, error=error)
+        return _with_short_log(MeasuredCall(read, clock.now(), clock.monotonic() - began, tables))
 
     async def close(self) -> None:
         self._session = None
         await self._stack.aclose()
 
 
-def _with_short_log(call: Call) -> Call:
+def _with_short_log(call: MeasuredCall) -> MeasuredCall:
     log = call.tables.get("log")
     if log is None or not log.values:
         return call

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from clustermgr.backends.windows.reads import OF_POOLS
 from clustermgr.backends.windows.remoting.causes import shortened
-from clustermgr.backends.windows.selftest.measurements import Call, Measurements, Visit
+from clustermgr.backends.windows.selftest.measurements import MeasuredCall, Measurements, Visit
 from clustermgr.backends.windows.state.pools.identities import storage_id
 from clustermgr.backends.windows.state.pools.meanings import status_of
 from clustermgr.backends.windows.state.records import Record, records_of
@@ -31,7 +31,7 @@ def scale_unit_findings(measurements: Measurements) -> Iterator[AccessFinding]:
         yield AccessFinding("scale-units", verdict, problem or say("self-test-scale-units"))
 
 
-def _scale_unit_problem(call: Call, nodes: list[str]) -> Message:
+def _scale_unit_problem(call: MeasuredCall, nodes: list[str]) -> Message:
     if call.error:
         return say("self-test-scale-units-not-asked", why=to_parameter((call.error.message,)))
     if reason := incomplete_tables(call.tables).get("units"):

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.remoting.causes import DENIED_ID, shortened
 from clustermgr.backends.windows.remoting.errors import CallRefused
-from clustermgr.backends.windows.selftest.measurements import LOGS, Call
+from clustermgr.backends.windows.selftest.measurements import LOGS, MeasuredCall
 from clustermgr.backends.windows.tables import incomplete_tables, rows_of
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
@@ -23,7 +23,7 @@ DEFAULT_SLOW_SECONDS = 10.0
 HYPER_V_PARTS = frozenset({Part.MACHINES, Part.HOST, Part.LOCAL_MACHINES, Part.JOBS, Part.LOAD})
 
 
-def read_finding(call: Call, has_machines: bool) -> AccessFinding:
+def read_finding(call: MeasuredCall, has_machines: bool) -> AccessFinding:
     """Return the result of a read. A cluster without virtual machines does not need Hyper-V."""
     read = call.read
     problems = incomplete_tables(call.tables)
@@ -46,7 +46,7 @@ def read_finding(call: Call, has_machines: bool) -> AccessFinding:
     return AccessFinding(check, AccessVerdict.WELL, say("self-test-read", count=count, seconds=call.seconds))
 
 
-def rights_finding(calls: Sequence[Call], user: str, has_endpoint: bool) -> AccessFinding:
+def rights_finding(calls: Sequence[MeasuredCall], user: str, has_endpoint: bool) -> AccessFinding:
     """Return whether Windows has refused one of these reads, or a table in it, for lack of a right."""
     refused = sum(call.error is not None and call.error.message.code == "windows-right-missing" for call in calls)
     incomplete = sum(map(_lacks_right_for_table, calls))
@@ -58,5 +58,5 @@ def rights_finding(calls: Sequence[Call], user: str, has_endpoint: bool) -> Acce
     return AccessFinding("rights", AccessVerdict.WELL, say("self-test-has-rights", user=user))
 
 
-def _lacks_right_for_table(call: Call) -> bool:
+def _lacks_right_for_table(call: MeasuredCall) -> bool:
     return any(DENIED_ID.search(str(row.get("ErrorId"))) for row in rows_of(call.tables, "problems"))

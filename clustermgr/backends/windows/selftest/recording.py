@@ -8,7 +8,7 @@ from typing import Any
 from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
 from clustermgr.backends.windows.selftest.anonymising.anonymiser import Anonymiser
 from clustermgr.backends.windows.selftest.anonymising.harmless_values import is_harmless
-from clustermgr.backends.windows.selftest.measurements import Call, Measurements, Subscription, Visit
+from clustermgr.backends.windows.selftest.measurements import MeasuredCall, Measurements, Subscription, Visit
 from clustermgr.backends.windows.tables import Table
 from clusters.contract.self_tests import SelfTestSection
 
@@ -58,7 +58,7 @@ def _subscription(subscription: Subscription, anonymiser: Anonymiser) -> Json:
     }
 
 
-def _call(node: str, call: Call, anonymiser: Anonymiser) -> Json:
+def _call(node: str, call: MeasuredCall, anonymiser: Anonymiser) -> Json:
     return {
         "read": asdict(anonymiser.read(call.read)),
         "node": anonymiser.pseudonyms.name(node),

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.access import accesses_of
 from clustermgr.backends.windows.state.facts import Facts
-from clustermgr.backends.windows.state.groups import AVAILABLE_STORAGE, CORE, DISK_TYPE, Group, Member
+from clustermgr.backends.windows.state.groups import AVAILABLE_STORAGE, CORE, DISK_TYPE, Group, GroupMember
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
 from clusters.domain.items import Disk, Node, VolumeAccess, Witness
 from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, DiskUse
@@ -25,7 +25,7 @@ MAX_DISK_MB = 2**40
 MAX_FILE_SYSTEM = 40
 
 
-def use_of(facts: Facts, group: Group | None, member: Member) -> DiskUse:
+def use_of(facts: Facts, group: Group | None, member: GroupMember) -> DiskUse:
     if member.row.is_on("IsClusterSharedVolume"):
         return DiskUse.SHARED_VOLUME
     if member.id == witness_resource(facts):
@@ -82,7 +82,7 @@ class Disks:
         if "available" in facts.tables:
             draft.replace_all(UnclusteredDisk, _unclustered(facts))
 
-    def _members(self) -> Iterator[tuple[Group | None, Member]]:
+    def _members(self) -> Iterator[tuple[Group | None, GroupMember]]:
         """Where the resources never include a shared volume, its row of the table `volumes` takes their place."""
         listed = list(self._listed_members())
         yield from listed
@@ -93,9 +93,9 @@ class Disks:
         for identity, row in {row.guid("Id"): row for row in self._facts.rows("volumes")}.items():
             if identity not in known:
                 as_resource = Record({**row.places, "IsClusterSharedVolume": len(row.values)}, [*row.values, True])
-                yield None, Member(identity, as_resource, NO_RECORD)
+                yield None, GroupMember(identity, as_resource, NO_RECORD)
 
-    def _listed_members(self) -> Iterator[tuple[Group | None, Member]]:
+    def _listed_members(self) -> Iterator[tuple[Group | None, GroupMember]]:
         groups = self._facts.groups
         yield from ((None, member) for member in groups.loose_disks)
         for group in map(groups.by_id.__getitem__, self._groups):
@@ -108,7 +108,7 @@ class Disks:
                 facts.plans.add_unknown("disk", identity)
 
 
-def _disk(facts: Facts, group: Group | None, member: Member) -> tuple[Disk, list[VolumeAccess]]:
+def _disk(facts: Facts, group: Group | None, member: GroupMember) -> tuple[Disk, list[VolumeAccess]]:
     """Return a disk, and how each node reaches it if it is shared."""
     old = facts.draft.find(Disk, member.id) or Disk(member.id, member.id, capacity_mb=None, used_mb=None)
     use = use_of(facts, group, member)

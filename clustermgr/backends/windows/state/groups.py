@@ -17,7 +17,7 @@ DISK_TYPE = "physical disk"
 
 
 @dataclass(slots=True)
-class Member:
+class GroupMember:
     """A resource, with its row of the table `parameters`."""
 
     id: str
@@ -35,7 +35,7 @@ class Group:
 
     id: str
     row: Record
-    members: list[Member] = field(default_factory=list)
+    members: list[GroupMember] = field(default_factory=list)
     order: int = field(default=0, compare=False)  # of the last read
     named: int = field(default=0, compare=False)  # since when it has its name and these resources
     changed: int = field(default=0, compare=False)  # since when it has this owner and these states
@@ -54,7 +54,7 @@ class Group:
     def is_role(self) -> bool:
         return self.type not in NO_ROLES
 
-    def of_type(self, resource_type: str) -> Iterator[Member]:
+    def of_type(self, resource_type: str) -> Iterator[GroupMember]:
         return (member for member in self.members if member.type == resource_type)
 
 
@@ -69,7 +69,7 @@ class Groups:
         self.by_id: dict[str, Group] = {}
         self.complete_order = -1
         # Shared volumes whose groups the table does not list.
-        self.loose_disks: list[Member] = []
+        self.loose_disks: list[GroupMember] = []
         self._plans = plans
         self._ids: dict[str, str] = {}  # by name; former names stay until the next complete read
         self._holders: dict[str, str] = {}  # the group of each resource
@@ -109,7 +109,7 @@ class Groups:
                 self._remove(group, answer.order, differences)
         return differences
 
-    def _parse(self, answer: TableAnswer) -> tuple[dict[str, Group], list[Member]]:
+    def _parse(self, answer: TableAnswer) -> tuple[dict[str, Group], list[GroupMember]]:
         """Return the groups of a reply by id, and the shared volumes without a group."""
         groups: dict[str, Group] = {}
         by_name: dict[str, Group] = {}
@@ -122,7 +122,7 @@ class Groups:
         for identity, row in {row.guid("Id"): row for row in answer.records("resources")}.items():
             if not identity:
                 continue
-            member = Member(identity, row, parameters.get(identity, NO_RECORD))
+            member = GroupMember(identity, row, parameters.get(identity, NO_RECORD))
             if group := by_name.get(row.lookup("OwnerGroup")):
                 group.members.append(member)
             elif row.is_on("IsClusterSharedVolume"):
@@ -146,7 +146,7 @@ class Groups:
                 self._replace(old, group, order)
                 differences.setdefault(group.id, old)
 
-    def _claim(self, member: Member, group: Group, order: int, differences: Differences) -> bool:
+    def _claim(self, member: GroupMember, group: Group, order: int, differences: Differences) -> bool:
         """Take the resource from the group that had it, unless a newer read has found it there."""
         holder = self.holder_of(member.id)
         if holder is None or holder.id == group.id:

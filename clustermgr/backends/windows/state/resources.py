@@ -4,7 +4,7 @@ import re
 
 from clustermgr.backends.windows.state.disks import use_of, witness_resource
 from clustermgr.backends.windows.state.facts import Facts
-from clustermgr.backends.windows.state.groups import DISK_TYPE, Group, Member
+from clustermgr.backends.windows.state.groups import DISK_TYPE, Group, GroupMember
 from clustermgr.backends.windows.state.records import MAX_INT, UNLIMITED, Record
 from clusters.domain.items import Resource
 from clusters.domain.messages import NOTHING, Message, say
@@ -33,7 +33,7 @@ TERM = re.compile(r"\[(.*?)\](?=[\s)]*(?:(and|or)[\s(]*\[|$))", re.IGNORECASE)
 DEFAULTS = Resource("", "", "")
 
 
-def state_of(member: Member) -> ResourceState:
+def state_of(member: GroupMember) -> ResourceState:
     return STATES.get(member.row.code("State"), ResourceState.UNKNOWN)
 
 
@@ -49,7 +49,7 @@ def resources_of(facts: Facts, group: Group) -> list[Resource]:
     return [_with_dependencies(facts, group, members, member, _resource(facts, group, member)) for member in members]
 
 
-def _resource(facts: Facts, group: Group, member: Member) -> Resource:
+def _resource(facts: Facts, group: Group, member: GroupMember) -> Resource:
     row = member.row
     state = state_of(member)
     old = facts.draft.find(Resource, member.id) or DEFAULTS
@@ -70,7 +70,7 @@ def _resource(facts: Facts, group: Group, member: Member) -> Resource:
     )  # fmt: skip
 
 
-def has_other_intervals(facts: Facts, member: Member) -> bool:
+def has_other_intervals(facts: Facts, member: GroupMember) -> bool:
     """Return whether the type of the resource has other intervals than those that its item has."""
     old = facts.draft.find(Resource, member.id)
     return old is not None and any(
@@ -82,7 +82,7 @@ def has_other_intervals(facts: Facts, member: Member) -> bool:
     )
 
 
-def _interval(facts: Facts, member: Member, column: str, old: int) -> int:
+def _interval(facts: Facts, member: GroupMember, column: str, old: int) -> int:
     """Return the resource's own interval, or else that of its type."""
     for row in (member.row, *facts.rows_with("types", "Name", member.type)):
         if (interval := row.number(column, UNLIMITED - 1)) is not None:
@@ -100,7 +100,7 @@ def _expression_note(resource: Resource) -> Message:
 
 
 def _with_dependencies(
-    facts: Facts, group: Group, members: list[Member], member: Member, resource: Resource
+    facts: Facts, group: Group, members: list[GroupMember], member: GroupMember, resource: Resource
 ) -> Resource:
     if member.type == MACHINE:  # those of machines are not read, because there may be thousands
         needed = [other.id for kind in (CONFIGURATION, DISK_TYPE) for other in members if other.type == kind]
@@ -123,7 +123,7 @@ def _possible_owners(facts: Facts, row: Record) -> tuple[str, ...] | None:
     return None if row.raw("PossibleOwners") is None or len(nodes) == len(facts.nodes) else nodes
 
 
-def _with_expression(resource: Resource, row: Record, members: list[Member]) -> Resource:
+def _with_expression(resource: Resource, row: Record, members: list[GroupMember]) -> Resource:
     """Return the resource with the dependencies of an expression such as `([A]) and ([B] or [C])`."""
     ids = {member.row.lookup("Name"): member.id for member in members} | {member.id: member.id for member in members}
     choices: list[list[str]] = [[]]

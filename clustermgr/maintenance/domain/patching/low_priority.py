@@ -5,7 +5,7 @@ from collections.abc import Collection
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.items import Role, key_of
 from clusters.domain.placement import choice
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.outage import drain
@@ -47,7 +47,7 @@ def live_targets(state: State, node: str, leaving: Collection[str]) -> dict[str,
         target = failover.moved.get(role.id, "")
         if not _can_take(context, role, target):
             unfit = {other.id for other in state.nodes() if not _can_take(context, role, other.id)}
-            target = choice.best(role, failover.capacity, unfit, Way.LIVE)
+            target = choice.best(role, failover.capacity, unfit, ArrivalMethod.LIVE)
             if not target:
                 continue
             failover.capacity.add_role(role, target)
@@ -56,6 +56,6 @@ def live_targets(state: State, node: str, leaving: Collection[str]) -> dict[str,
 
 
 def _can_take(context: ActionContext, role: Role, target: str) -> bool:
-    if target == role.owner or choice.refusal(role, target, context.capacity, Way.LIVE):
+    if target == role.owner or choice.refusal(role, target, context.capacity, ArrivalMethod.LIVE):
         return False
     return not target_refusal(context.state, LiveMigrate(role.id, target))

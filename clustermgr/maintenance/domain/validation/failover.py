@@ -1,6 +1,6 @@
 """The only test that interrupts: a disk or shared volume is moved to each node, and back to its owner.
 
-`Failover` is stored with its run. Each move is an ordinary command, so that the list of operations shows it.
+`DiskFailover` is stored with its run. Each move is an ordinary command, so that the list of operations shows it.
 """
 
 from dataclasses import dataclass, replace
@@ -40,7 +40,7 @@ class FailoverMove:
 
 
 @dataclass(frozen=True, slots=True)
-class Failover:
+class DiskFailover:
     """The disk and its moves, in their order. The last one returns it to its owner."""
 
     disk: str
@@ -55,18 +55,18 @@ class Failover:
     def command(self, place: int) -> MoveDisk:
         return MoveDisk(self.disk, self.moves[place].node)
 
-    def ended(self, place: int, progress: Progress, message: Message = NOTHING) -> "Failover":
+    def ended(self, place: int, progress: Progress, message: Message = NOTHING) -> "DiskFailover":
         """Return the failover after this move."""
         moves = list(self.moves)
         moves[place] = replace(moves[place], progress=progress, message=message)
         return replace(self, moves=tuple(moves))
 
-    def without_any_further(self) -> "Failover":
+    def without_any_further(self) -> "DiskFailover":
         """Return the failover in which all moves are left out that have not ended."""
         place = self.place
         return self if place is None else self.ended(place, Progress.LEFT_OUT).without_any_further()
 
-    def without_rest(self, is_moving: bool) -> "Failover":
+    def without_rest(self, is_moving: bool) -> "DiskFailover":
         """Return the failover with only the moves that are still necessary after a cancellation: the present one, which
         may be requested at this moment, and the return of the disk to its owner."""
         has_begun = is_moving or any(move.progress is Progress.DONE for move in self.moves)
@@ -92,7 +92,7 @@ def movable_disks(state: State) -> tuple[Disk, ...]:
     return tuple(sorted(disks, key=lambda disk: disk.name))
 
 
-def plan(state: State, identity: str) -> Failover | None:
+def plan(state: State, identity: str) -> DiskFailover | None:
     """Return the failover of a disk to all other nodes that are up; None if it cannot be tested."""
     disk = next((disk for disk in movable_disks(state) if disk.id == identity), None)
     if disk is None:
@@ -100,10 +100,10 @@ def plan(state: State, identity: str) -> Failover | None:
     names = {node.id: node.name for node in state.nodes() if node.state is NodeState.UP and not node.paused}
     others = [FailoverMove(node, name) for node, name in names.items() if node != disk.owner]
     back = [FailoverMove(disk.owner, names.get(disk.owner, disk.owner))] if disk.owner else []
-    return Failover(disk.id, disk.name, (*others, *back))
+    return DiskFailover(disk.id, disk.name, (*others, *back))
 
 
-def findings(failover: Failover) -> Findings:
+def findings(failover: DiskFailover) -> Findings:
     """Yield the nodes that could not take the disk."""
     disk = Key(Disk.kind, failover.disk)
     for move in failover.moves:

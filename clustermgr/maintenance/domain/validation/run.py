@@ -8,7 +8,7 @@ from datetime import datetime
 
 from clustermgr.maintenance.domain.validation import failover
 from clustermgr.maintenance.domain.validation.definition import Category, CheckFinding, ValidationVerdict
-from clustermgr.maintenance.domain.validation.failover import Failover, Progress
+from clustermgr.maintenance.domain.validation.failover import DiskFailover, Progress
 from clustermgr.maintenance.domain.validation.registry import TESTS, applicable, run_test
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
@@ -35,7 +35,7 @@ class Validation:
     waiting: tuple[str, ...] = ()
     left_out: tuple[str, ...] = ()
     nodes: int = 0
-    failover: Failover | None = None
+    failover: DiskFailover | None = None
     tested: tuple[Tested, ...] = ()
     cancelled: bool = False
 

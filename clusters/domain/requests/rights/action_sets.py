@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from enum import StrEnum
 
 from clusters.domain.actions.definition import RightSet, Risk
-from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, Limit, LimitKind, Permit
+from clusters.domain.actions.permits import ACKNOWLEDGE, SCREEN, LimitKind, Permit, PermitScope
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.values.releases import PRESENT, Release
 
@@ -56,7 +56,9 @@ def _known_in(release: Release, actions: Iterable[str]) -> frozenset[str]:
     return frozenset(name for name in actions if name not in ACTIONS or ACTIONS[name].since <= release)
 
 
-def permit_of(limit: Limit, action_set: ActionSet, chosen: Iterable[str] = (), release: Release = PRESENT) -> Permit:
+def permit_of(
+    limit: PermitScope, action_set: ActionSet, chosen: Iterable[str] = (), release: Release = PRESENT
+) -> Permit:
     """Return what a permission permits that was given in this version. In 1.2, only the name of an action counted."""
     only_machines = action_set in (ActionSet.USE, ActionSet.OPERATE_MACHINES)
     may_destroy = not only_machines or release is Release.V1_2

@@ -8,7 +8,7 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import levels_to_list, 
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware
 from clustermgr.backends.pacemaker.parsing.document import parse_xml
 from clusters.domain.editing.node_differences import hardware_hint
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.verdicts.can_run import can_run
 from tests.clusters.domain.verdicts.small_cluster import GB, MACHINE, PACEMAKER, WEB, cluster, node, offer
 
@@ -27,7 +27,7 @@ def answers(top="", devices="", there=None, has_tpm=False):
         offer("N2", has_tpm=has_tpm),
     )
     state = cluster(PACEMAKER, *nodes, replace(MACHINE, host_parts=hardware.host_parts))
-    return " ".join(can_run(state, WEB, "N2", way).answer for way in (Way.LIVE, Way.STARTS))
+    return " ".join(can_run(state, WEB, "N2", way).answer for way in (ArrivalMethod.LIVE, ArrivalMethod.STARTS))
 
 
 @pytest.mark.parametrize(

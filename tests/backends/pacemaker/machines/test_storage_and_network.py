@@ -7,7 +7,13 @@ import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.libvirt.domain_stats import Job, Stats, Transferred, read_job, read_transferred
+from clustermgr.backends.pacemaker.libvirt.domain_stats import (
+    MigrationJob,
+    Stats,
+    Transferred,
+    read_job,
+    read_transferred,
+)
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.readings.host_loads import TRANSFERRED
@@ -103,7 +109,7 @@ async def test_a_host_that_does_not_answer_in_time_keeps_its_other_readings(host
 def test_a_live_migration_counts_for_both_hosts() -> None:
     subject = Subject(Role("vm1", "vm1", owner="1", target="2"), None, None)
     machines, transferred = {"vm1": Stats("vm1", Power.RUNNING)}, {"vm1": Transferred(0, 0, 0, 0, 0)}
-    source = Host(machines, {"vm1": Job(1, 1, 1, 900.0)}, NOON, transferred=(NOON, transferred))
+    source = Host(machines, {"vm1": MigrationJob(1, 1, 1, 900.0)}, NOON, transferred=(NOON, transferred))
     hosts = {"1": source, "2": Host({}, {}, NOON, transferred=(NOON, {}))}
     nodes = {Key("node", node): Reading(5, 100) for node in hosts}
     readings = Traffic().complete(nodes, [subject], hosts, NOON)

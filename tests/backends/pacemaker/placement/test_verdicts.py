@@ -52,8 +52,8 @@ def test_a_machine_cannot_run_where_its_promoted_clone_cannot():
     assert margin(state).nodes == 0
     report = rehearsed(state)
     outcomes = by_key(report.outcomes)
-    assert outcomes["node:1"].verdict is results.Verdict.LOSES
-    assert outcomes["patching:"].verdict is results.Verdict.BLOCKED
+    assert outcomes["node:1"].verdict is results.RehearsalVerdict.LOSES
+    assert outcomes["patching:"].verdict is results.RehearsalVerdict.BLOCKED
 
 
 def test_without_a_fencing_device_no_failure_is_survived():
@@ -61,7 +61,7 @@ def test_without_a_fencing_device_no_failure_is_survived():
     assert loses(state, failure("1")).lost_roles == ("web",)
     assert (margin(state).nodes, margin(state).limit) == (0, "recovery")
     report = rehearsed(state)
-    assert by_key(report.outcomes)["node:1"].verdict is results.Verdict.LOSES
+    assert by_key(report.outcomes)["node:1"].verdict is results.RehearsalVerdict.LOSES
     assert not any(finding.cure for finding in report.findings)
 
 
@@ -184,7 +184,10 @@ async def test_the_scheduler_decides_on_constraints_but_not_on_fencing(case, ans
     state, plan = await planned(CASES[case][0], POWER_CUT, tmp_path)
     assert with_plan(loses(state, failure("1")), plan, state, [POWER_CUT]).answer == answer
     outcome = by_key(rehearsed(state, plans={"1": plan}).outcomes)["node:1"]
-    assert (outcome.verdict is results.Verdict.SURVIVES, outcome.lost) == (answer == "yes", int(answer == "no"))
+    assert (outcome.verdict is results.RehearsalVerdict.SURVIVES, outcome.lost) == (
+        answer == "yes",
+        int(answer == "no"),
+    )
 
 
 @needs_pacemaker

@@ -15,7 +15,7 @@ from clustermgr.backends.windows.selftest.machine_findings import (
     machine_list_finding,
     migration_finding,
 )
-from clustermgr.backends.windows.selftest.measurements import Call, Measurements, Visit
+from clustermgr.backends.windows.selftest.measurements import MeasuredCall, Measurements, Visit
 from clustermgr.backends.windows.selftest.node_reader import _with_short_log
 from clustermgr.backends.windows.selftest.read_findings import read_finding
 from clustermgr.backends.windows.tables import Table, parse_tables
@@ -31,7 +31,7 @@ FILES = {
 
 def call_of(part, seconds=0.25):
     tables = json.loads((Path(__file__).parent.parent / "rows" / f"{FILES[part]}.json").read_text(encoding="utf-8"))
-    return Call(Read(part), datetime.now(UTC), seconds, parse_tables(map(json.dumps, tables)))
+    return MeasuredCall(Read(part), datetime.now(UTC), seconds, parse_tables(map(json.dumps, tables)))
 
 
 @pytest.fixture
@@ -54,7 +54,7 @@ def test_slow_read_is_a_warning():
 
 def test_rows_of_a_log_are_counted_also_if_they_are_not_kept():
     log = Table("log", ("RecordId",), [[number] for number in range(1000)])
-    call = _with_short_log(Call(Read(Part.LOG, log="System"), datetime.now(UTC), 2, {"log": log}))
+    call = _with_short_log(MeasuredCall(Read(Part.LOG, log="System"), datetime.now(UTC), 2, {"log": log}))
     assert call.tables["log"].values == log.values[-100:]
     assert sentence(read_finding(call, has_machines=True).message) == "1000 rows in 2 s."
 

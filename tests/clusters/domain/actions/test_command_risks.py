@@ -7,7 +7,7 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.actions.command_risks import Assessment, highest_risk, risk_of
 from clusters.domain.actions.definition import Risk
-from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.actions.registry import ACTIONS, spec_of
 from clusters.domain.affinity import AffinityRule, RuleType, Strength
 from clusters.domain.items import Disk, Limits, Network, Resource
@@ -209,7 +209,7 @@ def test_the_same_effect_on_several_roles_is_one_sentence():
 )
 def test_operate_machines_permits_nothing_that_cannot_be_undone(command, action, refusal):
     def code(*sets):
-        permits = frozenset(permit_of(Limit(LimitKind.MACHINE, "web"), one, [action]) for one in sets)
+        permits = frozenset(permit_of(PermitScope(LimitKind.MACHINE, "web"), one, [action]) for one in sets)
         return requests.refusal(permits, command, state_with(CUT)).code
 
     assert code(ActionSet.OPERATE_MACHINES) == refusal

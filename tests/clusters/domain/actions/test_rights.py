@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain import commands
-from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.items import GroupSet, Role
@@ -21,7 +21,7 @@ OWN, OWN_VM = replace(WEB, tags=("Web",)), replace(VM, tags=("Web",))
 DB = replace(WEB, id="db", name="DB-01", owner="N2", state=RoleState.OFFLINE, anti_affinity=("sql",))
 DB_VM = replace(VM, id="db", name="DB-01", role="db", owner="N2")
 SHARED = (VirtualDisk("a", "shared", path="/v/shared.img"),)
-TAG, NODE, WHOLE = Limit(LimitKind.TAG, "wEb"), Limit(LimitKind.NODE, "N1"), Limit(LimitKind.CLUSTER)
+TAG, NODE, WHOLE = PermitScope(LimitKind.TAG, "wEb"), PermitScope(LimitKind.NODE, "N1"), PermitScope(LimitKind.CLUSTER)
 
 
 def code(command, *items, limit=TAG, action_set=ActionSet.OPERATE, chosen=(), **info):
@@ -117,7 +117,7 @@ def test_a_disk_that_is_shared_with_others_is_not_changed(command):
     assert not code(command, replace(OWN_VM, disks=SHARED))
 
 
-@pytest.mark.parametrize("limit", [TAG, NODE, WHOLE, Limit(LimitKind.MACHINE, "web")])
+@pytest.mark.parametrize("limit", [TAG, NODE, WHOLE, PermitScope(LimitKind.MACHINE, "web")])
 @pytest.mark.parametrize(
     "command",
     [

@@ -6,7 +6,7 @@ import pytest
 
 from clusters.domain import commands
 from clusters.domain.actions.definition import Tier
-from clusters.domain.actions.permits import Limit, LimitKind
+from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.affinity import AffinityRule, RuleType
 from clusters.domain.commands import MoveRole, SetResource, SetRole, ShutDownNode, StartRole, StopNode
@@ -19,7 +19,7 @@ from clusters.domain.values.releases import PRESENT, Release, release_from
 from tests.clusters.domain.verdicts.small_cluster import PACEMAKER, WEB, cluster, node
 from vms.domain.commands import SetMachine
 
-MACHINE = Limit(LimitKind.MACHINE, "web")
+MACHINE = PermitScope(LimitKind.MACHINE, "web")
 DB = replace(WEB, id="db", name="db", owner="N2", state=RoleState.OFFLINE)
 PART = Resource("part", "part", "web")
 CORE = Role("core", "core", RoleType.CORE, owner="N1")

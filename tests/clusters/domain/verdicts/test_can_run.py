@@ -8,7 +8,7 @@ from clusters.domain.items import Disk, Interface, Network, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.placement.choice import rank
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.states import AccessState, DiskUse, NetworkState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run
@@ -36,7 +36,7 @@ def with_disk(path):
     return replace(MACHINE, disks=(VirtualDisk("data", "Data", path=path),))
 
 
-def answer(state, way=Way.STARTS, role="web"):
+def answer(state, way=ArrivalMethod.STARTS, role="web"):
     verdict = can_run(state, state.find(Role, role), "N2", way)
     return " ".join([verdict.answer, *(reason.message.code for reason in (*verdict.reasons, *verdict.missing))])
 
@@ -107,15 +107,15 @@ def test_the_dialog_of_a_move_gives_the_same_answer(case):
 def test_a_live_migration_to_another_model_may_need_processor_compatibility(compatibility, expected):
     nodes = node("N1", hardware="R750"), node("N2", hardware="R630"), node("N3", hardware="R750")
     state = cluster(REAL, ALL_OWNERS, *nodes, replace(MACHINE, processor_compatibility=compatibility))
-    assert (answer(state), answer(state, Way.LIVE)) == ("yes", expected)
-    assert can_run(state, WEB, "N3", Way.LIVE).is_yes
+    assert (answer(state), answer(state, ArrivalMethod.LIVE)) == ("yes", expected)
+    assert can_run(state, WEB, "N3", ArrivalMethod.LIVE).is_yes
 
 
 def test_only_a_live_migration_needs_its_network():
     adapters = [Interface(name, name, name, "fast") for name in ("N1", "N3")]
     state = cluster(Network("fast", "fast", migration_rank=1), *adapters)
-    assert (answer(state), answer(state, Way.LIVE)) == ("yes", "no no-migration-network-between")
-    assert rank(state, "web", {"N1"}, way=Way.LIVE).best == "N3"
+    assert (answer(state), answer(state, ArrivalMethod.LIVE)) == ("yes", "no no-migration-network-between")
+    assert rank(state, "web", {"N1"}, way=ArrivalMethod.LIVE).best == "N3"
 
 
 def test_an_address_needs_a_connection_to_its_network():
@@ -146,4 +146,4 @@ def test_windows_migrates_through_routers_but_an_address_stays_in_its_subnet():
     files = Role("files", "files", RoleType.FILE_SERVER, RoleState.ONLINE, owner="N1")
     address = Resource("files.ip", "ip", "files", "ip-address", setting="10.0.1.9")
     state = cluster(REAL, ALL_OWNERS, *networks, *adapters, files, address)
-    assert (answer(state, Way.LIVE), answer(state, role="files")) == ("yes", "no network-not-connected-there")
+    assert (answer(state, ArrivalMethod.LIVE), answer(state, role="files")) == ("yes", "no network-not-connected-there")

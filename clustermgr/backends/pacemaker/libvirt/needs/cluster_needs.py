@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.libvirt.needs.evidence import Evidence, nodes
 from clustermgr.backends.pacemaker.libvirt.needs.volumes import folders_with_disks, volume_items
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.pools import Pools
-from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, NeedsReport
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
@@ -122,7 +122,7 @@ class ClusterNeeds:
             yield StartNeed(NeedKind.FILE, image.backing)
 
     def _judge(self, view: View, nodes: Mapping[str, str]) -> None:
-        reports = {node: self._survey.reports.get(name, Report()) for node, name in nodes.items()}
+        reports = {node: self._survey.reports.get(name, NeedsReport()) for node, name in nodes.items()}
         offers = self._offers.nodes
         evidence = Evidence(
             view, reports, {node: offers[name].capabilities for node, name in nodes.items() if name in offers}

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
 from clustermgr.backends.pacemaker.libvirt.readings.mounts import mount_of
-from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, NeedsReport
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.parsing.providers import Provider
 from clustermgr.backends.pacemaker.state.clones import configured_id
@@ -18,7 +18,9 @@ from vms.domain.needs.rule import ABSENT, PRESENT, WRITTEN, Provision, Sighting,
 class Evidence:
     """`reports` has each node that is in service, and `capabilities` those that were read; both by id."""
 
-    def __init__(self, view: View, reports: Mapping[str, Report], capabilities: Mapping[str, Capabilities]) -> None:
+    def __init__(
+        self, view: View, reports: Mapping[str, NeedsReport], capabilities: Mapping[str, Capabilities]
+    ) -> None:
         self._providers = view.providers
         self._reports = reports
         self._capabilities = capabilities
@@ -85,7 +87,7 @@ class Evidence:
         return ABSENT if is_foreign else Sighting(node)
 
 
-def _link(need: StartNeed, report: Report, provider: Provider) -> Sighting | None:
+def _link(need: StartNeed, report: NeedsReport, provider: Provider) -> Sighting | None:
     """A link into the provider's folder leads nowhere while that is not mounted."""
     real = report.real.get(need.name, "")
     return Sighting(real) if provider.paths.match(real) else report.sightings.get(need)

@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from hashlib import sha256
 
-from clustermgr.backends.pacemaker.libvirt.readings.need_reports import Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import NeedsReport
 from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.states import AccessState, DiskState, DiskUse
 
 
-def folders_with_disks(disks: Collection[str], reports: Collection[Report]) -> dict[str, str]:
+def folders_with_disks(disks: Collection[str], reports: Collection[NeedsReport]) -> dict[str, str]:
     """Return the type of each shared file system that contains one of these files, by its folder."""
     shared = {mount.folder: mount.type for report in reports for mount in report.mounts.values() if mount.is_shared}
     return {
@@ -17,7 +17,7 @@ def folders_with_disks(disks: Collection[str], reports: Collection[Report]) -> d
     }
 
 
-def volume_items(folder: str, kind: str, reports: Mapping[Node, Report]) -> Iterator[Disk | VolumeAccess]:
+def volume_items(folder: str, kind: str, reports: Mapping[Node, NeedsReport]) -> Iterator[Disk | VolumeAccess]:
     """Yield the volume, and the access of each node that has reported it or its absence."""
     identity = f"mount-{sha256(folder.encode()).hexdigest()[:8]}"
     mounts = {node: report.mounts.get(folder) for node, report in reports.items() if report.sightings}

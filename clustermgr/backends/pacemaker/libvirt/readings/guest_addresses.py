@@ -27,7 +27,7 @@ ROW = re.compile(r" (\S{1,64}) +ipv[46] +(\S{2,64})/[0-9]{1,3} *$", re.MULTILINE
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class AgentReply:
     """The addresses that an agent has reported, the time of the next query, and the pause after that one."""
 
     addresses: tuple[str, ...]
@@ -40,7 +40,7 @@ class GuestAgents:
 
     def __init__(self, now: Callable[[], datetime]) -> None:
         self._now = now
-        self._answers: dict[str, dict[str, Answer]] = {}  # by node and name
+        self._answers: dict[str, dict[str, AgentReply]] = {}  # by node and name
         self._tasks: dict[str, asyncio.Task[None]] = {}
 
     def read(
@@ -69,16 +69,16 @@ class GuestAgents:
             answer = await self._ask(transport, name, domain)
             self._answers[transport.node][name] = answer
 
-    async def _ask(self, transport: Transport, name: str, domain: Domain) -> Answer:
+    async def _ask(self, transport: Transport, name: str, domain: Domain) -> AgentReply:
         before = self._answers[transport.node].get(name)
         wait = before.next_wait if before else FIRST_WAIT
         try:
             finished = await transport.run((*QUERY, name), DEADLINE_SECONDS)
         except TransportError:
-            return Answer((), self._now() + AFTER_TIMEOUT, LONGEST_WAIT)
+            return AgentReply((), self._now() + AFTER_TIMEOUT, LONGEST_WAIT)
         macs = {adapter.mac.lower() for adapter in domain.hardware.adapters}
         addresses = read_addresses(finished.out, macs) if finished.code == 0 else ()
-        return Answer(addresses, self._now() + wait, min(2 * wait, LONGEST_WAIT))
+        return AgentReply(addresses, self._now() + wait, min(2 * wait, LONGEST_WAIT))
 
 
 def read_addresses(text: str, macs: Container[str]) -> tuple[str, ...]:

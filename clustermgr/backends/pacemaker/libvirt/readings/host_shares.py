@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.libvirt.machines import UP, Host
-from clustermgr.backends.pacemaker.libvirt.readings.need_reports import Report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import NeedsReport
 from clusters.domain.placement.host_memory import HostShare
 
 
@@ -17,7 +17,7 @@ class HostShares:
         self._shares = defaultdict[str, HostShare](HostShare)
         self._read_at: dict[str, datetime] = {}
 
-    def take(self, hosts: Mapping[str, Host], reports: Mapping[str, Report]) -> None:
+    def take(self, hosts: Mapping[str, Host], reports: Mapping[str, NeedsReport]) -> None:
         """Huge pages and the cache of ZFS count as used, although machines can get them. Such a share is unknown."""
         news = {
             node: host.load for node, host in hosts.items() if host.load and host.load.at != self._read_at.get(node)

@@ -61,7 +61,7 @@ PARTS = SCRIPT.count("\npart ")
 
 
 @dataclass(frozen=True, slots=True)
-class Report:
+class NeedsReport:
     """What a node has. `real` says where the links in each path lead. A need without a sighting is unknown."""
 
     mounts: Mapping[str, Mount] = field(default_factory=dict)
@@ -76,7 +76,7 @@ def question(needs: Collection[StartNeed]) -> str:
     return "\n".join([*lines, *sorted(f"{need.type} {need.name}" for need in named), ""])
 
 
-def read_report(text: str, needs: Collection[StartNeed], nodes: Collection[str]) -> Report:
+def read_report(text: str, needs: Collection[StartNeed], nodes: Collection[str]) -> NeedsReport:
     """Read the output for these needs. `nodes` are the names of all nodes. Raises UnreadableOutput."""
     words = text.split("\0")
     if len(words) != 2 * PARTS + 1 or not words[0]:
@@ -105,7 +105,7 @@ def read_report(text: str, needs: Collection[StartNeed], nodes: Collection[str])
         if need.type in listed:
             name = need.name.lower() if need.type is NeedKind.SECRET else need.name
             sightings[need] = PRESENT if name in listed[need.type] else ABSENT
-    return Report(files.mounts, files.real, sightings)
+    return NeedsReport(files.mounts, files.real, sightings)
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Callable, Hashable, Mapping
 from datetime import datetime, timedelta
 
-from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PROGRAM, Report, question, read_report
+from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PROGRAM, NeedsReport, question, read_report
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -21,7 +21,7 @@ class Survey:
     """`reports` are by the name of the node. `version` changes with them. `now` is wall time."""
 
     def __init__(self, transports: Mapping[str, Transport], now: Callable[[], datetime]) -> None:
-        self.reports: dict[str, Report] = {}
+        self.reports: dict[str, NeedsReport] = {}
         self.version = 0
         self._transports = transports
         self._now = now
@@ -67,9 +67,9 @@ class Survey:
     def _forget(self, node: str) -> None:
         """Make the needs unknown. The mounts stay, so that a volume which hangs does not disappear."""
         if last := self.reports.get(node):
-            self._keep(node, Report(last.mounts, last.real))
+            self._keep(node, NeedsReport(last.mounts, last.real))
 
-    def _keep(self, node: str, report: Report) -> None:
+    def _keep(self, node: str, report: NeedsReport) -> None:
         if self.reports.get(node) != report:
             self.reports[node] = report
             self.version += 1

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from clustermgr.backends.simulator.copies.unknowns import Comparison
+from clustermgr.backends.simulator.copies.unknowns import Prediction
 from clustermgr.backends.simulator.engine.engine import GENERIC_TYPE, Engine
 from clustermgr.backends.simulator.machines import balancer
 from clustermgr.backends.simulator.machines.lookup import MACHINE
@@ -74,7 +74,7 @@ def with_all_machines(state: State) -> State:
     return state.with_changes((key_of(machine), machine) for machine in machines)
 
 
-def assumptions(comparison: Comparison) -> Iterator[Message]:
+def assumptions(comparison: Prediction) -> Iterator[Message]:
     """Yield the assumptions about machines on which this result depends."""
     before = comparison.before
     if any(command.subject.kind == Disk.kind for command in comparison.commands):
@@ -101,7 +101,7 @@ def _machine(machine: VirtualMachine, role: Role, resource: Resource) -> Virtual
     )  # fmt: skip
 
 
-def _shut_down(comparison: Comparison) -> Iterator[VirtualMachine]:
+def _shut_down(comparison: Prediction) -> Iterator[VirtualMachine]:
     """Yield the machines that would be shut down."""
     changes = (change for change in comparison.transitions if change.key.kind == VirtualMachine.kind)
     for identity in {change.key.id for change in changes if (change.what, change.after) == ("power", Power.STOPPING)}:

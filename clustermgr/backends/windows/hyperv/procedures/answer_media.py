@@ -9,7 +9,7 @@ from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import volume_files
-from clustermgr.backends.windows.hyperv.procedures.creation_plan import Plan
+from clustermgr.backends.windows.hyperv.procedures.creation_plan import CreationPlan
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, machine_check, read_again, read_once
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import exact, last_seen
@@ -34,7 +34,7 @@ async def password_for(run: Run, command: CreateMachine) -> str:
         raise Failed(refused.message) from refused
 
 
-async def write(run: Run, command: CreateMachine, plan: Plan) -> str:
+async def write(run: Run, command: CreateMachine, plan: CreationPlan) -> str:
     """Return the path of the medium, or "" if the machine needs none."""
     if command.windows is None:
         return ""

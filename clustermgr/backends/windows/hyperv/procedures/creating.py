@@ -14,7 +14,7 @@ from clustermgr.backends.windows.acting.endings import Cancelled, Ended, Failed,
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import answer_media, new_files, new_hardware, volume_files
-from clustermgr.backends.windows.hyperv.procedures.creation_plan import Plan, plan_creation
+from clustermgr.backends.windows.hyperv.procedures.creation_plan import CreationPlan, plan_creation
 from clustermgr.backends.windows.hyperv.procedures.discarding import Leftover
 from clustermgr.backends.windows.hyperv.procedures.membership import add_to_cluster
 from clustermgr.backends.windows.hyperv.procedures.offline_action import change_offline_action
@@ -58,16 +58,16 @@ async def create_machine(run: Run, command: CreateMachine) -> Message:
     return say("hyperv-created", name=name, uuid=uuid)
 
 
-async def _plan(run: Run, command: CreateMachine) -> Plan:
+async def _plan(run: Run, command: CreateMachine) -> CreationPlan:
     async def decide() -> tuple[Any, ...]:
         await answer_media.password_for(run, command)  # fails before the long copy
         return astuple(await plan_creation(run, command))
 
     volume, root, node, mac, leftovers = await run.step("plan", decide)
-    return Plan(volume, root, node, mac, [Leftover(*values) for values in leftovers])
+    return CreationPlan(volume, root, node, mac, [Leftover(*values) for values in leftovers])
 
 
-async def _prepare(run: Run, command: CreateMachine, plan: Plan) -> str:
+async def _prepare(run: Run, command: CreateMachine, plan: CreationPlan) -> str:
     """Create the files and the machine, and return its id."""
     folder = paths.MachineFolder(plan.root, command.machine)
     run.report(say("creation-copy", disk=plan.volume))

@@ -27,7 +27,7 @@ MAC_PREFIX = "0a"  # locally administered, so that no manufacturer and no range 
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class CreationPlan:
     """`root` is the path of the volume. `leftovers` are those of earlier attempts."""
 
     volume: str
@@ -37,7 +37,7 @@ class Plan:
     leftovers: Sequence[Leftover]
 
 
-async def plan_creation(run: Run, command: CreateMachine, more_switches: Sequence[str] = ()) -> Plan:
+async def plan_creation(run: Run, command: CreateMachine, more_switches: Sequence[str] = ()) -> CreationPlan:
     """Raises Failed."""
     _refuse(paths.name_refusal(command.machine) if command.machine.strip() else say("name-missing"))
     volumes = volume_files.online_volumes(run.state)
@@ -61,7 +61,7 @@ async def plan_creation(run: Run, command: CreateMachine, more_switches: Sequenc
     _refuse(next(_conflicts(command, folder, files, others, leftovers), NOTHING))
     if command.source is DiskSource.EXISTING and not own:
         await volume_files.require_unused(run, command.image)
-    return Plan(volume.id, volume.path, node, free_mac(run.state), leftovers)
+    return CreationPlan(volume.id, volume.path, node, free_mac(run.state), leftovers)
 
 
 def _node(state: State, command: CreateMachine, switches: set[str]) -> str:

@@ -16,8 +16,8 @@ from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found, r
 from clustermgr.backends.windows.hyperv.procedures.membership import refresh_after_change
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import Placed, exact, read_machines
 from clustermgr.backends.windows.hyperv.procedures.registration import register
-from clustermgr.backends.windows.hyperv.procedures.storage_move import Move, Progress
-from clustermgr.backends.windows.hyperv.procedures.storage_plan import Plan, plan_move
+from clustermgr.backends.windows.hyperv.procedures.storage_move import Progress, StorageMoveSteps
+from clustermgr.backends.windows.hyperv.procedures.storage_plan import StoragePlan, plan_move
 from clustermgr.backends.windows.procedures.backup_waits import wait_for_backups
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.messages import NOTHING, Message, say
@@ -61,11 +61,11 @@ async def _move(run: Run, command: MoveStorage, machines: Machines, report: Prog
     async def decide() -> dict[str, Any]:
         return asdict(await plan_move(run, command, found, await machines(), leaving))
 
-    plan = Plan(**await run.step(f"{role}: plan", decide))
+    plan = StoragePlan(**await run.step(f"{role}: plan", decide))
     if not plan.parameters:
         return NOTHING
     former = await run.step(f"{role}: former jobs", lambda: _former_jobs(run, found.machine))
-    await Move(run, found.machine, plan, former, report).carry_out()
+    await StorageMoveSteps(run, found.machine, plan, former, report).carry_out()
     remark = await refresh_after_change(run, role, f"{role}: refresh")
     folders = (paths.folder_of(path) for path in (*plan.sources, *plan.copies))
     listed = [folder for folder in folders if volume_files.volume_with(run.state, folder)]

@@ -9,7 +9,7 @@ from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import volume_files
-from clustermgr.backends.windows.hyperv.procedures.creation_plan import Plan
+from clustermgr.backends.windows.hyperv.procedures.creation_plan import CreationPlan
 from clustermgr.backends.windows.hyperv.procedures.discarding import Leftover, discard, remove_machines
 from clustermgr.backends.windows.state.records import MB
 from clusters.domain.messages import say
@@ -24,7 +24,7 @@ def mark_of(command: CreateMachine) -> str:
     return paths.MARK_OF_EXISTING_DISK if command.source is DiskSource.EXISTING else paths.MARK_OF_NEW_DISK
 
 
-async def clear_leftovers(run: Run, command: CreateMachine, plan: Plan) -> None:
+async def clear_leftovers(run: Run, command: CreateMachine, plan: CreationPlan) -> None:
     """Delete what earlier attempts have left, apart from a disk that is as this command wants it."""
     for leftover in plan.leftovers:
         if await _is_same(run, command, plan, leftover):
@@ -37,13 +37,13 @@ async def clear_leftovers(run: Run, command: CreateMachine, plan: Plan) -> None:
             await discard(run, leftover)
 
 
-async def open_folder(run: Run, command: CreateMachine, plan: Plan) -> None:
+async def open_folder(run: Run, command: CreateMachine, plan: CreationPlan) -> None:
     folder = paths.MachineFolder(plan.root, command.machine)
     await run.send("folder", Call((step("New-WsfcFile", Path=folder.path),), node=plan.node))
     await run.send("mark", _marking(command, plan))
 
 
-async def create_disk(run: Run, command: CreateMachine, plan: Plan) -> str:
+async def create_disk(run: Run, command: CreateMachine, plan: CreationPlan) -> str:
     """Return the path of the machine's disk."""
     path = paths.MachineFolder(plan.root, command.machine).disk(command.image)
     path = command.image if command.source is DiskSource.EXISTING else path
@@ -61,7 +61,7 @@ async def create_disk(run: Run, command: CreateMachine, plan: Plan) -> str:
     return path
 
 
-async def create_seed(run: Run, command: CreateMachine, plan: Plan) -> str:
+async def create_seed(run: Run, command: CreateMachine, plan: CreationPlan) -> str:
     """Return the path of the medium with the first account of a cloud image, or "" if it needs none."""
     if not (command.user or command.ssh_key or command.password_hash):
         return ""
@@ -74,14 +74,14 @@ async def create_seed(run: Run, command: CreateMachine, plan: Plan) -> str:
     return path
 
 
-def _marking(command: CreateMachine, plan: Plan) -> Call:
+def _marking(command: CreateMachine, plan: CreationPlan) -> Call:
     """The node refuses this if the mark is there with another content."""
     content = json.dumps([command.source, paths.compared(command.image), command.size_mb]).encode()
     path = paths.MachineFolder(plan.root, command.machine).file(mark_of(command))
     return Call((step("New-WsfcFile", Path=path, Content=content),), node=plan.node)
 
 
-async def _is_same(run: Run, command: CreateMachine, plan: Plan, leftover: Leftover) -> bool:
+async def _is_same(run: Run, command: CreateMachine, plan: CreationPlan, leftover: Leftover) -> bool:
     if (leftover.folder, leftover.mark) != (paths.MachineFolder(plan.root, command.machine).path, mark_of(command)):
         return False
     try:

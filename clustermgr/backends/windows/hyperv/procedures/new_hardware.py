@@ -7,7 +7,7 @@ from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, WsfcKind, 
 from clustermgr.backends.windows.acting.checks import Check, View, read_on
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.hyperv.procedures.creation_plan import Plan
+from clustermgr.backends.windows.hyperv.procedures.creation_plan import CreationPlan
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import exact
 from clustermgr.backends.windows.hyperv.procedures.setting_calls import to_switch
 from clustermgr.backends.windows.hyperv.procedures.volume_files import LONG_SECONDS
@@ -27,7 +27,7 @@ SECURE_BOOT = {
 """A new machine of generation 2 starts only Windows."""
 
 
-async def define_machine(run: Run, command: CreateMachine, plan: Plan, disk: str) -> str:
+async def define_machine(run: Run, command: CreateMachine, plan: CreationPlan, disk: str) -> str:
     """Return the id of the machine. Hyper-V puts it into a folder with its name, below the path that it gets."""
 
     def with_the_disk(view: View) -> str:
@@ -47,7 +47,9 @@ async def define_machine(run: Run, command: CreateMachine, plan: Plan, disk: str
     return uuid
 
 
-async def equip(run: Run, command: CreateMachine, plan: Plan, uuid: str, disk: str, media: Sequence[str]) -> None:
+async def equip(
+    run: Run, command: CreateMachine, plan: CreationPlan, uuid: str, disk: str, media: Sequence[str]
+) -> None:
     for cmdlet, values in _settings(run.state, command, plan):
         await run.send(cmdlet, Call(pipeline(WsfcKind.MACHINE, uuid, cmdlet, **values, Confirm=False), node=plan.node))
     if command.source is not DiskSource.EMPTY and command.size_mb:
@@ -59,7 +61,7 @@ async def equip(run: Run, command: CreateMachine, plan: Plan, uuid: str, disk: s
         await run.send("boot order", Call(steps, node=plan.node))
 
 
-def _settings(state: State, command: CreateMachine, plan: Plan) -> Iterator[tuple[str, dict[str, Any]]]:
+def _settings(state: State, command: CreateMachine, plan: CreationPlan) -> Iterator[tuple[str, dict[str, Any]]]:
     yield "Set-VMProcessor", {"Count": command.cpus}
     yield "Set-VMNetworkAdapter", {"StaticMacAddress": plan.mac}  # a dynamic one changes with the node
     if command.memory_max_mb:

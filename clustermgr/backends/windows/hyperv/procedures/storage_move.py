@@ -14,7 +14,7 @@ from clustermgr.backends.windows.hyperv.procedures.file_gate import Needed, Unpr
 from clustermgr.backends.windows.hyperv.procedures.hyperv_jobs import has_jobs_table, is_running, jobs_of
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import read_once
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import exact
-from clustermgr.backends.windows.hyperv.procedures.storage_plan import Plan
+from clustermgr.backends.windows.hyperv.procedures.storage_plan import StoragePlan
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import Record, safe_text
 from clusters.domain.items import Node, Role
@@ -33,10 +33,12 @@ STAYED = "stayed"
 Progress = Callable[[float], None]
 
 
-class Move:
+class StorageMoveSteps:
     """One call of Move-VMStorage. `machine` is as it was before, and `former` are the jobs that it had then."""
 
-    def __init__(self, run: Run, machine: VirtualMachine, plan: Plan, former: Sequence[str], report: Progress) -> None:
+    def __init__(
+        self, run: Run, machine: VirtualMachine, plan: StoragePlan, former: Sequence[str], report: Progress
+    ) -> None:
         self._run = run
         self._machine = machine
         self._plan = plan

@@ -23,7 +23,7 @@ MAX_FOLDERS = 20
 
 
 @dataclass(frozen=True, slots=True)
-class Plan:
+class StoragePlan:
     """`drives` are the ids of those that move; `sources` their files, and `copies` the new paths of these."""
 
     root: str
@@ -34,7 +34,9 @@ class Plan:
     parameters: dict[str, Any]  # of Move-VMStorage; none if nothing has to move
 
 
-async def plan_move(run: Run, command: MoveStorage, found: Found, machines: Sequence[Placed], leaving: str) -> Plan:
+async def plan_move(
+    run: Run, command: MoveStorage, found: Found, machines: Sequence[Placed], leaving: str
+) -> StoragePlan:
     """With `leaving`, the id of a volume, only what is on that one moves. Raises Failed."""
     if refusal := storage_plans.refusal(run.state, command):
         raise Failed(refusal)
@@ -44,7 +46,7 @@ async def plan_move(run: Run, command: MoveStorage, found: Found, machines: Sequ
     home = exact(found.first("hardware"), "Path")
     with_configuration = not paths.is_in(home, root) and _is_configuration_wanted(run, command, found, leaving)
     if not moving and not with_configuration:
-        return Plan(root, (), False, (), (), {})
+        return StoragePlan(root, (), False, (), (), {})
     chains = [_own_chain(found, path, machines) for path in moving.values()]
     names = [paths.name_of(path).lower() for chain in chains for path in chain]
     if len(set(names)) < len(names):
@@ -54,7 +56,7 @@ async def plan_move(run: Run, command: MoveStorage, found: Found, machines: Sequ
     parameters = {"DestinationStoragePath": folder} if is_all else _parts(folder, moving.values(), with_configuration)
     sources = [path for chain in chains for path in chain]
     copies = [paths.joined(paths.joined(folder, DISK_FOLDER) if is_all else folder, paths.name_of(s)) for s in sources]
-    return Plan(root, tuple(moving), with_configuration, sources, copies, parameters)
+    return StoragePlan(root, tuple(moving), with_configuration, sources, copies, parameters)
 
 
 def _disks(run: Run, command: MoveStorage, found: Found, leaving: str) -> dict[str, str]:

@@ -6,8 +6,8 @@ from typing import Any
 
 from clustermgr.backends.windows.acting.endings import Failed
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.hyperv.procedures.cloning.originals import Source, read_original, read_sources
-from clustermgr.backends.windows.hyperv.procedures.creation_plan import Plan, plan_creation
+from clustermgr.backends.windows.hyperv.procedures.cloning.originals import CloneSource, read_original, read_sources
+from clustermgr.backends.windows.hyperv.procedures.creation_plan import CreationPlan, plan_creation
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import Found
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import key_of
@@ -25,9 +25,9 @@ class ClonePlan:
     """`creation` and `place` describe the new machine that the clone begins as."""
 
     original: Found
-    sources: Sequence[Source]
+    sources: Sequence[CloneSource]
     creation: CreateMachine
-    place: Plan
+    place: CreationPlan
 
     @property
     def folder(self) -> paths.MachineFolder:
@@ -43,7 +43,9 @@ async def plan_clone(run: Run, command: CloneMachine) -> ClonePlan:
     creation = plan.as_creation(_with(run.state, original.machine), command)
     creation = replace(creation, system=GuestSystem.WINDOWS, switch="")
     sources, volume, root, node, mac = await run.step("plan", lambda: _decide(run, command, original, creation))
-    return ClonePlan(original, [Source(*values) for values in sources], creation, Plan(volume, root, node, mac, ()))
+    return ClonePlan(
+        original, [CloneSource(*values) for values in sources], creation, CreationPlan(volume, root, node, mac, ())
+    )
 
 
 async def _decide(run: Run, command: CloneMachine, original: Found, creation: CreateMachine) -> tuple[Any, ...]:

@@ -10,7 +10,7 @@ from clustermgr.backends.windows.acting.checks import Check, View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.hyperv.procedures import volume_files
-from clustermgr.backends.windows.hyperv.procedures.cloning.originals import BUSY, CHANGED, Source, is_started
+from clustermgr.backends.windows.hyperv.procedures.cloning.originals import BUSY, CHANGED, CloneSource, is_started
 from clustermgr.backends.windows.hyperv.procedures.machine_reads import read_again
 from clustermgr.backends.windows.hyperv.procedures.placed_machines import exact
 from clustermgr.backends.windows.state.disks import MAX_DISK_MB
@@ -32,7 +32,7 @@ class DiskCopies:
 
     run: Run
     role: str
-    sources: Sequence[Source]
+    sources: Sequence[CloneSource]
     volume: str
     folder: paths.MachineFolder
 

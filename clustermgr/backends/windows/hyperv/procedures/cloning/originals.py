@@ -28,7 +28,7 @@ CHANGED = say("clone-original-changed")
 UNREAD = say("machine-read-incomplete")
 
 
-class Source(NamedTuple):
+class CloneSource(NamedTuple):
     """A disk of the original. `files` are the file of its drive, and then the parents. Each has one of `stamps`."""
 
     files: tuple[str, ...]
@@ -57,7 +57,7 @@ async def read_original(run: Run, role: str) -> Found:
     return await read_once(run, "original", role, *TABLES, refuse=_refuse)
 
 
-async def read_sources(run: Run, original: Found) -> list[Source]:
+async def read_sources(run: Run, original: Found) -> list[CloneSource]:
     """Return the disks in the order of the machine. Raises Failed."""
     drives = {row.text("Id"): row for row in original.tables["drives"]}
     if drives.keys() != {disk.id for disk in original.machine.disks}:
@@ -65,7 +65,7 @@ async def read_sources(run: Run, original: Found) -> list[Source]:
     return [await _source(run, original, drives[disk.id]) for disk in original.machine.disks]
 
 
-async def prove_unchanged(run: Run, role: str, sources: Sequence[Source]) -> None:
+async def prove_unchanged(run: Run, role: str, sources: Sequence[CloneSource]) -> None:
     """Raise Failed unless the machine is off, and has the same files with the same stamps."""
     now = await read_once(run, "original afterwards", role, "drives")
     if now.machine.power is Power.UNKNOWN:
@@ -101,7 +101,7 @@ def _refusals(original: Found) -> Iterator[Message]:
     yield from clone_refusals(machine)
 
 
-async def _source(run: Run, original: Found, drive: Record) -> Source:
+async def _source(run: Run, original: Found, drive: Record) -> CloneSource:
     """The stamp comes first: an older endpoint lists no files of checkpoints, and its refusal names the remedy."""
     rows = {paths.compared(exact(row, "Path")): row for row in original.tables["files"]}
     stamps: dict[str, str] = {}
@@ -117,7 +117,7 @@ async def _source(run: Run, original: Found, drive: Record) -> Source:
     if not (size_mb := rows.get(paths.compared(first), NO_RECORD).megabytes("Size", MAX_DISK_MB)):
         raise Failed(UNREAD)
     controller = "IDE" if drive.number("ControllerType") == IDE else "SCSI"
-    return Source(tuple(stamps), tuple(stamps.values()), size_mb, controller)
+    return CloneSource(tuple(stamps), tuple(stamps.values()), size_mb, controller)
 
 
 async def _stamp(run: Run, role: str, path: str) -> str:

@@ -11,7 +11,7 @@ from datetime import timedelta
 
 from clustermgr.backends.windows.acting.refusals import cause_in
 from clustermgr.backends.windows.acting.run import Run
-from clustermgr.backends.windows.history.records import HIGH_AVAILABILITY, MACHINE_MANAGEMENT, Record
+from clustermgr.backends.windows.history.records import HIGH_AVAILABILITY, MACHINE_MANAGEMENT, EventRecord
 from clustermgr.backends.windows.procedures.role_moves import MovePlan
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import GUID
@@ -41,7 +41,7 @@ CODE = re.compile(r"0x[0-9a-f]{8}\b", re.IGNORECASE)
 @dataclass(frozen=True, slots=True)
 class Event:
     node: str  # its name
-    record: Record
+    record: EventRecord
 
     @property
     def text(self) -> str:

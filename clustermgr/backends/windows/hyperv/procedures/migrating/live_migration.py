@@ -26,7 +26,7 @@ from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.migration_networks import migration_refusal
-from clusters.domain.placement.needs import Way
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import LIVE_STATUSES, RoleStatus
@@ -169,6 +169,6 @@ def _choose(run: Run, role: Role, wanted: str) -> str:
         return choose_target(run, role, wanted)
     if machine.power is not Power.RUNNING:
         refuse(say("state-unknown") if machine.power is Power.UNKNOWN else say("invalid-state", power=machine.power))
-    target = choose_target(run, role, wanted, Way.LIVE)
+    target = choose_target(run, role, wanted, ArrivalMethod.LIVE)
     refuse(migration_refusal(run.state, role.owner, target))
     return target
