@@ -130,7 +130,11 @@ def _limits_in(limits: Limits, allowed: frozenset[int] | None) -> Limits:
 
 
 def _in_both(one: frozenset[int] | None, other: frozenset[int] | None) -> frozenset[int] | None:
-    return other if one is None else one if other is None else one & other
+    if one is None:
+        return other
+    if other is None:
+        return one
+    return one & other
 
 
 def _own_audience(user: User) -> Audience:

@@ -246,7 +246,9 @@ class Controller:
         observed = observation.state if observation else None
         decision = without_risen(self.cluster_id, observed, open_operations, decision)
         decision = without_unsafe(self.cluster_id, observed, open_operations, decision, now)
-        to_store = observation or (self._last_known(attempt.error, now) if attempt else None)
+        to_store = observation
+        if attempt and not observation:
+            to_store = self._last_known(attempt.error, now)
         changed = decision.changed
         number = ledger.commit(self.cluster_id, self._term, to_store, changed, now, self._pace, open_operations)
         self._may_have_operations = bool(open_operations)

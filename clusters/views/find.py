@@ -77,6 +77,11 @@ def _searcher(request: UserRequest) -> Searcher:
     clusters = all_clusters(readable, page.cluster)
     may_configure = permissions.may_configure(request.user)
     rights = {cluster.pk: Tier.SUPERUSER if may_configure else audience.rights(cluster.pk) for cluster in clusters}
-    account = Account.SUPERUSER if may_configure else Account.STAFF if request.user.is_staff else Account.USER
+    if may_configure:
+        account = Account.SUPERUSER
+    elif request.user.is_staff:
+        account = Account.STAFF
+    else:
+        account = Account.USER
     clusters.sort(key=lambda cluster: cluster is not page.cluster)
     return Searcher(clusters, rights, account, page)

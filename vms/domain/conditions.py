@@ -87,11 +87,15 @@ can_live_migrate = in_state(Power.RUNNING, *OWNER_ONLY)
 """The machine must be running, or be off so that only its owner changes (P25)."""
 can_quick_migrate = in_state(Power.RUNNING, Power.PAUSED, *OWNER_ONLY)
 """The machine must be in a state that can be saved, or be off (F08)."""
-has_checkpoints = machine_condition(
-    lambda machine: (
-        NOTHING if machine.checkpoints else say("no-checkpoints" if machine.is_hardware_known else "machine-not-read")
-    )
-)
+
+
+@machine_condition
+def has_checkpoints(machine: VirtualMachine) -> Message:
+    if machine.checkpoints:
+        return NOTHING
+    return say("no-checkpoints" if machine.is_hardware_known else "machine-not-read")
+
+
 drifted = machine_condition(lambda machine: NOTHING if machine.drift else say("configuration-up-to-date"))
 """The machine must have changes that the cluster has not read yet (F21)."""
 changeable = machine_condition(definition_change_refusal)

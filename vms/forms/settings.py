@@ -107,7 +107,10 @@ class MachineSettingsForm(forms.Form):
         """Return the form with these values by field. All other settings stay exactly as they are."""
         data = QueryDict(mutable=True)
         for field, value in {**{field: self[field].initial for field in self.fields}, **entered}.items():
-            data.setlist(field, value if isinstance(value, list) else ["" if value is None else str(value)])
+            if isinstance(value, list):
+                data.setlist(field, value)
+            else:
+                data[field] = "" if value is None else str(value)
         form = MachineSettingsForm(self.state, self.vm, self.role, data)
         form._named = {*entered, *(("minimum", "maximum") if "dynamic" in entered else ())}
         # A wrong value that is stored already must not prevent other changes, or its own correction.

@@ -63,9 +63,15 @@ def present_screen(cluster: models.Cluster, role_id: str, rights: Rights) -> Scr
     is_dark = machine.power in DARK
     start = registry.check_action(registry.ACTIONS["start-role"], state, [key], rights)
     is_simulated = Trait.SIMULATED in state.cluster.traits
+    if is_simulated:
+        screen_state = "simulated"
+    elif is_dark:
+        screen_state = "off"
+    else:
+        screen_state = "on"
     return Screen(
         name=role.name,
-        state="simulated" if is_simulated else "off" if is_dark else "on",
+        state=screen_state,
         node=node,
         note=moving or _note(role, machine.power, node),
         moving=moving,

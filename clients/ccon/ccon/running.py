@@ -53,6 +53,12 @@ def run_line(words: Sequence[str]) -> int:
         return FAILED
 
 
+def _runner(command: Command) -> Callable[[Call], int]:
+    if not command.path:
+        return RUN[command.words[0]]
+    return read if command.method == "GET" else change
+
+
 def _run(words: Sequence[str]) -> int:
     outline = split(words)
     first = outline.arguments[0].lower() if outline.arguments else "help"
@@ -77,7 +83,7 @@ def _run(words: Sequence[str]) -> int:
     values = {name: value_of(option, texts) for name, texts in line.texts.items() if (option := command.option(name))}
     if values.get("json") and values.get("ids"):
         raise WrongUse("Use --json or --ids, not both.")
-    run = RUN[command.words[0]] if not command.path else read if command.method == "GET" else change
+    run = _runner(command)
     values = with_secrets(command.options, values)
     if command.uses_cluster:
         connection.settings = with_cluster_id(connection)

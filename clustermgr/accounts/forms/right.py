@@ -198,7 +198,12 @@ def _identity(cluster: Cluster, kind: LimitKind, name: str) -> str:
 
 def _values_of(right: Right) -> dict[str, Any]:
     # An ended right is offered for a short time again, never without an end.
-    end = "never" if right.expires_at is None else KEEP if right.is_valid(timezone.now()) else "8"
+    if right.expires_at is None:
+        end = "never"
+    elif right.is_valid(timezone.now()):
+        end = KEEP
+    else:
+        end = "8"
     return {
         "who": key_of(right.holder),
         "role": right.role.value,

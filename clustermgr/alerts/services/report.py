@@ -92,10 +92,16 @@ def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -
         not_running = _not_running(incident, snapshot.state, names)
         sections = [not_running, risk, steps, _others(row), _restarted(incident, names)]
     is_critical = row.level == IncidentLevel.CRITICAL
+    if is_over:
+        tone, word = "over", _("Over")
+    elif is_critical:
+        tone, word = "crit", _("Critical")
+    else:
+        tone, word = "warn", _("Warning")
     return Report(
         subject=subject(incident, is_over, names),
-        tone="over" if is_over else "crit" if is_critical else "warn",
-        word=_("Over") if is_over else _("Critical") if is_critical else _("Warning"),
+        tone=tone,
+        word=word,
         place=_("%(cluster)s, incident %(number)s") % {"cluster": marked_name(row.cluster), "number": row.pk},
         title=incident_title(incident, names),
         lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),

@@ -64,7 +64,12 @@ def find(chosen: AuditFilter, limit: int, before: int | None = None) -> FoundEnt
         end -= WINDOW
         if monotonic() > deadline:
             break
-    rest = found[limit - 1] if len(found) > limit else end if end > first else None
+    if len(found) > limit:
+        rest = found[limit - 1]
+    elif end > first:
+        rest = end
+    else:
+        rest = None
     return FoundEntries(entries.read(AuditEntry.objects.filter(pk__in=found[:limit]).order_by("-pk")), rest)
 
 

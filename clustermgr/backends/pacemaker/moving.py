@@ -100,8 +100,9 @@ class MovingCluster(ObservedCluster):
         keys = self._operations.ended_keys()
         ended = [move for move in read_moves(view.cib) if move.role in roles and move.key in keys]
         stops = overrides.ended_stops(view.cib, self._operations.open_keys, self._operations.is_own)
-        for label in () if self.why_untrusted() else (*(move.id for move in ended), *stops):
-            await self._executor.change_or_raise(overrides.delete(label))
+        if not self.why_untrusted():
+            for label in (*(move.id for move in ended), *stops):
+                await self._executor.change_or_raise(overrides.delete(label))
 
     def confirm_live_migrations(self, roles: Container[str]) -> dict[str, Task]:
         """Correct the result of moves that Pacemaker recorded as a restart, although the hosts report a live migration

@@ -81,7 +81,8 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
                 key = request.POST.get("edit", key)
                 source = file.name if file else ""
                 plan = edits.Plan(
-                    kind=kind, origin=EditSource.FILE, source=source, remarks=read.remarks, notices=read.notices, key=key,
+                    kind=kind, origin=EditSource.FILE, source=source, remarks=read.remarks, notices=read.notices,
+                    key=key,
                     batch=batch, list_query=frame.filters_of(request),
                 )  # fmt: skip
                 edits.replace_preview(request.user, plan, read.selection)

@@ -84,7 +84,11 @@ def _change(values: PresentValues, role: str, wish: Wish) -> Change | None:
         return None
     if wish.expected is not None and not is_same(name, present, wish.expected):
         raise WrongValue(say("bulk-changed-meanwhile", setting=name))
-    if refusal := say("bulk-needs-an-owner") if name == POSSIBLE_OWNERS and not after else kind.refusal(after):
+    if name == POSSIBLE_OWNERS and not after:
+        refusal = say("bulk-needs-an-owner")
+    else:
+        refusal = kind.refusal(after)
+    if refusal:
         raise WrongValue(wrong_setting(name, refusal))
     return Change(name, before, after)
 
@@ -101,7 +105,12 @@ def _following(values: PresentValues, role: str, changes: Sequence[Change]) -> l
         if most == "0" and least != "0":
             raise WrongValue(say("minimum-needs-dynamic-memory"))
         return []
-    needed = "0" if most == "0" else memory if least == "0" else least
+    if most == "0":
+        needed = "0"
+    elif least == "0":
+        needed = memory
+    else:
+        needed = least
     is_known = isinstance(least, str) and isinstance(needed, str)
     return [Change("memory_min_mb", str(least), str(needed))] if is_known and needed != least else []
 

@@ -77,6 +77,7 @@ def _replaced_names(kind: Names, wish: Wish, present: tuple[str, ...]) -> list[s
     replaced = set(map(kind.compared, old))
     names: dict[str, str] = {}
     for name in present:
-        for kept in new if kind.compared(name) in replaced else (name,):
+        in_its_place = new if kind.compared(name) in replaced else (name,)
+        for kept in in_its_place:
             names.setdefault(kind.compared(kept), kept)
     return list(names.values())

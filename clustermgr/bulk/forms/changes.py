@@ -84,6 +84,12 @@ class ChangesForm:
 
     def _line(self, setting: str, now: Now) -> SettingLine:
         kind = SHARED[setting].kind
+        if setting in HINTS:
+            hint = HINTS[setting]()
+        elif _is_list(setting):
+            hint = _("Separated by commas.")
+        else:
+            hint = ""
         return SettingLine(
             name=setting,
             label=texts.label(setting),
@@ -94,7 +100,7 @@ class ChangesForm:
             replacement=self._sent.get(REPLACEMENT + setting, "") if _is_list(setting) else None,
             error=self.errors.get(setting, ""),
             unit="GB" if isinstance(kind, Megabytes) else "",
-            hint=HINTS[setting]() if setting in HINTS else _("Separated by commas.") if _is_list(setting) else "",
+            hint=hint,
             is_short=isinstance(kind, Number),
             suggestions=list(self._nodes.values()) if isinstance(kind, Nodes) else (),
         )

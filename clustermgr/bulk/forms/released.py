@@ -45,7 +45,8 @@ def read_wishes(action: Action, posted: QueryDict, state: State | None) -> list[
         kind = SHARED[setting].kind
         try:
             # This form has memory in MB.
-            typed = kind.typed(f"{text} MB" if setting == "memory_mb" else text) if text else ""
+            with_unit = f"{text} MB" if setting == "memory_mb" else text
+            typed = kind.typed(with_unit) if text else ""
         except WrongValue as wrong:
             raise ValueError(f"{texts.label(setting)}: {sentence(wrong.refusal)}") from None
         wishes.append(Wish(setting, How.SET, typed) if typed else Wish(setting, How.CLEAR))

@@ -187,4 +187,5 @@ def _more_memory(part: Part) -> str:
     if any(change.before is None for change in changes):
         return _("unknown")
     more = sum(int(change.after) - int(change.before or 0) for change in changes)
-    return f"{'+' if more > 0 else '−'}{values.memory(abs(more))}" if more else texts.NONE
+    sign = "+" if more > 0 else "−"
+    return f"{sign}{values.memory(abs(more))}" if more else texts.NONE

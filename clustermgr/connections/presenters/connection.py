@@ -179,7 +179,9 @@ def removal_refusal(count: int, enabled: bool) -> str:
         "%(count)s operations are in progress or have just ended. Wait until they have ended, or cancel them.",
         count,
     )
-    return (enabled_text if enabled else disabled_text) % {"count": count} if count else ""
+    if count:
+        return (enabled_text if enabled else disabled_text) % {"count": count}
+    return ""
 
 
 def _row(finding: AccessFinding) -> HostRow:

@@ -174,7 +174,12 @@ def remove(request: UserRequest, slug: str) -> HttpResponse:
         except services.Refused as refused:
             error = sentence(refused.message)
     is_simulated = connections.is_simulated(cluster.backend)
-    title = _("Delete copy") if cluster.is_copy else _("Destroy cluster") if is_simulated else _("Remove")
+    if cluster.is_copy:
+        title = _("Delete copy")
+    elif is_simulated:
+        title = _("Destroy cluster")
+    else:
+        title = _("Remove")
     context = {
         **page_context(cluster, title),
         "error": error,

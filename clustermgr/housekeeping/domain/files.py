@@ -67,7 +67,13 @@ def is_due(state: State, last: CheckedFiles | None, now: datetime) -> bool:
     if last is None:
         return True
     has_changed = set(to_examine(state)) != set(last.examined) or _has_other_disks(state, last)
-    return pauses.is_over(AFTER_CHANGE if has_changed else AFTER_DOUBT if last.doubts else EVERY, last.at, now)
+    if has_changed:
+        pause = AFTER_CHANGE
+    elif last.doubts:
+        pause = AFTER_DOUBT
+    else:
+        pause = EVERY
+    return pauses.is_over(pause, last.at, now)
 
 
 def simulated_check(state: State, now: datetime) -> CheckedFiles:

@@ -118,8 +118,14 @@ def _latest(cluster: Cluster) -> LogDownload:
 
 
 def _describe(download: LogDownload) -> LogDownloadState:
+    if download.failure:
+        status = "failed"
+    elif download.is_sent:
+        status = "succeeded"
+    else:
+        status = "running"
     return {
-        "status": "failed" if download.failure else "succeeded" if download.is_sent else "running",
+        "status": status,
         "ended": bool(download.failure) or download.is_sent,
         "minutes": download.minutes,
         "requested_by": download.user_name,

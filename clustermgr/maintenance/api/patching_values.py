@@ -110,7 +110,7 @@ def describe_run(slug: str, row: Row, names: Names) -> PatchingRun:
         "detail": run_summary(run, names, has_ended) or _("The run has ended."),
         "message": message_or_null(run.message, names),
         "waits_for_storage_since": None if has_ended else run.storage_wait_since,
-        "method": "command" if run.runs_command else "restart" if run.restarts else "wait",
+        "method": run.method,
         "unattended": run.unattended,
         "fail_back": run.fails_back,
         "at_once": run.at_once,

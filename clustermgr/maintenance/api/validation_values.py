@@ -71,10 +71,16 @@ def describe_validation(slug: str, row: ValidationRun) -> Validation:
     run = run_of(row)
     has_ended = row.ended_at is not None
     worst = next((result for result in ValidationVerdict if run.count(result)), ValidationVerdict.NOT_RUN)
+    if not has_ended:
+        status = "running"
+    elif run.cancelled:
+        status = "cancelled"
+    else:
+        status = "ended"
     return {
         "id": str(row.pk),
         "cluster": slug,
-        "status": "running" if not has_ended else "cancelled" if run.cancelled else "ended",
+        "status": status,
         "ended": has_ended,
         "has_ended": has_ended,
         "result": worst.value if has_ended else None,

@@ -49,7 +49,7 @@ def logs_call(minutes: int) -> Call:
 def _settings(state: State, run: Run) -> dict[str, Value]:
     return {
         "nodes": list(readable_names(state, "node", [work.node for work in run.nodes])),
-        "method": "command" if run.runs_command else "restart" if run.restarts else "wait",
+        "method": run.method,
         "unattended": run.unattended,
         "fail_back": run.fails_back,
         "at_once": run.at_once,

@@ -61,7 +61,10 @@ def period(minutes: int) -> str:
 
 
 def present_progress(download: LogDownload) -> DownloadProgress:
-    shares = [1 if logs.stage in ENDED else logs.sent / logs.size if logs.size else 0 for logs in download.nodes]
+    shares = []
+    for logs in download.nodes:
+        sent_share = logs.sent / logs.size if logs.size else 0
+        shares.append(1 if logs.stage in ENDED else sent_share)
     rows = tuple(_row(logs, has_failed=bool(download.failure)) for logs in download.nodes)
     version = str(crc32(ascii(download).encode()))
     percent = int(100 * sum(shares) / len(shares))

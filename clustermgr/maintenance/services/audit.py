@@ -61,7 +61,9 @@ def _details(row: StoredRun, *, is_new: bool) -> dict[str, object]:
         names = dict(Node.objects.filter(cluster=row.cluster_id).values_list("key", "name"))
         return _plan(run, names, _times(run)) if is_new else _patched(run, names)
     if isinstance(run, Validation):
-        return {"count": run.total, "disk": run.failover.name if run.failover else ""} if is_new else _validated(run)
+        if is_new:
+            return {"count": run.total, "disk": run.failover.name if run.failover else ""}
+        return _validated(run)
     return {}
 
 
@@ -73,7 +75,7 @@ def _times(run: Run) -> list[str]:
 def _plan(run: Run, names: dict[str, str], times: list[str]) -> dict[str, Any]:
     return {
         "nodes": [names.get(work.node, work.node) for work in run.nodes],
-        "method": "command" if run.runs_command else "restart" if run.restarts else "wait",
+        "method": run.method,
         "values": [
             *times,
             f"at_once: {run.at_once}",
@@ -87,14 +89,24 @@ def _plan(run: Run, names: dict[str, str], times: list[str]) -> dict[str, Any]:
 
 def _patched(run: Run, names: dict[str, str]) -> dict[str, object]:
     results = [_result(work) for work in run.nodes]
+    if "failed" in results:
+        result = "failed"
+    elif set(results) == {"patched"}:
+        result = "succeeded"
+    else:
+        result = "incomplete"
     return {
-        "result": "failed" if "failed" in results else "succeeded" if set(results) == {"patched"} else "incomplete",
+        "result": result,
         "nodes": [f"{names.get(work.node, work.node)}: {_result(work)}" for work in run.nodes],
     }
 
 
 def _result(work: NodeWork) -> str:
-    return "failed" if work.has_failed else "patched" if work.was_patched else "not patched"
+    if work.has_failed:
+        return "failed"
+    if work.was_patched:
+        return "patched"
+    return "not patched"
 
 
 def _validated(run: Validation) -> dict[str, object]:

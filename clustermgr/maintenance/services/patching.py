@@ -142,7 +142,8 @@ def waiting_runs(cluster_id: int) -> Iterator[ObjectProblem]:
     rows = PatchingRun.objects.filter(Q(ended_at=None) | Q(run__may_shut_down__0__isnull=False), cluster_id=cluster_id)
     for row in rows.select_related("cluster").order_by("-pk")[:RUNS_WATCHED]:
         run = run_of(row)
-        yield from waiting_run(run, row.pk, row.cluster.name) if row.ended_at is None else ()
+        if row.ended_at is None:
+            yield from waiting_run(run, row.pk, row.cluster.name)
         yield from machines_left_off.problems(row, run)
 
 
@@ -151,7 +152,9 @@ def nodes_refusal(state: State, run: Run) -> Message:
     nodes = [work.node for work in run.nodes]
     if not nodes:
         return say("patching-needs-nodes")
-    return run_refusal(state, nodes) or (command_refusal(state, nodes) if run.runs_command else NOTHING)
+    if refusal := run_refusal(state, nodes):
+        return refusal
+    return command_refusal(state, nodes) if run.runs_command else NOTHING
 
 
 def _other_updates_refusal(cluster: Cluster, state: State, run: Run, now: datetime) -> Message:

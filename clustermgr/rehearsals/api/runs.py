@@ -150,7 +150,11 @@ def _state(row: DrillRun) -> StateName:
     if row.ended_at is None:
         return "running" if row.attempts else "waiting"
     error = rehearsal_runs.error_of(row)
-    return "cancelled" if error == rehearsal_runs.CANCELLED else "failed" if error else "done"
+    if error == rehearsal_runs.CANCELLED:
+        return "cancelled"
+    if error:
+        return "failed"
+    return "done"
 
 
 def _result(compared: Compared, outcome: Outcome) -> RehearsalResult:

@@ -68,7 +68,8 @@ def _note_refusal(request: HttpRequest, response: HttpResponseBase, source: Orig
     if not (is_denied or is_in_vain or status == HTTPStatus.NOT_FOUND):
         return
     is_known = bool(user and user.is_authenticated)
-    slug = request.resolver_match.kwargs.get("cluster" if is_api else "slug") if request.resolver_match else None
+    argument = "cluster" if is_api else "slug"
+    slug = request.resolver_match.kwargs.get(argument) if request.resolver_match else None
     has_cluster = is_known and slug and "/clusters/" in request.path_info
     cluster = Cluster.objects.filter(slug=slug).first() if has_cluster else None
     subject = f"{request.method} {request.path}"

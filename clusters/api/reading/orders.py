@@ -53,7 +53,12 @@ def _load(request: ApiRequest, query: Paging, order: Callable[[], list[str]]) ->
     own = ListOrder.objects.filter(token_key=request.caller.token.key, at__gte=timezone.now() - KEPT_FOR)
     if place := PLACE.fullmatch(query.after):
         row = own.filter(key=place[1]).first()
-        ids = json.loads(zlib.decompress(row.body)) if row else order() if place[3] else []
+        if row:
+            ids = json.loads(zlib.decompress(row.body))
+        elif place[3]:
+            ids = order()
+        else:
+            ids = []
         if _key(request, query, ids) == place[1]:
             return ids, int(place[2]) + 1
     raise ApiProblem(422, say("list-order-unknown"), field="after")

@@ -201,7 +201,8 @@ def _side_effects(command: Command, state: State) -> Iterator[CommandEffect]:
     named = {*fields_in(command), *dict(values_in(command))}
     finders = registry.spec_of(command).side_effects.items()
     for find in dict.fromkeys(find for name, find in finders if name in named):
-        yield from find(command, state) if find else ()
+        if find:
+            yield from find(command, state)
 
 
 def _declared_risk(command: Command, action: Action | None) -> Risk:

@@ -45,7 +45,9 @@ def _stopped(state: State, key: Key) -> list[tuple[str, tuple[Message, ...]]]:
     resource = state.find(Resource, key.id) if key.kind == Resource.kind else None
     if resource is not None:
         role = state.find(Role, resource.role)
-        return [] if role and not _has_problem(role) else [(role.owner if role else "", resource.failing)]
+        if role and not _has_problem(role):
+            return []
+        return [(role.owner if role else "", resource.failing)]
     return [(role.owner, role.failing) for role in _roles(state, key) if _has_problem(role)]
 
 
@@ -57,5 +59,10 @@ def _roles(state: State, key: Key) -> list[Role]:
     """Return the roles that the action is about: those of a node, a single one, or that of a disk."""
     disk = state.find(Disk, key.id) if key.kind == Disk.kind else None
     role = state.find(Role, disk.role if disk else key.id)
-    roles = state.roles_on(key.id) if key.kind == Node.kind else (role,) if role else ()
+    if key.kind == Node.kind:
+        roles = state.roles_on(key.id)
+    elif role:
+        roles = (role,)
+    else:
+        roles = ()
     return [role for role in roles if role.state is not RoleState.OFFLINE]

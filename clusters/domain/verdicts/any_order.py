@@ -60,7 +60,8 @@ class AnyOrder:
         have placed, could have been on the nodes of this one."""
         is_repeated = not self._roles.keys().isdisjoint(former)
         sizes: list[int] = []
-        for turn in [list(self._roles.values())] if is_repeated else self._turns:
+        turns = [list(self._roles.values())] if is_repeated else self._turns
+        for turn in turns:
             sizes += [role.memory_mb for role in turn if role.memory_mb]
             answers: dict[Hashable, bool] = {}
             for role in turn:

@@ -246,12 +246,18 @@ class _RoleBounds:
         capacity = self._capacity
         unknown = capacity.unknown_memory
         endless = self._displaced_mb[-1] + memory_mb
-        free = sorted(
-            -1 if is_strict and memory_mb and node.id in unknown
-            else endless if node.memory_mb is None
-            else capacity.free_mb(node) - (capacity.doubtful_mb.get(node.id, 0) if is_strict and memory_mb else 0)
-            for node in capacity.accepting_nodes
-        )  # fmt: skip
+        counts_doubts = is_strict and memory_mb
+        free = []
+        for node in capacity.accepting_nodes:
+            if counts_doubts and node.id in unknown:
+                free.append(-1)
+            elif node.memory_mb is None:
+                free.append(endless)
+            elif counts_doubts:
+                free.append(capacity.free_mb(node) - capacity.doubtful_mb.get(node.id, 0))
+            else:
+                free.append(capacity.free_mb(node))
+        free.sort()
         rooms = [free_mb - memory_mb + 1 for free_mb in free[: max(nodes, 0)] if free_mb >= memory_mb]
         for count, displaced_mb in enumerate(self._displaced_mb):
             # The nodes with most room are those that have failed, or have their maximum number of machines.

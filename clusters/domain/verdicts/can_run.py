@@ -97,7 +97,11 @@ def without_volumes(state: State, roles: Iterable[Role]) -> dict[str, Message]:
 
 def limit_of(refusal: Message) -> Limit:
     """Return the limit that a refusal or a doubt of `choice` belongs to."""
-    return Limit.MEMORY if refusal.code in OF_MEMORY else Limit.STORAGE if refusal.code in OF_STORAGE else Limit.OWNERS
+    if refusal.code in OF_MEMORY:
+        return Limit.MEMORY
+    if refusal.code in OF_STORAGE:
+        return Limit.STORAGE
+    return Limit.OWNERS
 
 
 def _starts(state: State, roles: Collection[str]) -> Verdict:

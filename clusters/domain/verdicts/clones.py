@@ -15,9 +15,11 @@ def places_of_clones(state: State, capacity: Capacity) -> dict[Role, frozenset[s
     """Return the nodes on which each clone runs or may start, if it is not allowed on all."""
     accepting = frozenset(node.id for node in capacity.accepting_nodes)
     possible = capacity.bookings.possible
+    if not possible:
+        return {}
     return {
         role: accepting & possible[role.id] | {part.owner for part in state.resources_of(role.id) if part.owner}
-        for role in (state.all(Role) if possible else ())
+        for role in state.all(Role)
         if not role.owner and role.id in possible and role.state not in INACTIVE and role.type not in INTERNAL_ROLES
     }
 

@@ -110,7 +110,8 @@ class Failover:
 
     def _book(self, role: Role) -> None:
         fits_here = not choice.refusal(role, role.owner, self.capacity)
-        if node := role.owner if fits_here else choice.best(role, self.capacity):
+        node = role.owner if fits_here else choice.best(role, self.capacity)
+        if node:
             self.capacity.add_role(role, node)
             self.hosted[node].append(replace(role, state=RoleState.ONLINE, owner=node))
             if role.id in self.providers.stopped:

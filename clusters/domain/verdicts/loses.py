@@ -88,21 +88,22 @@ class OutageAnalysis:
         counted = self.votes.verdict() if self.counts_votes else YES
         if counted.reasons:
             return counted
-        return join((
-            self.completeness,
-            counted,
-            of_pools,
-            *verdicts_on_mirrors(self.mirrors, outage, closed_before),
-            self.links.without(self.away) if self.away != before else YES,
-            *(self.storage.without_nodes(self.away, before) if self.away != before else ()),
-            *map(self.storage.without_volume, outage.volumes),
-            *(self._of_hypervisors(outage) if self._without_hypervisor else ()),
-            self._of_roles(outage, is_first=not closed_before),
-            *clones.without_nodes(self.clones, self.away | self.drained, closed_before),
-            *(verdict for node in outage.nodes for verdict in self._rest_of_node(node, outage.manner)),
-            Verdict(remarks=self._remarks(outage.nodes)) if outage.manner is Manner.DRAIN else YES,
-            *(self._backups(node, outage.manner) for node in outage.nodes if self._has_backups),
-        ))  # fmt: skip
+        verdicts = [self.completeness, counted, of_pools, *verdicts_on_mirrors(self.mirrors, outage, closed_before)]
+        if self.away != before:
+            verdicts.append(self.links.without(self.away))
+            verdicts += self.storage.without_nodes(self.away, before)
+        verdicts += map(self.storage.without_volume, outage.volumes)
+        if self._without_hypervisor:
+            verdicts += self._of_hypervisors(outage)
+        verdicts.append(self._of_roles(outage, is_first=not closed_before))
+        verdicts += clones.without_nodes(self.clones, self.away | self.drained, closed_before)
+        for node in outage.nodes:
+            verdicts += self._rest_of_node(node, outage.manner)
+        if outage.manner is Manner.DRAIN:
+            verdicts.append(Verdict(remarks=self._remarks(outage.nodes)))
+        if self._has_backups:
+            verdicts += (self._backups(node, outage.manner) for node in outage.nodes)
+        return join(verdicts)
 
     def _remarks(self, drained: Iterable[str]) -> tuple[Message, ...]:
         return tuple(filter(None, (find(self.state, node) for node in drained for find in DRAIN_REMARKS)))

@@ -183,7 +183,8 @@ class _Search:
             raise _OutOfStepsError
         analysis = self._analysis.copy()
         verdict = YES
-        for together in [nodes] if self._at_once else [(node,) for node in nodes]:
+        waves = [nodes] if self._at_once else [(node,) for node in nodes]
+        for together in waves:
             verdict = self._suffer(analysis, together, len(nodes))
         return Margin(len(nodes) - 1, True, tuple(nodes), verdict) if verdict.reasons else None
 

@@ -70,10 +70,11 @@ class Pools:
         # From 2022 on, a drain puts the drives into storage maintenance mode.
         absent = down if self._needs_step else down | before.drained
         keeps_drives = outage.manner is Manner.DRAIN and self._needs_step
-        return join((
-            *self._copies(absent, frozenset() if keeps_drives else leaving - absent - self._in_maintenance),
-            *(self._procedure(absent - leaving, leaving, outage.manner) if outage.manner is not Manner.FAIL else ()),
-        ))  # fmt: skip
+        losing_drives = frozenset() if keeps_drives else leaving - absent - self._in_maintenance
+        verdicts = list(self._copies(absent, losing_drives))
+        if outage.manner is not Manner.FAIL:
+            verdicts += self._procedure(absent - leaving, leaving, outage.manner)
+        return join(verdicts)
 
     def _quorum(self, down: frozenset[str], has_witness: bool) -> Verdict:
         breaks_tie = has_witness and has_tie_breaker(self._state)

@@ -31,7 +31,9 @@ def doubt_about_starts(state: State) -> Message:
 
 def recovery_refusal(state: State, node: Node, manner: Manner) -> Message:
     """Return why the roles of the node would start nowhere else, or NOTHING."""
-    return starts_refusal(state) or (resource_recovery_refusal(node) if manner is Manner.FAIL else NOTHING)
+    if refusal := starts_refusal(state):
+        return refusal
+    return resource_recovery_refusal(node) if manner is Manner.FAIL else NOTHING
 
 
 def resource_recovery_refusal(node: Node) -> Message:

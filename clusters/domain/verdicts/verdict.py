@@ -55,7 +55,11 @@ class Verdict:
 
     @property
     def answer(self) -> VerdictAnswer:
-        return VerdictAnswer.NO if self.reasons else VerdictAnswer.UNKNOWN if self.missing else VerdictAnswer.YES
+        if self.reasons:
+            return VerdictAnswer.NO
+        if self.missing:
+            return VerdictAnswer.UNKNOWN
+        return VerdictAnswer.YES
 
     @property
     def is_yes(self) -> bool:
@@ -69,7 +73,11 @@ class Verdict:
     def refusal(self) -> Message:
         """The answer to a request that may only be carried out if it is safe; NOTHING for a yes."""
         why = to_parameter([reason.message for reason in (self.reasons or self.missing)[:MAX_NAMED]])
-        return say("not-safe", why=why) if self.reasons else say("safety-unknown", why=why) if self.missing else NOTHING
+        if self.reasons:
+            return say("not-safe", why=why)
+        if self.missing:
+            return say("safety-unknown", why=why)
+        return NOTHING
 
 
 YES = Verdict()

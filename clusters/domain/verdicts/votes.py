@@ -109,8 +109,8 @@ class Votes:
                 ballot = _with_witness(ballot, False)
             if fails:
                 result, ballot = quorum.lose(ballot, *outage.nodes)
-            for node in () if fails else outage.nodes:
-                if result.quorum:
+            for node in outage.nodes:
+                if result.quorum and not fails:
                     ballot = quorum.leave(ballot, node)
                     result = _count(ballot)
             if result.quorum and outage.manner is Manner.RESTART and self._takes_witness(outage):

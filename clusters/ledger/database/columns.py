@@ -45,7 +45,12 @@ def fields_of(kind: str) -> tuple[Field, ...]:
     for field in fields(item):
         default = field.default if field.default_factory is MISSING else field.default_factory()
         hint = hints[field.name]
-        read = None if hint in _PLAIN else _read_texts if hint == tuple[str, ...] else partial(_read, hint)
+        if hint in _PLAIN:
+            read = None
+        elif hint == tuple[str, ...]:
+            read = _read_texts
+        else:
+            read = partial(_read, hint)
         found.append(Field(field.name, None if default is MISSING else codec.encode(default), read))
     return tuple(found)
 
@@ -107,7 +112,9 @@ class _StoredColumns(Columns):
         if place >= len(self._kept):
             return _cells(self._fields[name], [self._rows[place - len(self._kept)]])[0]
         (cells, places), stored = self._packed(name), self._kept[place]
-        return cells[places[stored] if places else stored if len(cells) > 1 else 0]
+        if places:
+            return cells[places[stored]]
+        return cells[stored if len(cells) > 1 else 0]
 
     def _packed(self, name: str) -> tuple[list[Any], list[int] | None]:
         if not self._text:
@@ -151,10 +158,15 @@ def _cells(field: Field, rows: Sequence[dict[str, codec.Json]]) -> list[Any]:
     if field.read is None:
         return values
     usual = json.dumps(default)
-    return [
-        usual if value == default else _written(value) if isinstance(value, str) else json.dumps(value)
-        for value in values
-    ]
+    cells = []
+    for value in values:
+        if value == default:
+            cells.append(usual)
+        elif isinstance(value, str):
+            cells.append(_written(value))
+        else:
+            cells.append(json.dumps(value))
+    return cells
 
 
 class StoredItems(SearchableItems):

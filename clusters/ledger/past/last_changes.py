@@ -174,7 +174,12 @@ def _with_operations(
         operation = _operation_of(difference, commit, candidates)
         # Only people change settings and hardware. For the rest, the cause is not known.
         is_manual = difference.topic not in (Topic.STATES, Topic.OWNERS) and difference.field not in NOT_MANUAL
-        cause = Cause.USER if operation else Cause.OUTSIDE if is_manual else Cause.UNKNOWN
+        if operation:
+            cause = Cause.USER
+        elif is_manual:
+            cause = Cause.OUTSIDE
+        else:
+            cause = Cause.UNKNOWN
         yield difference, ChangeOrigin(commit.at, cause, None, operation)
 
 
@@ -197,7 +202,12 @@ def _operation_of(difference: FieldDifference, commit: Commit, candidates: Itera
 
 
 def _is_effect(operation: Operation, difference: FieldDifference) -> bool:
-    field = difference.field if difference.field != EXISTENCE else ADDED if difference.after else REMOVED
+    if difference.field != EXISTENCE:
+        field = difference.field
+    elif difference.after:
+        field = ADDED
+    else:
+        field = REMOVED
     row = spec_named(operation.action)
     needed = row.also_changes.get(field) if row else None
     return needed is not None and (not needed or any(map(operation.command.get, needed)))

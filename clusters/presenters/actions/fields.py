@@ -58,7 +58,8 @@ def dialog_field(
     name = (action.name, question.name)
     text = QUESTIONS.get(question.name)
     label = question_label(question.name)
-    value = (text.default if text else "") if present is None else str(present)
+    default = text.default if text else ""
+    value = default if present is None else str(present)
     # A required field cannot be sent empty, and here an empty field is an answer.
     empty = question.accepts("")
     selected = present if isinstance(present, tuple) else ()

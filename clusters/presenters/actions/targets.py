@@ -84,7 +84,12 @@ def node_options(
         else:
             first = not fits and not best
             is_known = candidate.is_certain and candidate.free_after_mb is not None
-            verdict = _("Possible") if not is_known else _best(ranking) if first else _("Fits")
+            if not is_known:
+                verdict = _("Possible")
+            elif first:
+                verdict = _best(ranking)
+            else:
+                verdict = _("Fits")
             warning = _meeting(state, {role.id: candidate.node})
             hint = _hint(verdict, candidate, taken, names)
             option = TargetOption(candidate.node, nodes[candidate.node].name, hint, selected=first, warning=warning)

@@ -84,7 +84,11 @@ def _options(name: str, value: Value) -> Iterator[str]:
     option = f"--{name.replace('_', '-')}"
     if isinstance(value, bool):
         value = "on" if value else "off"
-    for text in (value or [""]) if isinstance(value, list) else ["" if value is None else str(value)]:
+    if isinstance(value, list):
+        texts = value or [""]
+    else:
+        texts = ["" if value is None else str(value)]
+    for text in texts:
         if not text:
             yield f"{option}="
         else:

@@ -77,6 +77,12 @@ def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> Machin
     text = _text(board, role, mark, reason, is_arriving) if severity else restarted
     memory = values.memory(role.memory_mb)
     title = role.name, mark.word, memory if role.memory_mb else "", text, reason if severity else ""
+    if severity >= NEEDS_ATTENTION:
+        room = "wide"
+    elif text:
+        room = "tall"
+    else:
+        room = ""
     return MachineTile(
         # The same id before and after the arrival, so that the tile keeps its place.
         dom_id=dom_id(Key("role", f"{role.id}@{node}"), "tile"),
@@ -88,7 +94,7 @@ def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> Machin
         title=" · ".join(dict.fromkeys(part for part in title if part)),
         text=text,
         restarted_at=restarted_at,
-        room="wide" if severity >= NEEDS_ATTENTION else "tall" if text else "",
+        room=room,
         words=words_of(role),
         is_off=mark.tone == "calm" and mark.shape != "running",
         is_arriving=is_arriving,

@@ -120,7 +120,9 @@ def short_labels(names: Iterable[str], most: int) -> list[str]:
 def _end(name: str, most: int) -> str:
     """Return the number at the end of the name if the whole name is too long, or else its last letters."""
     number = re.search(r"\d+$", name)
-    return name if len(name) <= most else (number[0] if number else name)[-most:]
+    if len(name) <= most:
+        return name
+    return (number[0] if number else name)[-most:]
 
 
 def _common_beginning(names: list[str]) -> str:

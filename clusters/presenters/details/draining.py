@@ -294,13 +294,17 @@ def _step(subject: TabSubject, role: Role, departure: Departure | None) -> Drain
     has_arrived = moved and not arriving
     off = departure.off if departure else not role.owner
     result = StateMark("crit", "crit", _("Stopped")) if off else StateMark("good", "calm", _("Moved"))
+    if has_arrived:
+        text = departure_text(departure) if departure else ""
+    else:
+        text = _detail(subject, role, moved)
     return DrainStep(
         name=role.name,
         href=reverse("role", args=[subject.slug, role.id]),
         mark=result if has_arrived else _present_mark(subject, role, moved),
         source=subject.names.get(subject.id, subject.id),
         target=subject.names.get(role.owner, role.owner) if moved else subject.names.get(role.target, role.target),
-        text=(departure_text(departure) if departure else "") if has_arrived else _detail(subject, role, moved),
+        text=text,
         progress=role.progress if role.status in MOVE_STATUSES and not has_arrived else None,
         arriving=moved and arriving,
     )

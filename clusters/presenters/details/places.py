@@ -221,7 +221,9 @@ def _shared_access(subject: TabSubject) -> str:
 def _disk_notes(subject: TabSubject, disk: Disk) -> tuple[Note, ...]:
     mark = states.mark(states.DISK, disk.state)
     text = sentence(disk.information, subject.names)
-    return (Note(mark.word, text, "crit" if mark.tone == "crit" else "warn"),) if mark.tone in ("warn", "crit") else ()
+    if mark.tone in ("warn", "crit"):
+        return (Note(mark.word, text, "crit" if mark.tone == "crit" else "warn"),)
+    return ()
 
 
 def access(subject: TabSubject) -> FactTable:

@@ -70,7 +70,11 @@ def is_old(at: datetime, now: datetime) -> bool:
 def measured_item(cluster: Cluster, key: Key) -> Role | Node | None:
     """Return the node or role; None if the cluster does not have it."""
     state = state_of(cluster)
-    return state.find(Node, key.id) if key.kind == "node" else state.find(Role, key.id) if key.kind == "role" else None
+    if key.kind == "node":
+        return state.find(Node, key.id)
+    if key.kind == "role":
+        return state.find(Role, key.id)
+    return None
 
 
 def readings(cluster: Cluster, key: Key, now: datetime) -> Readings | None:

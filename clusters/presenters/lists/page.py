@@ -192,5 +192,6 @@ def _head(spec: ListSpec, path: str, column: Column) -> Head:
     is_reversed = spec.sort.startswith("-")
     is_descending = column.order[0].startswith("-") != is_reversed
     next_sort = column.name if not is_sorted or is_reversed else f"-{column.name}"
-    direction = ("descending" if is_descending else "ascending") if is_sorted else ""
+    order = "descending" if is_descending else "ascending"
+    direction = order if is_sorted else ""
     return Head(str(column.label), column.css, path + spec.url(sort=next_sort, offset=0), direction)

@@ -25,7 +25,12 @@ def nodes_up(summary: ClusterSummary) -> str:
 
 
 def kind_text(summary: ClusterSummary, *, is_brief: bool = False) -> str:
-    kind = _("copy") if summary.is_copy else _("simulated") if summary.simulated else _("real")
+    if summary.is_copy:
+        kind = _("copy")
+    elif summary.simulated:
+        kind = _("simulated")
+    else:
+        kind = _("real")
     profile = summary.profile
     if summary.simulated and profile:
         year = profile.replace("R2", " R2")

@@ -34,7 +34,12 @@ def present_navigation(page: str, cluster: Cluster | None, user: User) -> Naviga
     slug = cluster.slug if cluster else ""
     if entry is None:
         return Navigation(f"tree-{slug}" if slug else "")
-    account = Account.SUPERUSER if user.is_superuser else Account.STAFF if user.is_staff else Account.USER
+    if user.is_superuser:
+        account = Account.SUPERUSER
+    elif user.is_staff:
+        account = Account.STAFF
+    else:
+        account = Account.USER
     shown = (tab for tab in entry.tabs if tab.account <= account and (cluster is None or tab.applies(cluster)))
     tabs = tuple(
         TabLink(str(tab.label), tab.url(slug), tab is current, tab.has_period, tab.leads_away) for tab in shown

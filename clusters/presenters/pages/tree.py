@@ -129,7 +129,12 @@ def _of_many(clusters: Sequence[Cluster], current: Cluster | None) -> list[Clust
 def cluster_line(cluster: Cluster) -> TreeItem:
     """Return the cluster without the lines below it."""
     summary = summarize(cluster)
-    tag = "" if cluster.is_copy else _("sim") if summary.simulated else _("real")
+    if cluster.is_copy:
+        tag = ""
+    elif summary.simulated:
+        tag = _("sim")
+    else:
+        tag = _("real")
     line = TreeItem(
         f"tree-{cluster.slug}", 1, _icon(cluster), cluster.name, page_url("cluster", cluster.slug),
         badge=_badge(summary.severity), tag=tag, old=summary.contact.old, branch=page_url("branch", cluster.slug),

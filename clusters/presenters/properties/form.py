@@ -69,7 +69,12 @@ def present_properties(cluster: Cluster, edit: Edit, token: str, error: str = ""
     state, keys, own = edit.state, edit.keys, edit.own
     sections = _sections(cluster, edit)
     is_cluster = keys[0].kind == "cluster"
-    what = cluster.name if is_cluster else name_of(state, keys[0]) if len(keys) == 1 else selection_text(state, keys)
+    if is_cluster:
+        what = cluster.name
+    elif len(keys) == 1:
+        what = name_of(state, keys[0])
+    else:
+        what = selection_text(state, keys)
     of_machines = are_machines(state, keys)
     query = urlencode({"kind": keys[0].kind})
     return Properties(

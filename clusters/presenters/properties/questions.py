@@ -62,7 +62,12 @@ def _stored(field: Field, question: Question, part: PropertyPart, edit: Edit) ->
     stored = field.stored[0] if field.stored else ""
     is_mixed = not stored and _differs(question, part, state)
     is_unknown = not stored and question.answer is AnswerKind.NUMBER and not question.clears
-    text = _("mixed") if is_mixed else _("unknown") if is_unknown else _text(question, stored, state)
+    if is_mixed:
+        text = _("mixed")
+    elif is_unknown:
+        text = _("unknown")
+    else:
+        text = _text(question, stored, state)
     if question.answer is AnswerKind.FLAG and is_mixed:
         options = TargetOption("", text, selected=True), TargetOption("on", _("Yes")), TargetOption("off", _("No"))
         field = replace(field, widget="choice", options=options)

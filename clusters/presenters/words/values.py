@@ -166,7 +166,13 @@ def gigabytes(megabytes: int) -> str:
     """Return an amount for a field in GB, never rounded: "8", "1.5", or "2000 MB" if two decimals are not exact."""
     if megabytes % 256:
         return f"{megabytes} MB"
-    return number_format(megabytes / 1024, 0 if megabytes % 1024 == 0 else 1 if megabytes % 512 == 0 else 2)
+    if megabytes % 1024 == 0:
+        decimals = 0
+    elif megabytes % 512 == 0:
+        decimals = 1
+    else:
+        decimals = 2
+    return number_format(megabytes / 1024, decimals)
 
 
 def memory_in_use(used_mb: int | None, all_mb: int | None) -> str:

@@ -32,7 +32,12 @@ def panel(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     chosen = request.GET.get("sel") or (nodes[0].id if nodes else "")
     guests = guests_on(state, chosen)
     # Keep the selected object, so that the next click does not affect another one.
-    selected = _target(request) if "target" in request.GET else key_of(guests[0]) if guests else None
+    if "target" in request.GET:
+        selected = _target(request)
+    elif guests:
+        selected = key_of(guests[0])
+    else:
+        selected = None
     context = {
         "panel": present_panel(access.cluster),
         **panels_context([present(access.cluster) for present in BREAK_PANELS]),

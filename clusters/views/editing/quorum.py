@@ -86,9 +86,19 @@ def _entered(state: State, posted: QueryDict) -> SetWitness:
     witness = posted.get("witness", "")
     voting = posted.get("voting", ALL)
     disk_only = DISK_ONLY in (witness, voting)
-    kind = "disk" if witness == DISK_ONLY else witness if witness in ("none", "disk", "share", "cloud") else now.type
+    if witness == DISK_ONLY:
+        kind = "disk"
+    elif witness in ("none", "disk", "share", "cloud"):
+        kind = witness
+    else:
+        kind = now.type
     selected = tuple(node for node in nodes if node in posted.getlist("voter"))
-    voters = now.voters if voting == DISK_ONLY else nodes if voting == ALL else selected
+    if voting == DISK_ONLY:
+        voters = now.voters
+    elif voting == ALL:
+        voters = nodes
+    else:
+        voters = selected
     settings = SetWitness(kind, voters=voters, dynamic="dynamic" in posted, disk_only=disk_only)
     match kind:
         case "disk":

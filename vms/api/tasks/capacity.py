@@ -140,12 +140,20 @@ def _survives(state: State, survived: Margin | None, stale: bool) -> Survives:
     """Old data gives no numbers, because scripts take a node out of service on their word."""
     cluster = state.cluster
     is_known = not stale and bool(state.nodes()) and cluster.has_quorum is not None
-    by_quorum = (max(0, cluster.survives) if cluster.has_quorum else 0) if is_known else None
+    by_quorum = None
+    if is_known:
+        by_quorum = max(0, cluster.survives) if cluster.has_quorum else 0
     if by_quorum and witness_nodes(state):
         by_quorum = min(by_quorum, Votes.of(state).spare)
     by_memory = survived.certain if survived and is_known and (survived.certain or not survived.nodes) else None
+    if by_quorum == 0:
+        nodes = 0
+    elif by_quorum is None or by_memory is None:
+        nodes = None
+    else:
+        nodes = min(by_quorum, by_memory)
     return {
-        "nodes": 0 if by_quorum == 0 else None if by_quorum is None or by_memory is None else min(by_quorum, by_memory),
+        "nodes": nodes,
         "by_quorum": by_quorum,
         "by_memory": by_memory,
         "is_exact": survived is None or (survived.is_exact and not survived.missing),

@@ -133,9 +133,18 @@ def _entered(state: State, body: NewMachine) -> dict[str, Any]:
 
 def _source(body: NewMachine) -> DiskSource:
     """Return what the disk is made from. Raises ApiProblem for fields that the page would hide, and the form ignore."""
-    excluded = ("template", "medium", "size_mb", "volume") if body.file else ("medium",) if body.template else ()
+    if body.file:
+        excluded = ("template", "medium", "size_mb", "volume")
+    elif body.template:
+        excluded = ("medium",)
+    else:
+        excluded = ()
     if field := _first_given(body, *excluded):
         raise ApiProblem(
             422, say("fields-exclude", field=field, other="file" if body.file else "template"), field=field
         )
-    return DiskSource.EXISTING if body.file else DiskSource.TEMPLATE if body.template else DiskSource.EMPTY
+    if body.file:
+        return DiskSource.EXISTING
+    if body.template:
+        return DiskSource.TEMPLATE
+    return DiskSource.EMPTY

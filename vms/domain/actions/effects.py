@@ -50,7 +50,8 @@ def live_migration_effects(state: State, key: Key) -> tuple[Message, ...]:
     machine = state.find(VirtualMachine, key.id)
     disk = state.find(Disk, machine.disk) if machine else None
     shared = disk is not None and disk.use is DiskUse.SHARED_VOLUME
-    hand_over = (say("connections-stay-open" if shared else "disk-changes-owner"),) if disk else ()
+    of_disk = say("connections-stay-open" if shared else "disk-changes-owner")
+    hand_over = (of_disk,) if disk else ()
     consequences = (say("keeps-running"), *hand_over, *dependents.dependent_roles(state, key))
     return offline_effects(Occasion.LIVE_MIGRATION, *consequences)(state, key)
 

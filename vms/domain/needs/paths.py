@@ -51,8 +51,9 @@ class PathNeeds:
                 yield NeedKind.DISK, disk.path
         if machine.folder:
             yield NeedKind.CONFIGURATION, machine.folder
-        for folder in machine.other_folders if machine.checkpoints else ():
-            yield NeedKind.CONFIGURATION, folder
+        if machine.checkpoints:
+            for folder in machine.other_folders:
+                yield NeedKind.CONFIGURATION, folder
         for parent in machine.parent_disks:
             yield NeedKind.FILE, parent
         if machine.dvd:

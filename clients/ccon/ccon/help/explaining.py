@@ -50,7 +50,12 @@ def command_rows(commands: Iterable[Command]) -> list[tuple[str, str]]:
 
 def _option_row(option: Option) -> tuple[str, str]:
     shape = option.shape
-    value = " [yes|no]" if option.is_switch else " NUMBER" if shape.get("type") in ("integer", "number") else " VALUE"
+    if option.is_switch:
+        value = " [yes|no]"
+    elif shape.get("type") in ("integer", "number"):
+        value = " NUMBER"
+    else:
+        value = " VALUE"
     notes = (
         option.help.replace("`", ""),
         "Other users of this computer can see arguments." if option.is_secret else "",

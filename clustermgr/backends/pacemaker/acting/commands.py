@@ -124,7 +124,9 @@ def _resume_task(command: commands.ResumeNode, view: View) -> Task:
 
 def _node_refusal(identity: str, view: View) -> Message:
     node = find_node(identity, view)
-    return NOTHING if node and node.online is True else say("node-not-online", node=node.name if node else identity)
+    if node and node.online is True:
+        return NOTHING
+    return say("node-not-online", node=node.name if node else identity)
 
 
 def _resume_refusal(identity: str, view: View) -> Message:

@@ -91,7 +91,8 @@ def manage_role(command: commands.ManageRole, view: View) -> Iterable[Argv]:
 def management_task(command: commands.ManageRole, view: View) -> Task:
     """Return the task, from the configuration, because maintenance mode of the cluster overrides the state."""
     are_unmanaged = [_is_unmanaged(resource, view) for resource in _resources_of(command.role, view)]
-    return SUCCEEDED if (not any(are_unmanaged) if command.on else all(are_unmanaged)) else RUNNING
+    is_reached = not any(are_unmanaged) if command.on else all(are_unmanaged)
+    return SUCCEEDED if is_reached else RUNNING
 
 
 def manage_refusal(identity: str, view: View) -> Message:

@@ -89,13 +89,12 @@ def predicted_transitions(plan: Plan, view: View, at: datetime) -> Iterator[Tran
     clones = {unit.id for unit in view.monitor.units if unit.kind in SPREAD}
     tasks = ((role_ids.get(name) or role_ids.get(name.partition(":")[0], name), task) for name, task in plan.operations)
     for role in dict.fromkeys(role for role, task in tasks if role not in clones or task in ("promote", "demote")):
-        word = (
-            RoleStatus.LIVE_MIGRATING
-            if role in migrating
-            else RoleStatus.STARTING
-            if role in lost
-            else RoleStatus.MOVING
-        )
+        if role in migrating:
+            word = RoleStatus.LIVE_MIGRATING
+        elif role in lost:
+            word = RoleStatus.STARTING
+        else:
+            word = RoleStatus.MOVING
         yield Transition(at, Key("role", role), "status", "running", word)
 
 

@@ -104,11 +104,12 @@ def machine(subject: Subject, hosts: Mapping[str, Host], before: VirtualMachine 
     name = subject.domain_name
     host = hosts.get(role.owner)
     stats = _stats(subject, host, hosts)
+    known_uuid = before.uuid if before else ""
     vm = VirtualMachine(
         id=role.id,
         name=role.name,
         role=role.id,
-        uuid=domain.uuid if domain else (before.uuid if before else ""),
+        uuid=domain.uuid if domain else known_uuid,
         power=_power(subject, host, stats, before),
         owner=role.owner,
         memory_mb=_memory_mb(stats, domain),

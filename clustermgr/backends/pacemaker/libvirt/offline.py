@@ -60,7 +60,9 @@ def offline_action(definition: Definition | None) -> OfflineAction:
 def refusal(definition: Definition | None, *actions: OfflineAction) -> Message:
     """Return why the agent can do none of these actions, or NOTHING."""
     able = has_choice(definition) or offline_action(definition) in actions
-    return NOTHING if able else say("agent-lacks-support", agent=definition.agent if definition else "")
+    if able:
+        return NOTHING
+    return say("agent-lacks-support", agent=definition.agent if definition else "")
 
 
 def stop_attributes(definition: Definition | None, action: OfflineAction) -> dict[str, str]:

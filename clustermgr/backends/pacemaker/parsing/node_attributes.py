@@ -27,15 +27,15 @@ Attributes = Mapping[str, Mapping[str, str]]
 
 def read_attributes(monitor: Monitor, cib: Cib) -> Attributes:
     """Return the attributes of all nodes, with those that Pacemaker creates itself, which begin with "#"."""
-    attributes = {
-        node.id: {
-            "#uname": node.name,
-            "#id": node.id,
-            "#kind": "cluster" if node.type in MEMBERS else "container" if node.guest_resource else "remote",
-            "#cluster-name": cib.name,
-        }
-        for node in monitor.nodes
-    }
+    attributes = {}
+    for node in monitor.nodes:
+        if node.type in MEMBERS:
+            kind = "cluster"
+        elif node.guest_resource:
+            kind = "container"
+        else:
+            kind = "remote"
+        attributes[node.id] = {"#uname": node.name, "#id": node.id, "#kind": kind, "#cluster-name": cib.name}
     for (node, name), value in (*cib.attributes.items(), *cib.transient.items()):
         if node in attributes:
             attributes[node][name] = value

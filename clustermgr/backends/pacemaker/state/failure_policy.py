@@ -70,7 +70,12 @@ def of_role(unit: Unit, view: View) -> tuple[Message, ...]:
     """Return the messages for a role: those of its resources if equal, else that they differ."""
     members = list(dict.fromkeys(member.id.partition(":")[0] for member in unit.members))
     found = {limits(member, view.cib) for member in members}
-    messages = _limit_messages(found.pop(), view) if len(found) == 1 else [say("fails-by-resource")] if found else []
+    if len(found) == 1:
+        messages = _limit_messages(found.pop(), view)
+    elif found:
+        messages = [say("fails-by-resource")]
+    else:
+        messages = []
     return (*messages, *_severe_failures(members, view), *_failure_counts(members, view))
 
 

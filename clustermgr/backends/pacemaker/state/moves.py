@@ -68,7 +68,12 @@ class MoveConstraint:
 
     def constraint(self, identity: str = "") -> Element:
         identity = identity or self.id
-        score = "0" if self.withdrawn else "-INFINITY" if self.away else "INFINITY"
+        if self.withdrawn:
+            score = "0"
+        elif self.away:
+            score = "-INFINITY"
+        else:
+            score = "INFINITY"
         constraint = Element("rsc_location", {"id": identity, "rsc": self.role, "role": "Started"})
         rule = SubElement(constraint, "rule", {"id": f"{identity}-rule", "score": score, "boolean-op": "and"})
         node = {"attribute": "#uname", "operation": "eq", "value": self.node, "type": "string"}

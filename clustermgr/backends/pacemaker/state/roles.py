@@ -125,13 +125,14 @@ def _role_item(unit: Unit, parts: list[InstanceStatus], wanted: bool, chosen: Ch
     limits = failure_policy.limits(unit.id, cib)
     type_ = role_type(unit)
     status = _status(state, parts, type_, migrating)
+    least_severity = 2 if information else 0
     return Role(
         id=unit.id,
         name=unit.id,
         type=type_,
         state=state,
         status=status,
-        severity=2 if status == RoleStatus.MOVE_BLOCKED else max(SEVERITY[state], 2 if information else 0),
+        severity=2 if status == RoleStatus.MOVE_BLOCKED else max(SEVERITY[state], least_severity),
         owner="" if spread else next((part.owner for part in parts if part.owner), ""),
         priority=priority(unit.id, cib),
         preferred_owners=owners.preferred(unit.id, cib),
@@ -239,4 +240,8 @@ def _with_settings(resource: Resource, definition: Definition, limits: Limits) -
 def priority(role: str, cib: Cib) -> int:
     """Return the start priority in FCM's levels."""
     score = parse_number(cib.meta(role, "priority")) or 0
-    return Priority.HIGH if score > 0 else Priority.LOW if score < 0 else Priority.MEDIUM
+    if score > 0:
+        return Priority.HIGH
+    if score < 0:
+        return Priority.LOW
+    return Priority.MEDIUM

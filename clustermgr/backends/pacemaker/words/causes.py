@@ -62,7 +62,11 @@ WITH_CAUSE = (
 def cause(value: str) -> str:
     """Return the cause as a sentence. An unknown cause is the original message of a program."""
     known = CAUSES.get(value)
-    return str(known) if known else value if value.endswith(".") or not value else f"{value}."
+    if known:
+        return str(known)
+    if value.endswith(".") or not value:
+        return value
+    return f"{value}."
 
 
 SENTENCES = Sentences({}, {(code, "cause"): cause for code in WITH_CAUSE})

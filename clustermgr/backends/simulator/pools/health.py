@@ -90,7 +90,12 @@ def _refresh_volume(engine: Engine, volume: PoolVirtualDisk, own: Sequence[Physi
     backlog.repairing = {drive.id for drive in outdated if is_online and repairs.can_be_repaired(engine, drive)}
     repairs.show_job(engine, volume, outdated)
     status = _status(engine, outdated, backlog.repairing) if is_online else (StorageStatus.DETACHED.value,)
-    health = StorageHealth.UNKNOWN if not is_online else StorageHealth.WARNING if outdated else StorageHealth.HEALTHY
+    if not is_online:
+        health = StorageHealth.UNKNOWN
+    elif outdated:
+        health = StorageHealth.WARNING
+    else:
+        health = StorageHealth.HEALTHY
     engine.change(volume, health=health, status=status, outdated_on=repairs.outdated_nodes(volume, outdated))
 
 
@@ -112,9 +117,15 @@ def _show_pool(engine: Engine, pool: StoragePool, own: Sequence[PhysicalDisk], h
         health, status = StorageHealth.WARNING, StorageStatus.DEGRADED
     else:
         health, status = StorageHealth.HEALTHY, StorageStatus.OK
+    if has_quorum:
+        pool_state = ResourceState.ONLINE
+    elif present:
+        pool_state = ResourceState.FAILED
+    else:
+        pool_state = ResourceState.OFFLINE
     engine.change(
         pool,
-        state=ResourceState.ONLINE if has_quorum else ResourceState.FAILED if present else ResourceState.OFFLINE,
+        state=pool_state,
         owner=min(present, key=lambda node: (engine.facts.node(node).paused, node != pool.owner), default=pool.owner),
         health=health,
         status=(status.value,),

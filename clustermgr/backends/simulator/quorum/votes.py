@@ -102,7 +102,12 @@ def refusal(engine: Engine, votes: Ballot, new_disk: str | None = None) -> Messa
     # The known state of the witness may be old, so it is checked now.
     votes = replace(votes, witness=replace(votes.witness, online=True))
     witness = engine.facts.find(Witness, "witness")
-    disk = new_disk if new_disk is not None else witness.disk if witness else ""
+    if new_disk is not None:
+        disk = new_disk
+    elif witness:
+        disk = witness.disk
+    else:
+        disk = ""
     has_witness = votes.witness.kind is not WitnessKind.NONE and reaches_witness(engine, members(engine), disk)
     return lost_quorum(quorum.decide(votes, members(engine), has_witness))
 

@@ -48,7 +48,11 @@ def given(**values: object) -> list[str]:
 
 
 def switch(value: bool | None) -> str:
-    return "" if value is None else "on" if value else "off"
+    if value is None:
+        return ""
+    if value:
+        return "on"
+    return "off"
 
 
 def _by_usage(engine: Engine, command: Any) -> list[str]:

@@ -24,7 +24,12 @@ def refresh(engine: Engine, role_id: str) -> None:
     state = role_state_of(resources) if quorum else _without_quorum(resources)
     change = engine.role_changes.get(role_id)
     transfer = engine.transfers.get(role_id)
-    target = transfer.target if transfer else change.node if change and change.node != role.owner else ""
+    if transfer:
+        target = transfer.target
+    elif change and change.node != role.owner:
+        target = change.node
+    else:
+        target = ""
     status = _status(engine, role, state)
     engine.change(
         role, state=state, status=status, severity=role_severity(status), target=target,

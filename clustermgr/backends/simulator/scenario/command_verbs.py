@@ -34,7 +34,12 @@ def _resource_or_disk(of_resource: Callable[[str], Command], of_disk: Callable[[
 
 
 def _resume(engine: Engine, line: ScenarioLine) -> list[Command]:
-    way = Failback.IMMEDIATE if line.has("failback") else Failback.POLICY if line.has("policy") else Failback.NONE
+    if line.has("failback"):
+        way = Failback.IMMEDIATE
+    elif line.has("policy"):
+        way = Failback.POLICY
+    else:
+        way = Failback.NONE
     return [commands.ResumeNode(object_id(engine, word), way) for word in line.words if word not in RETURN]
 
 

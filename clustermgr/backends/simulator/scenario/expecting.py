@@ -128,7 +128,9 @@ def _why(progress: Progress, line: ScenarioLine) -> str:
     name = line.word(1)
     cause = line.word(2)
     causes = [transition.cause for transition in progress.transitions if transition.key.id == name]
-    return "" if causes and causes[-1] == cause else f"{name} changed because of {causes[-1] if causes else 'nothing'}"
+    if causes and causes[-1] == cause:
+        return ""
+    return f"{name} changed because of {causes[-1] if causes else 'nothing'}"
 
 
 def _patching(progress: Progress, line: ScenarioLine) -> str:

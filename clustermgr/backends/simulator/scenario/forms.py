@@ -73,7 +73,11 @@ def object_id(engine: Engine, text: str, kind: str = "") -> str:
     if any(Key(name, text) in items[name] for name in items):
         return text
     ids = {key.id for keys in items.values() for key in keys if key.id.lower() == text.lower()}
-    return ids.pop() if len(ids) == 1 else text if ids else _id_of_name(engine, text, kind)
+    if len(ids) == 1:
+        return ids.pop()
+    if ids:
+        return text
+    return _id_of_name(engine, text, kind)
 
 
 def _id_of_name(engine: Engine, text: str, kind: str) -> str:

@@ -38,11 +38,12 @@ def rows(commands: Iterable[Any]) -> Rows:
 def _row(command: Any, verb: str, *texts: str) -> tuple[str, tuple[Form, MakeCommands]]:
     subject = texts[0] if texts and texts[0].startswith("<") else ""
     words = [_word(text) for text in texts[bool(subject) :]]
+    subject_words = 1 if subject else 0
     form = Form(
         [word.name for word in words if word.kind],
         [word.name for word in words if not word.kind],
-        min_words=1 if subject else 0,
-        max_words=ANY if subject.endswith("...") else 1 if subject else 0,
+        min_words=subject_words,
+        max_words=ANY if subject.endswith("...") else subject_words,
         objects={word.name: word.kind for word in words if word.kind not in ("", "text")},
     )
     takes_all = subject and get_origin(fields(command)[0].type) is tuple
@@ -63,4 +64,6 @@ def _word(text: str) -> Word:
 
 
 def _object(engine: Engine, text: str, kind: str) -> str:
-    return text if kind == "name" else object_id(engine, text, "" if kind == "object" else kind)
+    if kind == "name":
+        return text
+    return object_id(engine, text, "" if kind == "object" else kind)

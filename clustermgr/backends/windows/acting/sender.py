@@ -124,7 +124,8 @@ class Sender:
                 raise
 
     def _addresses(self, call: Call, state: State) -> list[Address]:
-        if node := existing(state, Role, call.owner_of).owner if call.owner_of else call.node:
+        node = existing(state, Role, call.owner_of).owner if call.owner_of else call.node
+        if node:
             name = existing(state, Node, node).name
             if (address := self._settings.address(name)) is None:
                 raise Failed(say("windows-node-without-address", node=name))

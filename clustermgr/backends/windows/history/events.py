@@ -19,7 +19,9 @@ def to_entry(record: EventRecord, log: NodeLog, at: datetime, state: State, dire
     """Return the event. Where the console describes it, the message of Windows is its parameter `text`."""
     node = directory.find(Node.kind, log[0])
     layout = _layout(record, log[1])
-    params = _params(record, layout, state[node].name if node else log[0]) if layout else {}
+    params = {}
+    if layout:
+        params = _params(record, layout, state[node].name if node else log[0])
     is_ours = layout is not None and layout.is_ours and all(params.get(name) for name in layout.params if name != "_")
     text = (record.message or ", ".join(filter(None, record.values)))[:MAX_TEXT]
     if is_ours and record.message:

@@ -60,7 +60,9 @@ def _record(row: Row) -> EventRecord:
 
 
 def _texts(values: Any) -> tuple[str, ...]:
-    return tuple(map(_text, values if isinstance(values, list) else [values] if values else []))
+    if isinstance(values, list):
+        return tuple(map(_text, values))
+    return (_text(values),) if values else ()
 
 
 def _text(value: Any) -> str:

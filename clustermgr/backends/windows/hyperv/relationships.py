@@ -95,7 +95,8 @@ class Relationships:
             return None
         self._owners[machine.uuid] = machine.owner
         found = self._read.get(machine.uuid)
-        known = self._with_test_role(found) if found else (role.replication if role else None) or Replication()
+        of_role = role.replication if role else None
+        known = self._with_test_role(found) if found else of_role or Replication()
         if summary is None:
             former = role.replication if role and is_known else None
             return replace(known, state=former.state if former else ReplicationState.UNKNOWN)

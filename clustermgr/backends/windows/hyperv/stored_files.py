@@ -97,7 +97,12 @@ class StoredFiles:
             unfinished = self._unfinished(key)
             for path, size_mb in listing.sizes.items():
                 is_used = paths.compared(path) in used
-                kind = FileType.INCOMPLETE if paths.compared(path) in unfinished else None if is_used else _type(path)
+                if paths.compared(path) in unfinished:
+                    kind = FileType.INCOMPLETE
+                elif is_used:
+                    kind = None
+                else:
+                    kind = _type(path)
                 is_doubtful = kind is FileType.DISK and (key in closed or not is_use_known)
                 if kind and not is_doubtful and (volume := folders.split(path)[0]) in volumes:
                     name = paths.name_of(path)

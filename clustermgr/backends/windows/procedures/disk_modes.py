@@ -57,7 +57,8 @@ async def _set_mode(run: Run, identity: str, mode: str, on: bool, gate: Gate) ->
 
 def _refusal(disk: Disk, mode: str, on: bool) -> Message:
     if mode == "shared":
-        return NOTHING if disk.use is (DiskUse.AVAILABLE if on else DiskUse.SHARED_VOLUME) else say("disk-in-use")
+        needed_use = DiskUse.AVAILABLE if on else DiskUse.SHARED_VOLUME
+        return NOTHING if disk.use is needed_use else say("disk-in-use")
     if mode == "maintenance":
         return say("witness-no-maintenance") if disk.use is DiskUse.WITNESS else NOTHING
     if disk.use is not DiskUse.SHARED_VOLUME:

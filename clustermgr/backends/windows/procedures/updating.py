@@ -51,7 +51,9 @@ async def _before(run: Run) -> tuple[bool, str | None]:
     """Return whether a run is in progress, and the start of the last one: "" for none, None if that is unknown."""
     with run.updating.following():
         found = await run.updating.check()
-    return found.is_running, None if found.report_error else str(found.report.started_at if found.report else "")
+    if found.report_error:
+        return found.is_running, None
+    return found.is_running, str(found.report.started_at) if found.report else ""
 
 
 def _seen(view: View, last_report: str | None) -> Message:

@@ -12,7 +12,9 @@ UNREADABLE = re.compile(r"[\ud800-\udfff\ufffe\uffff]")
 def sendable(value: Any) -> Any:
     """Return the value in the form that pypsrp needs. Raises ValueError if Windows would never respond to it."""
     if isinstance(value, int) and not isinstance(value, bool) and -(2**63) <= value < 2**64:  # pypsrp sends 32 bits
-        return value if -(2**31) <= value < 2**31 else TaggedValue("I64" if value < 2**63 else "U64", value)
+        if -(2**31) <= value < 2**31:
+            return value
+        return TaggedValue("I64" if value < 2**63 else "U64", value)
     if isinstance(value, list | tuple):
         return [sendable(member) for member in value]
     if isinstance(value, Mapping):

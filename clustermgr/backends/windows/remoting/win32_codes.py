@@ -48,7 +48,11 @@ def _of_id(error_id: str) -> int:
     if found is None:
         return 0
     result, win32, cim = found.groups()
-    return _of_result(int(result, 16)) if result else int(win32) if win32 else OF_CIM.get(int(cim), 0)
+    if result:
+        return _of_result(int(result, 16))
+    if win32:
+        return int(win32)
+    return OF_CIM.get(int(cim), 0)
 
 
 def _of_result(result: int) -> int:

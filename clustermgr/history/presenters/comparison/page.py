@@ -168,7 +168,8 @@ def _row(comparison: Comparison, line: Line) -> Row:
     moments = comparison.moments
     page = subject_href(cluster, line.subject)
     exists = line.subject in moments.new.state
-    href = with_moment(page, (None if moments.is_until_now else moments.until) if exists else moments.since)
+    last_moment = None if moments.is_until_now else moments.until
+    href = with_moment(page, last_moment if exists else moments.since)
     icon = comparison.wording.icon(line.subject)
     if line.at is None:
         return Row(line, icon, href, "", "")

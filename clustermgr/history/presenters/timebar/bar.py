@@ -184,13 +184,19 @@ def bar_of(scene: Scene, content: Content) -> Bar:
     times = {"at": at, "start": window.start, "end": window.end, "first": scene.first, "now": scene.now}
     times |= {"all_start": whole.start, "all_end": whole.end}
     shown = max(whole.share(window.end) - whole.share(window.start), 0.004)
+    if window.share(at) < EDGE:
+        edge = "at-start"
+    elif window.share(at) > 1 - EDGE:
+        edge = "at-end"
+    else:
+        edge = ""
     return Bar(
         scene,
         content,
         figures={name: _second(time) for name, time in times.items()},
         places={
             "at": percent(window.share(at)),
-            "edge": "at-start" if window.share(at) < EDGE else "at-end" if window.share(at) > 1 - EDGE else "",
+            "edge": edge,
             "all_at": percent(min(whole.share(window.start), 1 - shown)),
             "all_width": percent(shown),
         },

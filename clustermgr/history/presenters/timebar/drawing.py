@@ -147,7 +147,12 @@ def without_data(gaps: Iterable[Gap], window: Window, scene: Scene) -> list[tupl
 def axis(scene: Scene) -> list[tuple[str, str]]:
     """Return the place and the text of each label of the axis."""
     every = scene.window.length.label_every
-    pattern = "j M" if every >= DAY else "H:i" if every >= MINUTE else "H:i:s"
+    if every >= DAY:
+        pattern = "j M"
+    elif every >= MINUTE:
+        pattern = "H:i"
+    else:
+        pattern = "H:i:s"
     last = scene.window.end - timedelta(seconds=scene.window.length.seconds / 30)  # a later label would be cut off
     found = (at for at in ticks(scene.window, scene.zone) if at <= last)
     return [(percent(scene.window.share(at)), format_date(at, pattern)) for at in found]

@@ -39,6 +39,7 @@ MAX_SHUTDOWNS = 2
 
 
 def begin_next(run: Run, state: State, now: datetime) -> Run:
+    """Begin as many waiting nodes as may be in work at once. Each one that cannot begin gets its reason."""
     if any(work.waits_for_migrations for work in run.in_work):  # their target may be the next node
         return run
     in_work = sum(work.stage in IN_WORK or work.has_machines_under_way for work in run.nodes)
@@ -46,19 +47,19 @@ def begin_next(run: Run, state: State, now: datetime) -> Run:
     for work in run.nodes:
         if work.stage is not PatchingStage.WAITING or work.has_machines_under_way:
             continue
-        if in_work >= (1 if has_direct_storage(state) else run.at_once):
+        most_at_once = 1 if has_direct_storage(state) else run.at_once  # Microsoft's procedure for pools
+        if in_work >= most_at_once:
             break
         analysis = analysis or OutageAnalysis(state)
-        machines, against = plan_for_node(
+        machines, plan_refusal = plan_for_node(
             state, work.node, _allowed(run), other_leaving(run, state, work.node), analysis
         )
-        if (
-            reason := repairs.storage_wait(run, state, work.node, now)
-            or against
-            or (_other_stopped_machines(run, work) if machines else NOTHING)
-            or backups.drain_wait(state, work.node)
-            or beyond_for_node(run, work, machines, state)
-        ):
+        reason = repairs.storage_wait(run, state, work.node, now) or plan_refusal
+        if machines and not reason:
+            reason = _other_stopped_machines(run, work)
+        if not reason:
+            reason = backups.drain_wait(state, work.node) or beyond_for_node(run, work, machines, state)
+        if reason:
             run = run.with_node(replace(work, message=reason))
             continue
         if held := held_back(run, work, state, now):
@@ -97,7 +98,8 @@ def check_progress(run: Run, now: datetime) -> Run:
             run = run.with_node(replace(work, needs_person=False))
         return replace(run, blocked_since=None)
     run = replace(run, blocked_since=run.blocked_since or now)
-    if now - (run.blocked_since or now) >= (backups.MAX_WAIT if waits_for_backup(run) else BLOCKED_WITHIN):
+    patience = backups.MAX_WAIT if waits_for_backup(run) else BLOCKED_WITHIN
+    if now - (run.blocked_since or now) >= patience:
         for work in waiting:
             run = run.with_node(ask(run, work, work.message, now))
     return run

@@ -19,7 +19,8 @@ def for_node(run: Run, work: NodeWork) -> tuple[str, ...]:
     if work.needs_person:
         # The updates may be installed although the command has failed.
         return ("retry", "confirm", "go-on") if work.stage is PatchingStage.PATCHING else ("retry", "go-on")
-    return ("skip",) if work.stage in (PREPARING if run.stopping else {PatchingStage.WAITING}) else ()
+    skippable = PREPARING if run.stopping else {PatchingStage.WAITING}
+    return ("skip",) if work.stage in skippable else ()
 
 
 def is_in_effect(run: Run, decision: str, work: NodeWork | None) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
+from typing import Literal
 
 from clustermgr.maintenance.domain.patching.migration import RunMigration
 from clustermgr.maintenance.domain.patching.shutdown import UNDER_WAY, NamedMachine, Shutdown, ShutdownPhase
@@ -119,6 +120,7 @@ class NodeWork:
     @property
     def was_patched(self) -> bool:
         """Return whether the node is back in service after it was patched."""
+        # Without the repair, the last two stages of such a node are RETURNING and DONE.
         before_return = [step.stage for step in self.reached if step.stage is not PatchingStage.REPAIRING][-3:-2]
         came_back_late = PatchingStage.FAILED in before_return and self.has_left
         return self.stage is PatchingStage.DONE and (PatchingStage.RESTARTING in before_return or came_back_late)
@@ -146,7 +148,9 @@ class NodeWork:
     def restarted_at(self) -> datetime | None:
         """When the node restarted, or None if no restart was seen."""
         requested = [step.at for step in self.reached if step.stage is PatchingStage.RESTARTING]
-        seen = self.left_at or (requested[-1] if requested and self.has_left else None)
+        seen = self.left_at
+        if seen is None and requested and self.has_left:
+            seen = requested[-1]
         return seen or max(self.restarts, default=None)
 
     def with_installation(self, installation: Installation) -> "NodeWork":
@@ -234,6 +238,13 @@ class Run:
         return window.closes_at - time_to_finish(window.node_minutes, self.return_minutes) if window else None
 
     @property
+    def method(self) -> Literal["command", "restart", "wait"]:
+        """How each node is patched, in the terms of the API."""
+        if self.runs_command:
+            return "command"
+        return "restart" if self.restarts else "wait"
+
+    @property
     def after_drain(self) -> PatchingStage:
         """The stage that follows when a node is drained."""
         if self.runs_command:
@@ -288,11 +299,11 @@ def _node(run: Run, node: str) -> NodeWork | None:
 def confirm(run: Run, node: str, now: datetime) -> Run:
     """The node is patched, and restarts now if that is necessary."""
     work = _node(run, node)
-    if (
-        work and work.stage is PatchingStage.PATCHING and work.needs_person
-    ):  # the result of the patch command was unknown
+    if work is None:
+        return run
+    if work.stage is PatchingStage.PATCHING and work.needs_person:  # the result of the patch command was unknown
         return run.with_node(work.at(PatchingStage.RESTARTING, now))
-    return run.with_node(replace(work, is_patched=True)) if work and work.stage is PatchingStage.DRAINED else run
+    return run.with_node(replace(work, is_patched=True)) if work.stage is PatchingStage.DRAINED else run
 
 
 def skip(run: Run, node: str, now: datetime) -> Run:
@@ -340,7 +351,8 @@ def pause(run: Run, node: str, now: datetime) -> Run:
 def resume(run: Run, node: str, now: datetime) -> Run:
     """Continue a paused run, also if it was paused because too many nodes have failed."""
     failed = sum(work.stage is PatchingStage.FAILED for work in run.nodes)
-    run = replace(run, storage_wait_since=None) if run.paused else run
+    if run.paused:
+        run = replace(run, storage_wait_since=None)
     return replace(run, paused=False, is_held=False, message=NOTHING, accepted_failures=failed, blocked_since=None)
 
 
@@ -348,7 +360,8 @@ def stop(run: Run, node: str, now: datetime) -> Run:
     """Begin no further node, and end the run when the nodes in work are back in service."""
     if run.is_held:  # it was too late for their restart
         for work in run.nodes:
-            run = skip(run, work.node, now) if work.stage in PREPARING else run
+            if work.stage in PREPARING:
+                run = skip(run, work.node, now)
     return replace(run, stopping=True, paused=False, is_held=False, message=NOTHING)
 
 
@@ -387,4 +400,4 @@ _BY_NAME: dict[str, Decision] = {
     "end": end,
 }  # fmt: skip
 DECISIONS = {name: _as_activity(decision) for name, decision in _BY_NAME.items()}
-"""By the name in addresses."""
+"""By the name in URLs."""

@@ -240,9 +240,9 @@ def _patch(run: Run, work: NodeWork, node: Node, result: RequestResult | None, n
         return work
     if result.succeeded:
         restarting = work.at(PatchingStage.RESTARTING, now).observed(is_up, now)
-        return (
-            restarting.at(PatchingStage.RETURNING, now) if installation else restarting
-        )  # it has followed its restarts
+        if installation:  # the command has followed the restarts itself
+            return restarting.at(PatchingStage.RETURNING, now)
+        return restarting
     why = say("patch-command-unknown", node=node.id) if message.code in WITHOUT_RESULT else message
     if work.installation and message.code in MAY_RESTART:  # it stays in work, also in an unattended run
         return replace(work, needs_person=True, message=why)

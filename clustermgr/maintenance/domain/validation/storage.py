@@ -97,7 +97,12 @@ def enough_space(state: State, at: datetime) -> Findings:
     by_message: dict[str, list[Disk]] = defaultdict(list)
     for volume in _volumes(state):
         used = volume.space.percent if volume.space else None
-        kind = "unknown" if used is None else "full" if used >= FULL_PERCENT else "almost"
+        if used is None:
+            kind = "unknown"
+        elif used >= FULL_PERCENT:
+            kind = "full"
+        else:
+            kind = "almost"
         if used is None or used > ALMOST_FULL_PERCENT:
             by_message[kind].append(volume)
     if full := by_message["full"]:

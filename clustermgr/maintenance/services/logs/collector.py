@@ -71,9 +71,12 @@ class Collector:
         async with self._slots:
             self._update(folder, stage=DownloadStage.PREPARING)
             reason = await self._read(folder)
-        stage = (
-            DownloadStage.MISSING if not folder.files else DownloadStage.INCOMPLETE if reason else DownloadStage.WHOLE
-        )
+        if not folder.files:
+            stage = DownloadStage.MISSING
+        elif reason:
+            stage = DownloadStage.INCOMPLETE
+        else:
+            stage = DownloadStage.WHOLE
         self._update(folder, stage=stage, reason=reason)
         if reason:
             await self._take_turn(folder)

@@ -97,7 +97,12 @@ def _end_operation_if_over(cluster: Cluster, now: datetime) -> None:
 
 def _end_operation(cluster: Cluster, ended: LogDownload | None, number: int, now: datetime) -> None:
     failure = ended.failure if ended else say("logs-console-stopped")
-    status = Status.CANCELLED if failure.code in CANCELLATIONS else Status.FAILED if failure else Status.SUCCEEDED
+    if failure.code in CANCELLATIONS:
+        status = Status.CANCELLED
+    elif failure:
+        status = Status.FAILED
+    else:
+        status = Status.SUCCEEDED
     message = codec.encode(failure) if failure else {}
     end_operations(_running(cluster.pk), status=status, message=message, ended_at=now, seq=number)
     transaction.on_commit(partial(notify.position_changed_from_thread, cluster.pk, number))

@@ -130,4 +130,8 @@ def _change(
     moved, moves = (effect is not None and effect.kind is RoleEffect.MOVES for effect in (then, now))
     if then and now:
         return Change.OTHER_NODE if ids.get(former.owner, former.owner) != role.owner else None
-    return Change.NO_MOVE if moved else Change.NOW_MOVES if moves else None
+    if moved:
+        return Change.NO_MOVE
+    if moves:
+        return Change.NOW_MOVES
+    return None

@@ -23,7 +23,12 @@ def volume_items(folder: str, kind: str, reports: Mapping[Node, NeedsReport]) ->
     mounts = {node: report.mounts.get(folder) for node, report in reports.items() if report.sightings}
     sources = Counter(mount.identity for mount in mounts.values() if mount and mount.is_shared)
     usual = max(sorted(sources), key=sources.__getitem__, default="")
-    state = DiskState.ONLINE if usual else DiskState.OFFLINE if mounts else DiskState.UNKNOWN
+    if usual:
+        state = DiskState.ONLINE
+    elif mounts:
+        state = DiskState.OFFLINE
+    else:
+        state = DiskState.UNKNOWN
     yield Disk(identity, folder, state, DiskUse.SHARED_VOLUME, path=folder, file_system=kind)
     for node, mount in mounts.items():
         if mount and mount.is_shared and mount.identity != usual:

@@ -83,7 +83,8 @@ def _chain(layer: Element) -> Iterator[NamedFile]:
     source = layer.find("source")
     described = layer.find("driver" if layer.tag == "disk" else "format")
     names = {} if source is None else source.attrib
-    kind = ("raw" if layer.tag == "disk" else "?") if described is None else described.get("type", "raw")
+    default_kind = "raw" if layer.tag == "disk" else "?"
+    kind = default_kind if described is None else described.get("type", "raw")
     unread = "" if kind == "raw" or layer.find("backingStore") is not None else kind
     if path := names.get("file") or names.get("dev") or names.get("volume"):
         yield NamedFile(path, names.get("pool", ""), unread, is_disk=True)

@@ -98,7 +98,11 @@ def _size(word: str) -> int:
 
 def _size_text(size: int) -> str:
     size = min(max(size, 0), MAX_INT)
-    return f"{size}m" if size % 1024 else f"{size // 1024}g" if size else "0"
+    if size % 1024:
+        return f"{size}m"
+    if size:
+        return f"{size // 1024}g"
+    return "0"
 
 
 def _time(word: str) -> datetime:
@@ -162,13 +166,12 @@ def of_type(hint: Any, is_size: bool = False) -> Notation:
     if isinstance(hint, UnionType):
         inner = get_args(hint)[0]
         has_empty_value = inner is str or get_origin(inner) is tuple
-        words = (
-            (UNKNOWN,)
-            if has_empty_value
-            else (NONE, UNKNOWN, "-1")
-            if inner is int and not is_size
-            else (UNKNOWN, NONE)
-        )
+        if has_empty_value:
+            words = (UNKNOWN,)
+        elif inner is int and not is_size:
+            words = (NONE, UNKNOWN, "-1")
+        else:
+            words = (UNKNOWN, NONE)
         return optional(of_type(inner, is_size), *words)
     if hint in BY_TYPE:
         return SIZE if is_size else BY_TYPE[hint]

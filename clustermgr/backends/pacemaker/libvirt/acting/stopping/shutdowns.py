@@ -174,4 +174,6 @@ def _seconds_until_turned_off(definition: Definition, action: OfflineAction, vie
     until_timeout = max(0, timeout - RESERVE_SECONDS)
     grace = definition.params.get("forced_grace", "")
     forced = has_choice(definition) and action is OfflineAction.SHUT_DOWN_FORCED
-    return min(until_timeout, int(grace) if grace.isdecimal() else GRACE_SECONDS) if forced else until_timeout
+    if forced:
+        return min(until_timeout, int(grace) if grace.isdecimal() else GRACE_SECONDS)
+    return until_timeout
