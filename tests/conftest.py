@@ -11,6 +11,7 @@ from pytest_django import DjangoDbBlocker
 
 pytest_plugins = [
     "tests.support.levels",
+    "tests.support.patching_transitions",
     "tests.support.resuming",
     "tests.support.skips",
     "tests.support.times",

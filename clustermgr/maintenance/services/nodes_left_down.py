@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from clustermgr.maintenance.domain.patching.run import PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.maintenance import NOT_RETURNED
 from clusters.domain.incidents.rules import RULES, RuleCode

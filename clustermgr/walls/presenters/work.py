@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clustermgr.maintenance.domain.patching.run import PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.presenters.patching.open_run import open_run
 from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.settings import WallSettings

@@ -6,7 +6,8 @@ import pytest
 from django.contrib.auth.models import User
 from django.urls import reverse
 
-from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching as runs
 from clusters.domain.items import ClusterInfo, Node

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from clustermgr.maintenance.domain.patching.run import PatchingStage
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun, ValidationRun
 from clustermgr.maintenance.services import patching, validation
 from clusters.ledger import windows_reports

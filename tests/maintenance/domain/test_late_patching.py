@@ -6,7 +6,8 @@ from datetime import timedelta
 import pytest
 
 from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
-from clustermgr.maintenance.domain.patching.run import DECISIONS, PatchingStage, hold
+from clustermgr.maintenance.domain.patching.run import DECISIONS, hold
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run, continue_unseen
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.commands import ResumeNode

@@ -4,7 +4,8 @@ from dataclasses import replace
 from datetime import timedelta
 
 from clustermgr.maintenance.domain.patching.other_updating import needs_check
-from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Decided, NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.waiting import waiting_run
 from clusters.domain.items import key_of

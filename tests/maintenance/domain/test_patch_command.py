@@ -5,7 +5,8 @@ from dataclasses import replace
 import pytest
 
 from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
-from clustermgr.maintenance.domain.patching.run import DECISIONS, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import DECISIONS, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.updates import Installation, UpdateOutcome, WindowsUpdate, with_installation
 from clusters.domain import codec

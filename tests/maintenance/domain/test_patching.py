@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
-from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.commands import PatchNode, PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import ClusterInfo, Node, Role

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from clustermgr.maintenance.domain.patching.restarting import left_off
-from clustermgr.maintenance.domain.patching.run import PatchingStage
 from clustermgr.maintenance.domain.patching.shutdown import NamedMachine
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run, continue_unseen
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine, tied_machines
 from clusters.domain import codec

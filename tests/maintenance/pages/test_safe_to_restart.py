@@ -5,7 +5,8 @@ from dataclasses import replace
 from django.contrib.auth.models import User
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.presenters.patching.questions import Buttons, present_question
 from clusters.domain.commands import StopNode
 from clusters.domain.items import Resource

@@ -9,7 +9,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Reached, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Reached, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services.patching import run_of

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from clustermgr.maintenance.domain.patching import choices
-from clustermgr.maintenance.domain.patching.run import PatchingStage
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clusters.domain import codec
 from clusters.domain.items import key_of
 from clusters.domain.messages import say

@@ -7,7 +7,7 @@ from django.contrib.auth.models import User
 from django.utils import timezone
 
 from clustermgr.approvals.services import deciding
-from clustermgr.maintenance.domain.patching.run import PatchingStage
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule
 from clustermgr.maintenance.services import patching, scheduled_runs, schedules
 from clustermgr.maintenance.worker.runs import schedule_worker

@@ -5,7 +5,8 @@ from collections.abc import Callable
 from clustermgr.backends.simulator import gate
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.maintenance.domain.patching.requests import RequestResult, requests
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.rehearsals.domain.cases import serving_nodes
 from clusters.domain.operations import ENDINGS, Phase

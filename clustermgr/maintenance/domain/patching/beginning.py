@@ -9,15 +9,9 @@ from clustermgr.maintenance.domain.patching.other_updating import held_back
 from clustermgr.maintenance.domain.patching.requests import (
     ask,
 )
-from clustermgr.maintenance.domain.patching.run import (
-    ENDED,
-    IN_WORK,
-    OUT_OF_SERVICE,
-    NodeWork,
-    PatchingStage,
-    Run,
-)
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.shutdown import NamedMachine, Shutdown
+from clustermgr.maintenance.domain.patching.stages import ENDED, IN_WORK, OUT_OF_SERVICE, PatchingStage
 from clustermgr.maintenance.domain.patching.tied_machines import plan_for_node
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say

@@ -1,6 +1,7 @@
 """The decisions that make sense for an open patching run now, by their names in `DECISIONS`."""
 
-from clustermgr.maintenance.domain.patching.run import PREPARING, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PREPARING, PatchingStage
 
 ABOUT_NODES = ("confirm", "skip", "retry", "go-on")
 

@@ -19,7 +19,8 @@ from clustermgr.maintenance.domain.patching.requests import (
     migration_token,
     stage_requests,
 )
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.tied_machines import is_same, named_machine
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Role

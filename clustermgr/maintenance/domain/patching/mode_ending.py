@@ -8,7 +8,8 @@ from datetime import datetime, timedelta
 
 from clustermgr.maintenance.domain.patching.repairs import WAITS
 from clustermgr.maintenance.domain.patching.requests import NEVER_SENT, RequestResult, Results, ending_token
-from clustermgr.maintenance.domain.patching.run import ENDED, RESTORED, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import RESTORED, NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import ENDED, PatchingStage
 from clustermgr.maintenance.domain.patching.storage_mode import ModePhase, StorageMode
 from clusters.domain.items import Node
 from clusters.domain.messages import Message, say, to_parameter

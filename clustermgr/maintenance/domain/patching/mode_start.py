@@ -6,7 +6,8 @@ from datetime import datetime
 
 from clustermgr.maintenance.domain.patching import repairs
 from clustermgr.maintenance.domain.patching.requests import RequestResult, ask, while_refused
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
 from clusters.domain.messages import NOTHING
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step

@@ -3,7 +3,8 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from clustermgr.maintenance.domain.patching.run import ENDED, NodeWork, PatchingStage, Run, hold
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run, hold
+from clustermgr.maintenance.domain.patching.stages import ENDED, PatchingStage
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.pools.copies import why_drives_unknown

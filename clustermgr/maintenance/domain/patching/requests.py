@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from clustermgr.maintenance.domain.patching.migration import RunMigration, RunMigrationPhase
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.shutdown import Shutdown, ShutdownPhase
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
 from clusters.domain.commands import (
     Command,

@@ -11,8 +11,9 @@ from clustermgr.maintenance.domain.patching.requests import (
     Results,
     shutdown_token,
 )
-from clustermgr.maintenance.domain.patching.run import ENDED, OUT_OF_SERVICE, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.shutdown import UNSEEN, Shutdown, ShutdownPhase
+from clustermgr.maintenance.domain.patching.stages import ENDED, OUT_OF_SERVICE, PatchingStage
 from clustermgr.maintenance.domain.patching.tied_machines import not_shut_down
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say

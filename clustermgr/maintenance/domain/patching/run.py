@@ -6,44 +6,15 @@
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from enum import StrEnum
 from typing import Literal
 
 from clustermgr.maintenance.domain.patching.migration import RunMigration
 from clustermgr.maintenance.domain.patching.shutdown import UNDER_WAY, NamedMachine, Shutdown, ShutdownPhase
+from clustermgr.maintenance.domain.patching.stages import ENDED, IN_WORK, OUT_OF_SERVICE, PREPARING, PatchingStage
 from clustermgr.maintenance.domain.patching.storage_mode import UNUSED, ModePhase, StorageMode
 from clustermgr.maintenance.domain.patching.updates import Installation, WindowsUpdate, merged
 from clusters.domain.messages import NOTHING, Message, say
 
-
-class PatchingStage(StrEnum):
-    """What happens to a node of a run, in this order."""
-
-    WAITING = "waiting"  # for its turn
-    DRAINING = "draining"
-    STORAGE_MAINTENANCE = "storage-maintenance"  # its drives enter that mode
-    DRAINED = "drained"  # a person patches it and confirms that
-    PATCHING = "patching"  # the patch command is running on it
-    RESTARTING = "restarting"  # until it is back in service
-    RETURNING = "returning"  # it is resumed, and its roles move back
-    REPAIRING = "repairing"  # it is in service, and the copies on its drives are brought up to date
-    DONE = "done"
-    FAILED = "failed"
-    SKIPPED = "skipped"
-
-
-PREPARING = frozenset({PatchingStage.DRAINING, PatchingStage.STORAGE_MAINTENANCE})
-OUT_OF_SERVICE = frozenset(
-    {
-        *PREPARING,
-        PatchingStage.DRAINED,
-        PatchingStage.PATCHING,
-        PatchingStage.RESTARTING,
-        PatchingStage.RETURNING,
-    }
-)
-IN_WORK = OUT_OF_SERVICE | {PatchingStage.REPAIRING}
-ENDED = frozenset({PatchingStage.DONE, PatchingStage.FAILED, PatchingStage.SKIPPED})
 RESTORED = say("patching-restored")
 
 

@@ -32,14 +32,8 @@ from clustermgr.maintenance.domain.patching.requests import (
     while_refused,
 )
 from clustermgr.maintenance.domain.patching.restarting import follow_shutdowns, with_unreachable_machines
-from clustermgr.maintenance.domain.patching.run import (
-    ENDED,
-    IN_WORK,
-    PREPARING,
-    NodeWork,
-    PatchingStage,
-    Run,
-)
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import ENDED, IN_WORK, PREPARING, PatchingStage
 from clustermgr.maintenance.domain.patching.updates import separated
 from clusters.domain.items import Node
 from clusters.domain.messages import NOTHING, Message, say

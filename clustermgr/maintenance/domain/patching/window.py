@@ -5,7 +5,8 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from clustermgr.maintenance.domain.patching.requests import RequestResult, Results, stage_requests
-from clustermgr.maintenance.domain.patching.run import PREPARING, NodeWork, PatchingStage, Run, time_to_finish
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run, time_to_finish
+from clustermgr.maintenance.domain.patching.stages import PREPARING, PatchingStage
 from clustermgr.maintenance.domain.patching.updates import separated
 from clusters.domain.commands import PauseNode
 from clusters.domain.commands.latest_start import TOO_LATE

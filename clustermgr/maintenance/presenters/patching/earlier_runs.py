@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from statistics import median
 
-from clustermgr.maintenance.domain.patching.run import IN_WORK, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.stages import IN_WORK, PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services.patching import run_of
 from clusters.models import Cluster

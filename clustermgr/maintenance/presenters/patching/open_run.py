@@ -4,7 +4,8 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clustermgr.maintenance.domain.patching.run import PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services.patching import run_of
 from clusters.models import Cluster

@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.maintenance.domain.patching import choices
-from clustermgr.maintenance.domain.patching.run import ENDED, IN_WORK, NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import ENDED, IN_WORK, PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.patching.answer import (
     InterruptedRole,

@@ -7,7 +7,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.maintenance.domain.patching.choices import for_node
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clusters.domain.items import Node
 from clusters.domain.messages import say
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance

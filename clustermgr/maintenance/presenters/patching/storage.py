@@ -8,7 +8,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clustermgr.maintenance.domain.patching import repairs
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.storage_mode import ModePhase
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.pools.copies import why_drives_unknown

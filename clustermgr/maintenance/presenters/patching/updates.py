@@ -6,7 +6,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.updates import FAILED, INSTALLED, UpdateOutcome, UpdateStep, WindowsUpdate
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.states import StateMark

@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clustermgr.maintenance.domain.patching.tied_machines import tied_machines
 from clusters.contract.backend import Question, Refused

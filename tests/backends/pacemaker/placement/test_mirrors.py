@@ -6,7 +6,8 @@ import pytest
 
 from clustermgr.backends.pacemaker.acting import drains
 from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
-from clustermgr.maintenance.domain.patching.run import NodeWork, PatchingStage, Run
+from clustermgr.maintenance.domain.patching.run import NodeWork, Run
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.commands import Failback, PauseNode, ResumeNode, StopNode
 from clusters.domain.incidents.lasting import LastingProblems

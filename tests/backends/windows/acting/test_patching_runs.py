@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from django.utils import timezone
 
-from clustermgr.maintenance.domain.patching.run import PatchingStage
+from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.updates import UpdateStep
 from clustermgr.maintenance.models import PatchingRun
 from clusters.domain import codec
