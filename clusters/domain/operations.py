@@ -80,6 +80,8 @@ SUCCEEDED = Task(Phase.SUCCEEDED, progress=1.0)
 
 @dataclass(frozen=True, slots=True)
 class Operation:
+    """A stored command with its progress."""
+
     key: str
     command: Command
     status: Status = Status.QUEUED
@@ -112,6 +114,8 @@ class Operation:
 
 @dataclass(frozen=True, slots=True)
 class Submit:
+    """Tells the controller to send the command to the backend."""
+
     key: str
     command: Command
     confirmed: Impact | None = None
@@ -119,6 +123,8 @@ class Submit:
 
 @dataclass(frozen=True, slots=True)
 class Cancel:
+    """Tells the controller to cancel the command in the backend."""
+
     key: str
 
 

@@ -277,7 +277,14 @@ class Controller:
         has_queue = any(one.batch and one.status is Status.QUEUED for one in open_operations)
         sets = snapshots.current(self.cluster_id).state.all(GroupSet) if has_queue else ()
         decision = advance_all(
-            by_key.values(), tasks, self._cluster_time, sent, self._cancelled, is_fresh, silence, sets
+            by_key.values(),
+            tasks,
+            now=self._cluster_time,
+            sent=sent,
+            cancelled=self._cancelled,
+            fresh=is_fresh,
+            silence=silence,
+            sets=sets,
         )
         due = tuple(
             operation

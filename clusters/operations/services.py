@@ -73,8 +73,18 @@ def request(
             raise Refused(refusal)
         wanted = CommandRequest(token, command, only_if_safe=only_if_safe, impact=impact)
         proposal = approvals.of_commands([wanted], batch, state)
-        raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason))
-    return store(cluster, command, user, reason, token, batch, accepted, only_if_safe, impact)
+        raise approvals.AwaitsApproval(approvals.store(cluster, user, proposal, reason=reason))
+    return store(
+        cluster,
+        command,
+        user,
+        reason=reason,
+        token=token,
+        batch=batch,
+        accepted=accepted,
+        only_if_safe=only_if_safe,
+        impact=impact,
+    )
 
 
 def record(cluster: Cluster, subject: Key, action: str, user: User, *, has_ended: bool = True) -> None:
@@ -145,7 +155,9 @@ def request_undo(
     except codec.Unreadable as unreadable:
         # The console was upgraded after the operation, and no longer knows this command.
         raise Refused(say("cannot-be-undone")) from unreadable
-    return request(operation.cluster, command, user, reason, token, undoing.batch_of(operation), impact=impact)
+    return request(
+        operation.cluster, command, user, reason=reason, token=token, batch=undoing.batch_of(operation), impact=impact
+    )
 
 
 def repeat(operation: Operation, user: User, impact: Impact | None = None) -> Operation:
@@ -158,7 +170,13 @@ def repeat(operation: Operation, user: User, impact: Impact | None = None) -> Op
         raise Refused(refusal)
     command = codec.decode(operation.command)
     return request(
-        operation.cluster, command, user, operation.reason, token, only_if_safe=operation.only_if_safe, impact=impact
+        operation.cluster,
+        command,
+        user,
+        reason=operation.reason,
+        token=token,
+        only_if_safe=operation.only_if_safe,
+        impact=impact,
     )
 
 

@@ -25,7 +25,10 @@ from clusters.domain.operations import Phase, Task
 
 
 class MovingCluster(ObservedCluster):
-    """Keys of this console's operations begin with `own`."""
+    """The part of the Pacemaker backend that moves roles.
+
+    Keys of this console's operations begin with `own`.
+    """
 
     def __init__(self, transports: Iterable[Transport], name: str, own: str, now: Callable[[], datetime]) -> None:
         super().__init__(transports, name, now)
@@ -62,7 +65,7 @@ class MovingCluster(ObservedCluster):
             return None
         unit = move_results.find_unit(view, role)
         target_node = find_node(target, view)
-        if unit and target_node and move_results.has_arrived(unit, target_node.name, False, view):
+        if unit and target_node and move_results.has_arrived(unit, target_node.name, away=False, view=view):
             message = say("already-on-node", node=target_node.name)
             self._operations.end(key, Task(Phase.SUCCEEDED, progress=1.0, message=message))
             return None

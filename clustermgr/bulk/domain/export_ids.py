@@ -12,7 +12,9 @@ PATTERN = re.compile(r"([\dT:-]{16}Z)/(\w{1,8})/(\d{1,18})/(\w{1,20})", re.ASCII
 
 @dataclass(frozen=True, slots=True)
 class ExportId:
-    """`time` is for people. `cluster` is `Cluster.instance`, and `seq` the position in its history.
+    """Names the state from which a CSV file was exported.
+
+    `time` is for people. `cluster` is `Cluster.instance`, and `seq` the position in its history.
 
     The `digest` proves that values are the exported ones, also after a restore or after old history was deleted.
     """

@@ -22,7 +22,10 @@ class EditSource(StrEnum):
 
 
 class Change(NamedTuple):
-    """`before` is None if it was unknown."""
+    """The former and the new value of one setting.
+
+    `before` is None if it was unknown.
+    """
 
     setting: str
     before: str | None
@@ -31,7 +34,10 @@ class Change(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """`identity` tells the role from a later one with the same id. Lines of moves and power actions have no changes."""
+    """What a bulk edit does to one role.
+
+    `identity` tells the role from a later one with the same id. Lines of moves and power actions have no changes.
+    """
 
     role: str
     name: str
@@ -53,7 +59,14 @@ def line_json(line: Line) -> list[Any]:
 
 def read_line(stored: list[Any]) -> Line:
     role, name, identity, changes, refusal, is_unchanged = stored
-    return Line(role, name, identity, tuple(map(Change._make, changes)), read_message(refusal), is_unchanged)
+    return Line(
+        role,
+        name,
+        identity,
+        changes=tuple(map(Change._make, changes)),
+        refusal=read_message(refusal),
+        is_unchanged=is_unchanged,
+    )
 
 
 def message_json(message: Message) -> list[Any]:

@@ -44,6 +44,8 @@ MAY_HAVE_CHANGED = SUCCESSES | {Stage.PARTLY, Stage.UNKNOWN, Stage.FAILED}
 
 
 class LineOutcome(NamedTuple):
+    """How far a line has come, and why it went no further."""
+
     stage: Stage
     why: Message = NOTHING
 

@@ -55,7 +55,14 @@ def line_of_settings(values: PresentValues, selected: Selected) -> Line:
         changes += _following(values, selected.role, changes)
     except WrongValue as wrong:
         return replace(line, refusal=wrong.refusal)
-    return Line(line.role, line.name, line.identity, tuple(changes), _conflict(selected.wishes, changes), not changes)
+    return Line(
+        line.role,
+        line.name,
+        line.identity,
+        changes=tuple(changes),
+        refusal=_conflict(selected.wishes, changes),
+        is_unchanged=not changes,
+    )
 
 
 def _conflict(wishes: Sequence[Wish], changes: Sequence[Change]) -> Message:

@@ -26,7 +26,9 @@ ABSOLUTE = frozenset({How.SET, How.CLEAR})
 
 @dataclass(frozen=True, slots=True)
 class Wish:
-    """`text` is as commands contain it. With `expected`, the role is left out if it has a third value by now.
+    """The change of one setting that a user has asked for.
+
+    `text` is as commands contain it. With `expected`, the role is left out if it has a third value by now.
 
     With `exported`, a third value is a conflict, which the user can decide.
     """

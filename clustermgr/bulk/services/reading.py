@@ -40,6 +40,8 @@ log = logging.getLogger(__name__)
 
 
 class ReadingWorker:
+    """Has the settings of selected machines read, so that a bulk edit can show them."""
+
     def __init__(self) -> None:
         self._tasks: dict[int, asyncio.Task[None]] = {}
 

@@ -34,7 +34,10 @@ from clusters.operations.batches import IN_ONE_TRANSACTION
 
 
 class Sender:
-    """Sends the lines of one part. Several senders can work on the same part."""
+    """Sends the calls of procedures to the nodes.
+
+    Sends the lines of one part. Several senders can work on the same part.
+    """
 
     def __init__(self, part: BulkEdit) -> None:
         self.part = part

@@ -30,7 +30,9 @@ from clusters.domain.versions.windows_versions import windows_version
 
 @dataclass(frozen=True, slots=True)
 class Bounds:
-    """`hoped` holds if all missing facts turn out well, and `certain` whatever they are.
+    """Lower bounds on the number of nodes that can fail.
+
+    `hoped` holds if all missing facts turn out well, and `certain` whatever they are.
 
     `suspects` are orders of failures that are likely to cause the first loss. `unproven` are the nodes for which even
     their single failure has to be tried.

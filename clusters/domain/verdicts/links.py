@@ -15,7 +15,10 @@ from clusters.domain.verdicts.verdict import YES, Limit, Verdict, unknown
 
 @dataclass(frozen=True, slots=True)
 class UnconnectedPair:
-    """`bridges` are the nodes that have a network in common with each of the two."""
+    """Two nodes without a common cluster network.
+
+    `bridges` are the nodes that have a network in common with each of the two.
+    """
 
     nodes: tuple[str, str]
     bridges: frozenset[str]

@@ -33,7 +33,9 @@ FAILED_READS = SetRegistry(
 
 @dataclass(frozen=True, slots=True)
 class Margin:
-    """`nodes` can fail. If `missing` has facts, it may be as few as `certain`. Unless it `is_exact`, it may be more.
+    """How many node failures the cluster survives.
+
+    `nodes` can fail. If `missing` has facts, it may be as few as `certain`. Unless it `is_exact`, it may be more.
 
     `failing` are the ids of one node more, and `verdict` says what the failure of the last of them costs.
     """
@@ -113,7 +115,7 @@ def _fullest_first(analysis: OutageAnalysis) -> list[str]:
 
 
 class _OutOfStepsError(Exception):
-    pass
+    """The search has used up its budget of steps."""
 
 
 class _Search:
@@ -186,7 +188,7 @@ class _Search:
         waves = [nodes] if self._at_once else [(node,) for node in nodes]
         for together in waves:
             verdict = self._suffer(analysis, together, len(nodes))
-        return Margin(len(nodes) - 1, True, tuple(nodes), verdict) if verdict.reasons else None
+        return Margin(len(nodes) - 1, is_exact=True, failing=tuple(nodes), verdict=verdict) if verdict.reasons else None
 
     def _loss_in_turn(self, analysis: OutageAnalysis, failed: tuple[str, ...], count: int) -> Margin | None:
         for node in self._nodes:
@@ -195,7 +197,7 @@ class _Search:
             later = analysis.copy()
             verdict = self._suffer(later, (node,), count)
             if verdict.reasons:
-                return Margin(len(failed), True, (*failed, node), verdict)
+                return Margin(len(failed), is_exact=True, failing=(*failed, node), verdict=verdict)
             if len(failed) + 1 < count and (found := self._loss_in_turn(later, (*failed, node), count)):
                 return found
         return None

@@ -15,6 +15,8 @@ class Manner(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Outage:
+    """The nodes, volumes and witness that go away at one moment."""
+
     nodes: tuple[str, ...] = ()
     manner: Manner = Manner.FAIL
     witness: bool = False

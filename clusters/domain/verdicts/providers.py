@@ -10,7 +10,10 @@ from clusters.domain.versions.windows_versions import windows_version
 
 
 class Providers:
-    """`stopped` are the providers that only the start of another role would start, by id."""
+    """Finds the roles that must run before another role can start.
+
+    `stopped` are the providers that only the start of another role would start, by id.
+    """
 
     def __init__(self, state: State) -> None:
         self._sets = state.all(GroupSet) if windows_version(state.cluster) else ()

@@ -47,7 +47,10 @@ class Reason:
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """`missing` are facts that were not read and could change the answer. `remarks` are worth saying, but no loss."""
+    """Whether something is safe: no with `reasons`, unknown with `missing` facts, and otherwise yes.
+
+    `missing` are facts that were not read and could change the answer. `remarks` are worth saying, but no loss.
+    """
 
     reasons: tuple[Reason, ...] = ()
     missing: tuple[Reason, ...] = ()

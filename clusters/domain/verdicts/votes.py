@@ -74,7 +74,7 @@ class Votes:
             return cls(state, _spare_of_fixed_votes(state), frozenset())
         ballot = quorum.ballot_of(state)
         inside = witness_nodes(state)
-        return cls(state, quorum.survives(_with_witness(ballot, False) if inside else ballot), inside)
+        return cls(state, quorum.survives(_with_witness(ballot, online=False) if inside else ballot), inside)
 
     def after(self, outage: Outage) -> "Votes":
         if outage.manner is Manner.DRAIN or not (outage.nodes or outage.witness):
@@ -101,12 +101,12 @@ class Votes:
         if not windows_version(self.state.cluster):
             return self._fixed_result()
         ballot = quorum.ballot_of(self.state)
-        ballot = _with_witness(ballot, True) if has_witness else ballot
+        ballot = _with_witness(ballot, online=True) if has_witness else ballot
         result = _count(ballot)
         for outage in self.outages:
             fails = outage.manner is Manner.FAIL
             if outage.witness or (fails and not self.with_witness.isdisjoint(outage.nodes)):
-                ballot = _with_witness(ballot, False)
+                ballot = _with_witness(ballot, online=False)
             if fails:
                 result, ballot = quorum.lose(ballot, *outage.nodes)
             for node in outage.nodes:
@@ -114,7 +114,7 @@ class Votes:
                     ballot = quorum.leave(ballot, node)
                     result = _count(ballot)
             if result.quorum and outage.manner is Manner.RESTART and self._takes_witness(outage):
-                ballot = _with_witness(ballot, False)
+                ballot = _with_witness(ballot, online=False)
                 result = _count(ballot)
             if not result.quorum:
                 break

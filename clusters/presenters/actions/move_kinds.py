@@ -40,7 +40,9 @@ class Interruption:
 
 @dataclass(frozen=True, slots=True)
 class KindOfMove:
-    """`said` are the codes of the effects that the interruption already describes, `said_by_risk` those that the
+    """What the move dialog says about one way to move a role, such as live migration.
+
+    `said` are the codes of the effects that the interruption already describes, `said_by_risk` those that the
     warning about a loss of data repeats, and `said_by_table` those that the lines of the machines replace.
 
     `setting` returns what decides about the interruption of a role. `notes` stand below the line of a machine.

@@ -83,7 +83,7 @@ def perform(request: UserRequest, access: ClusterAccess, action: str) -> HttpRes
 def _new_dialog(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     if request.GET.get(NODES_SEEN) == nodes_digest(access.state):
         return HttpResponse(status=204)
-    shown = dialog(access.cluster, action, keys, access.rights, uuid4().hex, target=request.GET.get("target", ""))
+    shown = dialog(access.cluster, action, keys, access.rights, token=uuid4().hex, target=request.GET.get("target", ""))
     if ONLY_APPLICABLE in request.GET:
         shown = replace(shown, left_out=left_out_text(access.state, _selected_keys(request, access.cluster), keys))
     names = [question.name for question in action.questions if question.name in request.GET]
@@ -100,7 +100,9 @@ def _new_dialog(request: UserRequest, access: ClusterAccess, action: Action, key
 def _dialog_of_kind(request: UserRequest, access: ClusterAccess, action: Action, keys: Sequence[Key]) -> HttpResponse:
     """Show the dialog of another kind of move, with the same node and reason. A name must be typed again."""
     entered = {name: request.POST.getlist(name) for name in ("target", "reason")}
-    shown = dialog(access.cluster, action, keys, access.rights, uuid4().hex, target=request.POST.get("target", ""))
+    shown = dialog(
+        access.cluster, action, keys, access.rights, token=uuid4().hex, target=request.POST.get("target", "")
+    )
     shown = _with_password(request, refill(shown, entered))
     context = {"dialog": shown, "cluster": access.cluster, "has_switched": bool(shown.kinds)}
     return render(request, "clusters/actions/_dialog.html", context)
@@ -139,7 +141,14 @@ def _request_action(request: UserRequest, access: ClusterAccess, action: Action,
     if len(refused) == count:
         return _dialog_again(request, access, action, keys, outcomes.reasons_text(access.cluster, operations))
     dialog_href = action_url(action, access.cluster.slug, list(dict(refused)), page="do")
-    return outcomes.partly_refused(request, access.cluster, label, count - len(refused), operations, dialog_href)
+    return outcomes.partly_refused(
+        request,
+        access.cluster,
+        action=label,
+        requested=count - len(refused),
+        refused=operations,
+        dialog_href=dialog_href,
+    )
 
 
 @require_safe
@@ -151,7 +160,7 @@ def plan(request: UserRequest, access: ClusterAccess, action: str) -> HttpRespon
         raise Http404
     node = access.names.get(keys[0].id, keys[0].id)
     page = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug]))
-    context = {"node": node, "dialog": dialog(access.cluster, requested, keys, access.rights, uuid4().hex)}
+    context = {"node": node, "dialog": dialog(access.cluster, requested, keys, access.rights, token=uuid4().hex)}
     return render_page(
         request, access, "clusters/actions/plan.html", (page, Crumb(action_title(requested, node))), context
     )
@@ -209,7 +218,16 @@ def _dialog_again(
     posted = resolve_conflicts(action, request.POST)
     token = request.POST.get("token", "") or uuid4().hex
     answers = answers_of(action, posted)
-    shown = dialog(access.cluster, action, keys, access.rights, token, error, answers, answers.get("target", ""))
+    shown = dialog(
+        access.cluster,
+        action,
+        keys,
+        access.rights,
+        token=token,
+        error=error,
+        answers=answers,
+        target=answers.get("target", ""),
+    )
     entered = reordered(dict(posted.lists())) if {"up", "down"} & posted.keys() else dict(posted.lists())
     shown = with_values(refill(shown, entered), action, access.state, keys, posted)
     shown = _with_password(request, shown)

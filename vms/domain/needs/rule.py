@@ -16,6 +16,8 @@ CERTAIN = frozenset({Shortfall.MISSING, Shortfall.LOCAL, Shortfall.UNTIED})
 
 
 class StartNeed(NamedTuple):
+    """One file, device, network or other thing that a machine needs in order to start."""
+
     type: NeedKind
     name: str
 

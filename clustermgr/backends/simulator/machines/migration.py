@@ -60,7 +60,12 @@ class MachineMigration:
         if at is None or at.name == "setup":
             plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared)
             setup = MigrationStage(
-                "setup", SETUP_MS - elapsed_ms, 10 * elapsed_ms // SETUP_MS, 10, 0, vm.known_memory_mb
+                "setup",
+                ms=SETUP_MS - elapsed_ms,
+                begin=10 * elapsed_ms // SETUP_MS,
+                end=10,
+                round=0,
+                left_mb=vm.known_memory_mb,
             )
             return [setup, *_copying(plan, 10)]
         share = elapsed_ms / at.ms if at.ms else 1.0
@@ -121,9 +126,21 @@ def _copying(
     percents = [percent + (90 - percent) * (end - ends[0]) // max(ends[-1] - ends[0], 1) for end in ends]
     done, written_mb = (copied.rounds, copied.written_mb) if copied else (0, 0)
     stages = [
-        MigrationStage("transfer", ends[n + 1] - ends[n], percents[n], percents[n + 1], done + n + 1, part.sent_mb)
+        MigrationStage(
+            "transfer",
+            ms=ends[n + 1] - ends[n],
+            begin=percents[n],
+            end=percents[n + 1],
+            round=done + n + 1,
+            left_mb=part.sent_mb,
+        )
         for n, part in enumerate(plan.rounds)
     ]
     stages[0] = replace(stages[0], written_mb=written_mb)
     last = done + len(plan.rounds)
-    return [*stages, MigrationStage("move", plan.blackout_ms, 90, 100, last, plan.left_mb, revocable=False)]
+    return [
+        *stages,
+        MigrationStage(
+            "move", ms=plan.blackout_ms, begin=90, end=100, round=last, left_mb=plan.left_mb, revocable=False
+        ),
+    ]

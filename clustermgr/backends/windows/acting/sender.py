@@ -36,7 +36,10 @@ class Unanswered(RemotingError):
 
 
 class Sender:
-    """`candidates` returns the addresses of all nodes, the best first."""
+    """Sends the calls of procedures to the nodes.
+
+    `candidates` returns the addresses of all nodes, the best first.
+    """
 
     def __init__(self, account: Account, patience_s: float, candidates: Callable[[], Sequence[Address]]) -> None:
         self._account = account

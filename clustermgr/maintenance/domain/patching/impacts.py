@@ -46,6 +46,8 @@ OF_FAILBACK = of_entries((key, "roles-restart-elsewhere", int(Risk.INTERRUPTS)) 
 
 
 class FailbackCause(Enum):
+    """Why a role moves back when its node is resumed."""
+
     SETTING = auto()
     EARLIER_DRAIN = auto()
 

@@ -9,6 +9,8 @@ from clusters.domain.messages import NOTHING, Message
 
 
 class RunMigrationPhase(StrEnum):
+    """Where a machine is that the run live migrates itself."""
+
     LEAVING = "leaving"
     AWAY = "away"
     RETURNING = "returning"
@@ -17,7 +19,10 @@ class RunMigrationPhase(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class RunMigration:
-    """`since` is when the phase began, in cluster time. `problem` says why its request is refused, or has failed."""
+    """A machine that the run live migrates itself, before the drain.
+
+    `since` is when the phase began, in cluster time. `problem` says why its request is refused, or has failed.
+    """
 
     machine: NamedMachine
     target: str

@@ -35,7 +35,9 @@ NUMBERED = (WeekOfMonth.FIRST, WeekOfMonth.SECOND, WeekOfMonth.THIRD, WeekOfMont
 
 @dataclass(frozen=True, slots=True)
 class Repetition:
-    """`opens` and `closes` are local times such as "22:00". Unless it closes later, a window closes on the next day.
+    """When the maintenance windows of a schedule open and close.
+
+    `opens` and `closes` are local times such as "22:00". Unless it closes later, a window closes on the next day.
 
     It opens `days_later` days after the chosen day: four after the second Tuesday is the Saturday after Patch Tuesday.
     """

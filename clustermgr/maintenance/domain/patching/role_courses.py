@@ -16,7 +16,10 @@ SAYS_NOTHING = frozenset({RoleStatus.UNKNOWN, RoleStatus.UNMANAGED})
 
 
 class RoleChange(NamedTuple):
-    """`what` is "owner" or "status"."""
+    """A change of a role during a run.
+
+    `what` is "owner" or "status".
+    """
 
     role: str
     what: str

@@ -171,12 +171,15 @@ def time_to_finish(node_minutes: int, return_minutes: int) -> timedelta:
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """`restarts`: the console restarts each drained node, instead of waiting for a person. `runs_command`: it runs the
+    """A patching run: its options, and the progress of its nodes.
+
+    `restarts`: the console restarts each drained node, instead of waiting for a person. `runs_command`: it runs the
     patch command there. `unattended`: the run continues after a failure until a third of the nodes have failed;
     `accepted_failures` had failed when a user resumed it. `stopping`: no further node begins. `blocked_since`: none of
     the waiting nodes can begin since then, and no other is in work. `is_held`: the run is paused, and requests nothing
     but the end of storage maintenance mode. `active_at`: when it last followed an operation, a restart or a repair, or
-    a user decided."""
+    a user decided.
+    """
 
     nodes: tuple[NodeWork, ...]
     begins_at: datetime

@@ -39,6 +39,8 @@ class PatchingRoutine:
 
 @dataclass(frozen=True, slots=True)
 class Schedule:
+    """The recurring patching of a cluster, and the state of its next run."""
+
     routine: PatchingRoutine
     next_day: str  # local, so that a change of the time zone repeats no window
     is_approved: bool = False

@@ -17,6 +17,8 @@ class NamedMachine:
 
 
 class ShutdownPhase(StrEnum):
+    """How far the shutdown of a machine and its later start have come."""
+
     STOPPING = "stopping"
     OFF = "off"
     MOVING_BACK = "moving-back"  # the drain has given it another owner
@@ -34,7 +36,10 @@ UNSEEN = say("patching-machine-unseen")
 
 @dataclass(frozen=True, slots=True)
 class Shutdown:
-    """`since` is when the phase began, in cluster time. `problem` says why the next step is not possible."""
+    """A machine that the run shuts down, because it cannot leave its node.
+
+    `since` is when the phase began, in cluster time. `problem` says why the next step is not possible.
+    """
 
     machine: NamedMachine
     since: datetime

@@ -8,6 +8,8 @@ from clusters.domain.messages import NOTHING, Message
 
 
 class ModePhase(StrEnum):
+    """Whether a node's drives are in storage maintenance mode."""
+
     UNUSED = "unused"
     ON = "on"  # stored before the request, which can fail after half of the drives
     DUE = "due"  # to be ended as soon as that is possible
@@ -18,8 +20,11 @@ class ModePhase(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class StorageMode:
-    """`is_by_drain`: only resuming the node returns its drives, because the drain has started the mode or holds up
-    their repair. `attempt` numbers the requests to end the mode. `problem` says why the run cannot end it now."""
+    """The storage maintenance mode of one node's drives.
+
+    `is_by_drain`: only resuming the node returns its drives, because the drain has started the mode or holds up
+    their repair. `attempt` numbers the requests to end the mode. `problem` says why the run cannot end it now.
+    """
 
     phase: ModePhase = ModePhase.UNUSED
     is_by_drain: bool = False

@@ -38,7 +38,10 @@ FAILED = frozenset({UpdateOutcome.NOT_DOWNLOADED, UpdateOutcome.FAILED, UpdateOu
 
 @dataclass(frozen=True, slots=True)
 class WindowsUpdate:
-    """`error` is the code of Windows Update, such as 0x800F0922."""
+    """An update, and the result of its installation.
+
+    `error` is the code of Windows Update, such as 0x800F0922.
+    """
 
     title: str
     outcome: UpdateOutcome = UpdateOutcome.OPEN
