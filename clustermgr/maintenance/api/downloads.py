@@ -118,6 +118,7 @@ def _latest(cluster: Cluster) -> LogDownload:
 
 
 def _describe(download: LogDownload) -> LogDownloadState:
+    status: Literal["running", "succeeded", "failed"]
     if download.failure:
         status = "failed"
     elif download.is_sent:

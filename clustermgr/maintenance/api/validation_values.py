@@ -71,6 +71,7 @@ def describe_validation(slug: str, row: ValidationRun) -> Validation:
     run = run_of(row)
     has_ended = row.ended_at is not None
     worst = next((result for result in ValidationVerdict if run.count(result)), ValidationVerdict.NOT_RUN)
+    status: Literal["running", "ended", "cancelled"]
     if not has_ended:
         status = "running"
     elif run.cancelled:

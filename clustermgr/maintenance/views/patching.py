@@ -83,7 +83,7 @@ def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
         "sign_in_warning": sentence(requesters.warning(access.user), access.names),
         "entered": entered,
         "shut_down": request.POST.getlist("shut_down"),
-        "how": "wait" if entered.get("how") == "command" and planned.command_refusal else entered.get("how", "wait"),
+        "how": "wait" if entered.get("how") == "command" and planned.why_no_command else entered.get("how", "wait"),
         "delays": DELAYS,
         "at_time": AT_TIME,
         "repeated": REPEATED,

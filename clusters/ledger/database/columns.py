@@ -45,6 +45,7 @@ def fields_of(kind: str) -> tuple[Field, ...]:
     for field in fields(item):
         default = field.default if field.default_factory is MISSING else field.default_factory()
         hint = hints[field.name]
+        read: Callable[[Any], Any] | None
         if hint in _PLAIN:
             read = None
         elif hint == tuple[str, ...]:

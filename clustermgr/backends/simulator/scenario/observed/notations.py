@@ -166,6 +166,7 @@ def of_type(hint: Any, is_size: bool = False) -> Notation:
     if isinstance(hint, UnionType):
         inner = get_args(hint)[0]
         has_empty_value = inner is str or get_origin(inner) is tuple
+        words: tuple[str, ...]
         if has_empty_value:
             words = (UNKNOWN,)
         elif inner is int and not is_size:
