@@ -37,13 +37,14 @@ class Known(Enum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MachineSettingSpec(SettingSpec):
-    """Without a `topic`, a change is no part of the history. Machines cannot share what is not `in_bulk`."""
+    """The definition of one setting of a virtual machine."""
 
     applied: Applied = Applied.IMMEDIATELY
     known: Known = Known.ALWAYS
-    topic: Topic | None = Topic.SETTINGS
-    in_libvirt: bool = False
-    in_bulk: bool = True
+    topic: Topic | None = Topic.SETTINGS  # without one, a change is no part of the history
+    in_libvirt: bool = False  # machines on Pacemaker have it, too
+    in_bulk: bool = True  # the bulk editor and the CSV file offer it
+    inherited: bool = False  # a clone gets the value of its original
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +72,13 @@ SPECS = (
     ),
     *(
         MachineSettingSpec(
-            name, MEMORY_LIMIT, applied=Applied.BY_VERSION, known=Known.WITH_HARDWARE, topic=HARDWARE, in_libvirt=True
+            name,
+            MEMORY_LIMIT,
+            applied=Applied.BY_VERSION,
+            known=Known.WITH_HARDWARE,
+            topic=HARDWARE,
+            in_libvirt=True,
+            inherited=True,
         )
         for name in ("memory_min_mb", "memory_max_mb")
     ),
@@ -82,12 +89,24 @@ SPECS = (
         known=Known.UNLESS_NONE,
         topic=HARDWARE,
         in_libvirt=True,
+        inherited=True,
     ),
     MachineSettingSpec(
-        "processor_compatibility", Flag(), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.ON_HYPERV, topic=HARDWARE
+        "processor_compatibility",
+        Flag(),
+        applied=Applied.WHILE_OFF_ON_HYPERV,
+        known=Known.ON_HYPERV,
+        topic=HARDWARE,
+        inherited=True,
     ),
     MachineSettingSpec(
-        "firmware", _one_of(Firmware), applied=Applied.AT_NEXT_START, topic=HARDWARE, in_libvirt=True, in_bulk=False
+        "firmware",
+        _one_of(Firmware),
+        applied=Applied.AT_NEXT_START,
+        topic=HARDWARE,
+        in_libvirt=True,
+        in_bulk=False,
+        inherited=True,
     ),
     MachineSettingSpec("dvd", Text(1024), known=Known.UNLESS_NONE, topic=HARDWARE, in_libvirt=True),
     MachineSettingSpec(
@@ -97,10 +116,17 @@ SPECS = (
         known=Known.UNLESS_NONE,
         topic=HARDWARE,
         in_libvirt=True,
+        inherited=True,
     ),
     # Not in bulk: the certificates of each new TPM must be copied to all nodes.
     MachineSettingSpec(
-        "has_tpm", Flag(), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.ON_HYPERV, topic=HARDWARE, in_bulk=False
+        "has_tpm",
+        Flag(),
+        applied=Applied.WHILE_OFF_ON_HYPERV,
+        known=Known.ON_HYPERV,
+        topic=HARDWARE,
+        in_bulk=False,
+        inherited=True,
     ),
     MachineSettingSpec("protected_network", Text(255), known=Known.WITH_HARDWARE),
     MachineSettingSpec("monitor_heartbeat", Flag()),
@@ -108,20 +134,26 @@ SPECS = (
     MachineSettingSpec("monitored_services", Names(max_characters=2000, longest=2000)),
     # A field of the role, which has its history.
     MachineSettingSpec("priority", Choice(Number(0, MAX_INT).read, PRIORITY.offered), topic=None, in_libvirt=True),
-    MachineSettingSpec("offline_action", OFFLINE_ACTION, in_libvirt=True),
+    MachineSettingSpec("offline_action", OFFLINE_ACTION, in_libvirt=True, inherited=True),
     MachineSettingSpec("start_action", _one_of(StartAction), known=Known.UNLESS_NONE),
     MachineSettingSpec("start_delay_s", Number(0, MAX_DELAY_SECONDS, "s"), known=Known.ON_HYPERV),
     MachineSettingSpec(
         "stop_action", _one_of(StopAction), applied=Applied.WHILE_OFF_ON_HYPERV, known=Known.UNLESS_NONE
     ),
     MachineSettingSpec(
-        "secure_boot", _one_of(SecureBoot), applied=Applied.AT_NEXT_START, known=Known.UNLESS_NONE, topic=HARDWARE
+        "secure_boot",
+        _one_of(SecureBoot),
+        applied=Applied.AT_NEXT_START,
+        known=Known.UNLESS_NONE,
+        topic=HARDWARE,
+        inherited=True,
     ),
+    # Not inherited, because tags give permissions.
     MachineSettingSpec("tags", Names(max_characters=1000, longest=50, ignores_case=True), in_libvirt=True),
     MachineSettingSpec("notes", Text(10_000, has_lines=True), in_libvirt=True),
     # Only scenarios change these.
-    MachineSettingSpec("guest_shutdown", Flag(), topic=None, in_bulk=False),
-    MachineSettingSpec("dirty_mb_s", Number(0, MAX_INT), topic=None, in_bulk=False),
+    MachineSettingSpec("guest_shutdown", Flag(), topic=None, in_bulk=False, inherited=True),
+    MachineSettingSpec("dirty_mb_s", Number(0, MAX_INT), topic=None, in_bulk=False, inherited=True),
 )
 
 MACHINE_SETTINGS: Mapping[str, MachineSettingSpec] = {spec.name: spec for spec in SPECS}

@@ -1,4 +1,4 @@
-"""Form fields that read and check their text as the row of a setting says."""
+"""Form fields that read and check their text as the spec of a setting says."""
 
 from typing import Any
 

@@ -15,6 +15,7 @@ from vms.domain.items import VirtualMachine
 from vms.domain.setting_specs import MACHINE_SETTINGS
 from vms.domain.windows.windows_settings import mac_digits
 from vms.forms.fields import NumberField
+from vms.presenters.machine_settings import HYPERV_SETTINGS
 
 MAC = "mac-"
 SERVICE = "integration-"
@@ -95,12 +96,11 @@ class HyperVOptions:
 
 
 def _options_of(vm: VirtualMachine) -> Iterator[Option]:
-    if vm.processor_compatibility is not None:
-        yield Option("processor_compatibility", _("Processor compatibility"), vm.processor_compatibility)
-    if vm.has_tpm is not None and vm.firmware is Firmware.UEFI:
-        yield Option("has_tpm", _("TPM"), vm.has_tpm)
-    if vm.start_delay_s is not None:
-        yield Option("start_delay_s", _("Automatic start delay"), vm.start_delay_s)
+    for setting in HYPERV_SETTINGS:
+        value = getattr(vm, setting.name)
+        lacks_uefi = setting.name == "has_tpm" and vm.firmware is not Firmware.UEFI
+        if value is not None and not lacks_uefi:
+            yield Option(setting.name, str(setting.label), value)
     for service in vm.integration_services:
         yield Option(SERVICE + service.name.encode().hex(), service.name, service.is_enabled, service.name)
 

@@ -9,7 +9,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
-from clusters.domain.commands import setting_text
+from clusters.domain.commands.setting_values import Choice
 from clusters.domain.items import Network, Role, key_of
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_services
@@ -23,17 +23,17 @@ from clusters.presenters.words.values import gigabytes
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import BootDevice, SecureBoot
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.setting_specs import MACHINE_SETTINGS
+from vms.domain.setting_specs import BootOrder
 from vms.domain.settings import refusal
 from vms.domain.versions import secure_boot_choices
 from vms.domain.vlans import VLAN_NUMBER, can_have_vlan
 from vms.domain.windows.windows_settings import is_real_windows
-from vms.forms.fields import GigabytesField, NumberField, SettingField, field_for
+from vms.forms.fields import GigabytesField, NumberField, SettingField
 from vms.forms.hyperv_options import HyperVOptions
 from vms.forms.new_machine import MAX_DISK_GB, choices_of
+from vms.forms.setting_fields import entered_text, field_of, initial_value
 from vms.presenters.machine_settings import SETTINGS, MachineSetting
-from vms.words.actions import OFFLINE_ACTIONS
-from vms.words.hardware import BOOT_DEVICES, SECURE_BOOT, START_ACTIONS, STOP_ACTIONS
+from vms.words.hardware import BOOT_DEVICES, SECURE_BOOT
 
 DISK_SIZE = "size-"
 DETACH = "detach-"
@@ -44,29 +44,15 @@ VLAN = "vlan-"
 
 
 class MachineSettingsForm(forms.Form):
-    """All settings of a machine; its disks and adapters have fields of their own."""
+    """All settings of a machine. Each gets a field from its spec, unless it needs one of those declared here."""
 
     name = forms.CharField(max_length=100, required=False)  # only offered if machines can be renamed
-    memory = field_for(MACHINE_SETTINGS["memory_mb"].kind, required=True)
     dynamic = forms.BooleanField(required=False)
-    minimum = field_for(MACHINE_SETTINGS["memory_min_mb"].kind)
-    maximum = field_for(MACHINE_SETTINGS["memory_max_mb"].kind)
-    cpus = field_for(MACHINE_SETTINGS["cpus"].kind, required=True)
     dvd = forms.ChoiceField(required=False)
     boot = forms.MultipleChoiceField(
         required=False, choices=[(device.value, BOOT_DEVICES[device]) for device in BootDevice]
     )
     protected_network = forms.ChoiceField(required=False)
-    monitor_heartbeat = forms.BooleanField(required=False)
-    monitor_applications = forms.BooleanField(required=False)
-    services = field_for(MACHINE_SETTINGS["monitored_services"].kind)
-    priority = forms.ChoiceField(choices=list(values.PRIORITIES.items()))
-    offline_action = forms.ChoiceField(choices=list(OFFLINE_ACTIONS.items()))
-    start_action = forms.ChoiceField(choices=list(START_ACTIONS.items()), required=False)
-    stop_action = forms.ChoiceField(choices=list(STOP_ACTIONS.items()), required=False)
-    secure_boot = forms.ChoiceField(required=False)
-    tags = field_for(MACHINE_SETTINGS["tags"].kind)
-    notes = field_for(MACHINE_SETTINGS["notes"].kind)
     new_disk = forms.CharField(max_length=100, required=False)
     new_size = GigabytesField(most_gb=MAX_DISK_GB, required=False)
     new_volume = forms.ChoiceField(required=False)
@@ -80,6 +66,9 @@ class MachineSettingsForm(forms.Form):
         self.role = role
         self._named = set[str]()
         super().__init__(data, initial=initial_values(self.stored))
+        for setting in SETTINGS:
+            self.fields.setdefault(setting.field, field_of(setting))
+        self.order_fields([setting.field for setting in SETTINGS])  # the API reports the first error
         self._add_hardware_fields()
         self.hyperv = HyperVOptions(self, vm) if is_real_windows(state) else None
         offered = choices_of(state)
@@ -168,17 +157,16 @@ class MachineSettingsForm(forms.Form):
     def entered(self) -> Mapping[str, str]:
         """The entered values, in the same form. Only for a valid form."""
         cleaned = self.cleaned_data
-        is_dynamic = cleaned["dynamic"]
-        return {
-            "name": cleaned["name"] or self.stored["name"],
-            **{name: str(cleaned[name]) for name in ("memory", "cpus", "dvd", "protected_network", "notes", "tags")},
-            **{name: str(cleaned[name]) for name in ("priority", "offline_action")},
-            **{name: cleaned[name] or self.stored[name] for name in ("start_action", "stop_action", "secure_boot")},
-            **{name: str(cleaned[name] or cleaned["memory"]) if is_dynamic else "0" for name in ("minimum", "maximum")},
-            **{name: setting_text(cleaned[name]) for name in ("monitor_heartbeat", "monitor_applications")},
-            "services": self.stored["services"] if self.hyperv else cleaned["services"],
-            "boot": ",".join(cleaned["boot"]) or self.stored["boot"],
-        }
+        texts = {}
+        for setting in SETTINGS:
+            text = entered_text(cleaned[setting.field])
+            cannot_be_cleared = isinstance(setting.spec.kind, Choice | BootOrder) or setting.field == "name"
+            texts[setting.field] = self.stored[setting.field] if cannot_be_cleared and not text else text
+        for limit in ("minimum", "maximum"):
+            texts[limit] = str(cleaned[limit] or cleaned["memory"]) if cleaned["dynamic"] else "0"
+        if self.hyperv:  # its services are changed one by one
+            texts["services"] = self.stored["services"]
+        return texts
 
     def changed(self) -> tuple[MachineSetting, ...]:
         """Return the settings that the user has changed."""
@@ -236,19 +224,10 @@ class MachineSettingsForm(forms.Form):
 def initial_values(stored: Mapping[str, str]) -> dict[str, Any]:
     """Return what the fields show for these values, which are texts as in commands."""
     is_dynamic = stored["maximum"] != "0"
-    return {
-        **stored,
-        "memory": gigabytes(int(stored["memory"])),
-        "dynamic": is_dynamic,
-        "minimum": gigabytes(int(stored["minimum"] if is_dynamic else stored["memory"])),
-        "maximum": gigabytes(int(stored["maximum"] if is_dynamic else stored["memory"])),
-        "boot": stored["boot"].split(","),
-        "monitor_heartbeat": stored["monitor_heartbeat"] == "on",
-        "monitor_applications": stored["monitor_applications"] == "on",
-        "services": stored["services"].replace(",", ", "),
-        "tags": stored["tags"].replace(",", ", "),
-        "new_adapter": "-",
-    }
+    if not is_dynamic:
+        stored = {**stored, "minimum": stored["memory"], "maximum": stored["memory"]}
+    shown = {setting.field: initial_value(setting.spec.kind, stored[setting.field]) for setting in SETTINGS}
+    return shown | {"dynamic": is_dynamic, "new_adapter": "-"}
 
 
 def plain_lines(text: object) -> str:

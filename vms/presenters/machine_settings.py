@@ -9,7 +9,7 @@ from clusters.domain.commands import setting_text
 from clusters.domain.items import Role
 from vms.domain.hardware import BootDevice
 from vms.domain.items import VirtualMachine
-from vms.domain.setting_specs import MACHINE_SETTINGS, SPECS, Known
+from vms.domain.setting_specs import MACHINE_SETTINGS, SPECS, Known, MachineSettingSpec
 from vms.words.settings import FIELDS, OF_SCENARIOS, SettingText
 
 
@@ -21,6 +21,10 @@ class MachineSetting:
     name: str
     label: Promise | str
     show: Callable[[str], str]
+
+    @property
+    def spec(self) -> MachineSettingSpec:
+        return MACHINE_SETTINGS[self.name]
 
     def read(self, vm: VirtualMachine, role: Role) -> str:
         """Return the present value as the text that commands contain."""
@@ -48,6 +52,7 @@ BY_NAME = {setting.name: setting for setting in _settings()}
 SETTINGS = tuple(
     setting
     for name, setting in BY_NAME.items()
-    if MACHINE_SETTINGS[name].known is not Known.ON_HYPERV and name not in ("firmware", *OF_SCENARIOS)
+    if setting.spec.known is not Known.ON_HYPERV and name not in ("firmware", *OF_SCENARIOS)
 )
 """Those that the dialog can change on every kind of cluster."""
+HYPERV_SETTINGS = tuple(setting for setting in BY_NAME.values() if setting.spec.known is Known.ON_HYPERV)

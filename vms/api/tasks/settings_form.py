@@ -5,6 +5,7 @@ from typing import Any
 
 from clusters.api.problems import ApiProblem
 from clusters.api.reading.finding import find
+from clusters.domain.commands.setting_values import Megabytes, Names
 from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -16,15 +17,13 @@ from vms.domain.windows.windows_settings import mac_digits
 from vms.forms.hyperv_options import MAC, SERVICE
 from vms.forms.new_machine import choices_of
 from vms.forms.settings import DETACH, DISK_SIZE, SWITCH, UNPLUG, VLAN, MachineSettingsForm
-from vms.presenters.machine_settings import SETTINGS
+from vms.presenters.machine_settings import BY_NAME, SETTINGS
 
 Entries = Iterator[tuple[str, Any]]
 """Fields of the form with their values."""
 
-AS_GIVEN = {
-    "name", "cpus", "protected_network", "monitor_heartbeat", "monitor_applications", "priority", "start_action",
-    "stop_action", "secure_boot", "notes", "start_delay_s", "has_tpm", "processor_compatibility",
-}  # fmt: skip
+CONVERTED = {"offline_action", "dvd", "boot_order", "memory_min_mb", "memory_max_mb"}
+"""The settings whose value in the API does not follow from their kind."""
 BEGINNINGS = {
     **dict.fromkeys((DISK_SIZE, DETACH), "disks"),
     **dict.fromkeys((SWITCH, UNPLUG, VLAN, MAC), "adapters"),
@@ -37,7 +36,9 @@ BEGINNINGS = {
 def filled_form(state: State, vm: VirtualMachine, role: Role, body: ChangedSettings) -> MachineSettingsForm:
     """Return the form with the present values, and those of the request. Raises ApiProblem."""
     shown = MachineSettingsForm(state, vm, role)
-    entered = dict((*_settings(shown, body), *_memory(shown, body), *_disks(shown, body), *_adapters(shown, body)))
+    entered = dict(
+        (*_settings(shown, body), *_memory_limits(shown, body), *_disks(shown, body), *_adapters(shown, body))
+    )
     # The dialog does not offer these, and its form would ignore them.
     hidden = {*(("services",) if shown.hyperv else ()), *(("name",) if shown.has_definition_file else ())}
     for field, value in entered.items():
@@ -53,16 +54,20 @@ def name_in_api(field: str) -> str:
 
 
 def _settings(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
-    yield from body.model_dump(include=AS_GIVEN, exclude_none=True).items()
+    for name, value in body.model_dump(include=BY_NAME.keys() - CONVERTED, exclude_none=True).items():
+        field, kind = BY_NAME[name].field, BY_NAME[name].spec.kind
+        if isinstance(kind, Megabytes):
+            yield field, f"{value} MB"
+        elif not isinstance(kind, Names):
+            yield field, value
+        elif _as_set(",".join(value)) != _as_set(shown.stored[field]):
+            yield field, ",".join(value)
     if body.offline_action:
         yield "offline_action", int(OFFLINE_ACTIONS[body.offline_action])
     if body.dvd is not None and body.dvd != shown.stored["dvd"]:
         yield "dvd", file_id(shown.state, body.dvd, "dvd")
     if body.boot_order:
         yield "boot", list(dict.fromkeys((*body.boot_order, *shown.stored["boot"].split(","), *BootDevice)))
-    for field, names in (("tags", body.tags), ("services", body.monitored_services)):
-        if names is not None and _as_set(",".join(names)) != _as_set(shown.stored[field]):
-            yield field, ",".join(names)
     for field, names in (("start_monitoring", body.start_monitoring), ("stop_monitoring", body.stop_monitoring)):
         if names:
             yield field, ",".join(names)
@@ -75,9 +80,7 @@ def _as_set(text: str) -> set[str]:
     return {part.strip().casefold() for part in text.split(",")} - {""}
 
 
-def _memory(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
-    if body.memory_mb is not None:
-        yield "memory", f"{body.memory_mb} MB"
+def _memory_limits(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
     if body.memory_min_mb is None and body.memory_max_mb is None:
         return
     least = body.memory_min_mb or int(shown.stored["minimum"])

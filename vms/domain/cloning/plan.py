@@ -9,12 +9,9 @@ from vms.domain import sizing
 from vms.domain.commands import CloneMachine, CreateMachine
 from vms.domain.hardware import NetworkAdapter, VirtualDisk
 from vms.domain.items import VirtualMachine
+from vms.domain.setting_specs import SPECS
 
-INHERITED = (
-    "cpus", "dirty_mb_s", "offline_action", "guest_shutdown", "guest_os", "memory_min_mb", "memory_max_mb", "firmware",
-    "boot_order", "secure_boot", "has_tpm", "processor_compatibility",
-)  # fmt: skip
-"""The settings that a clone gets. Tags are not among them, because they give permissions."""
+INHERITED = ("guest_os", *(spec.name for spec in SPECS if spec.inherited))
 
 
 def original_of(state: State, command: CloneMachine) -> VirtualMachine:
