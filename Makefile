@@ -13,7 +13,7 @@ NOVNC := static/novnc/LICENSE.txt
 export HOST PORT
 unexport PYTHONDONTWRITEBYTECODE  # each of the many programs would compile all modules again
 
-.PHONY: help run install test lint check bench full libraries pictures recorder lab winlab
+.PHONY: help run install test coverage lint check bench full libraries pictures generate recorder lab winlab
 
 help: ## list what can be made
 	@awk -F ':.*## ' '/^[a-z]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -51,6 +51,9 @@ libraries: .venv/.development $(NOVNC) ## test live pages with the newest Daphne
 
 pictures: .venv/.development $(NOVNC) ## take the pictures of the README and the manual again; needs Chromium
 	$(BIN)/python -m tests.pictures
+
+generate: recorder ## write all generated files again: API schema, client listings, column styles, parity.md, states.md
+	$(BIN)/python -m tests.generate
 
 recorder: .venv/.development ## write Export-ClusterRecording.ps1 again, after a change of the module or the self-test
 	$(BIN)/python -m clustermgr.backends.windows.recorder.script clients/powershell/Export-ClusterRecording.ps1

@@ -1,6 +1,6 @@
 """Writes the tables of what each kind of cluster can do into docs/reference/parity.md, from the code of the backends.
 
-.venv/bin/python manage.py shell -c "from tests.project.parity_tables import write; write()"
+Run `make generate`.
 """
 
 import re

@@ -19,14 +19,15 @@ from clusters.domain import codec
 from tests.support.source_code import PRODUCT, ROOT, modules
 
 WITHOUT_MIGRATION = "01b24dcf"
-"""The digest before the first migration with a name such as `0061_data_1a2b3c4d`. Add one instead of changing this."""
+"""The digest before the first migration with a name such as `0061_tags_data_1a2b3c4d`. Never change this."""
 
 
 def test_a_change_of_what_is_stored_has_a_migration():
     names = sorted(path.stem for path in ROOT.glob("clusters/migrations/*_data_????????.py"))
     present = digest(stored_types())
     assert present == (names[-1][-8:] if names else WITHOUT_MIGRATION), (
-        f"the stored format has changed: run `manage.py makemigrations clusters --empty --name data_{present}`"
+        f"the stored format has changed: run `manage.py makemigrations clusters --empty --name "
+        f"WHAT_CHANGED_data_{present}`"
     )
 
 

@@ -1,6 +1,6 @@
 """Writes the exports of the manifest and the manual's table from the module's code.
 
-Run it after adding a command: python -m tests.clients.powershell.listing
+Run it after adding a command: make generate
 """
 
 import re
@@ -60,8 +60,3 @@ def _synopsis(code: str) -> str:
 
 def files() -> dict[Path, str]:
     return {MANIFEST: manifest(), PAGE: page()}
-
-
-if __name__ == "__main__":
-    for file, text in files().items():
-        file.write_text(text, encoding="utf-8")

@@ -12,7 +12,7 @@ FUNCTIONS = [name for code in CODE.values() for name in re.findall(r"^function (
 
 def test_the_manifest_and_the_manual_list_all_commands():
     for path, text in listing.files().items():
-        assert path.read_text("utf-8") == text, "Run python -m tests.clients.powershell.listing"
+        assert path.read_text("utf-8") == text, "Run make generate"
 
 
 def test_each_command_has_an_example():

@@ -6,7 +6,7 @@ from tests.support.source_code import ROOT
 
 FRAGMENT = ROOT / "clients/ansible/plugins/doc_fragments/actions.py"
 COMMON_FIELDS = ("kind", "objects", "reason", "only_if_safe", "confirm", "impact")
-BEGINNING = '''"""What each action does. `python -m tests.clusters.api.committed_schema` writes this file."""
+BEGINNING = '''"""What each action does. `make generate` writes this file."""
 
 
 class ModuleDocFragment:

@@ -1,10 +1,7 @@
-"""What the committed schema promises to programs. `python -m tests.clusters.api.committed_schema` writes it again."""
+"""What the committed schema promises to programs. `make generate` writes it again."""
 
 import json
-import os
 import sys
-
-import django
 
 from tests.clusters.api.ansible_actions import FRAGMENT, fragment_text
 from tests.support.source_code import ROOT
@@ -71,9 +68,7 @@ def as_text(schema):
     return write(schema, 3) + "\n"
 
 
-def main():
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
-    django.setup()
+def write():
     from clustermgr.server.api.schema import schema_text
 
     schema = json.loads(schema_text())
@@ -81,7 +76,3 @@ def main():
         sys.exit("\n".join(["Version 1 of the API may only grow:", *broken]))
     FILE.write_text(as_text(schema), encoding="ascii")
     FRAGMENT.write_text(fragment_text(schema), encoding="utf-8")
-
-
-if __name__ == "__main__":
-    main()

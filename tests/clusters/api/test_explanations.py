@@ -21,7 +21,7 @@ def test_each_action_has_a_description_of_its_own():
 
 def test_ansible_describes_the_same_actions():
     is_current = FRAGMENT.read_text(encoding="utf-8") == fragment_text(schema())
-    assert is_current, "run: .venv/bin/python -m tests.clusters.api.committed_schema"
+    assert is_current, "run: make generate"
 
 
 @pytest.mark.slow_variants

@@ -23,7 +23,7 @@ def test_no_address_field_or_value_has_disappeared(committed):
 
 def test_the_committed_schema_is_current(committed):
     is_current = committed == schema()
-    assert is_current, "run: .venv/bin/python -m tests.clusters.api.committed_schema"
+    assert is_current, "run: make generate"
 
 
 @pytest.mark.slow

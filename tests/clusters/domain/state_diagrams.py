@@ -1,9 +1,8 @@
 """Generates docs/reference/states.md from the tables of the program, so that the diagrams are always correct.
 
-.venv/bin/python -m tests.clusters.domain.state_diagrams > docs/reference/states.md
+make generate
 """
 
-import sys
 from collections.abc import Mapping, Set
 from enum import StrEnum
 from typing import Any
@@ -21,7 +20,7 @@ Nodes, resources and roles can change from `unknown` to every other state. The d
 
 This page is generated from `clusters/domain/observing/lifecycle.py` and `clusters/domain/operations.py`.
 After a change in these files, run
-`.venv/bin/python -m tests.clusters.domain.state_diagrams > docs/reference/states.md`.
+`make generate`.
 """
 
 DIAGRAMS: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
@@ -60,7 +59,3 @@ def _transitions(before: StrEnum, table: Mapping[Any, Set[Any]]) -> Set[StrEnum]
 
 def _id(state: StrEnum) -> str:
     return state.value.replace("-", "_")
-
-
-if __name__ == "__main__":
-    sys.stdout.write(document())

@@ -6,6 +6,4 @@ from tests.support.source_code import ROOT
 
 def test_the_diagrams_match_the_tables() -> None:
     drawn = (ROOT / "docs/reference/states.md").read_text(encoding="utf-8")
-    assert drawn == document(), (
-        "run .venv/bin/python -m tests.clusters.domain.state_diagrams > docs/reference/states.md"
-    )
+    assert drawn == document(), "run make generate"

@@ -1,4 +1,4 @@
-"""What each action does. `python -m tests.clusters.api.committed_schema` writes this file."""
+"""What each action does. `make generate` writes this file."""
 
 
 class ModuleDocFragment:

@@ -1,11 +1,7 @@
-"""Writes the style sheet with the widths of all columns: python -m tests.clusters.pages.lists.column_styles
+"""Writes the style sheet with the widths of all columns: make generate
 
 The content security policy allows no styles in pages, so the widths need a file.
 """
-
-import os
-
-import django
 
 from tests.support.source_code import ROOT
 
@@ -55,9 +51,3 @@ def styles():
         *block("@layer adapt", "/* A phone has a choice of its own. */", *by_user, *by_window),
     )
     return "\n".join(lines) + "\n"
-
-
-if __name__ == "__main__":
-    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
-    django.setup()
-    FILE.write_text(styles())

@@ -63,7 +63,7 @@ def test_the_name_column_cannot_be_hidden(bob: Client, kind: str) -> None:
 
 
 def test_the_style_sheet_has_the_widths_of_the_columns() -> None:
-    """If this fails, run: python -m tests.clusters.pages.lists.column_styles"""
+    """If this fails, run: make generate"""
     assert column_styles.FILE.read_text().split() == column_styles.styles().split()
 
 
