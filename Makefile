@@ -28,6 +28,9 @@ test: .venv/.development $(NOVNC) ## quick tests: no browser, no server, no root
 		{ echo "There is no part '$(PART)'. Choose one of these, or a folder in one: $(PARTS)" >&2; exit 2; }
 	$(BIN)/pytest -q -n auto --dist worksteal $(OPTIONS) $(if $(PART),tests/$(PART),--level=quick --needs=nothing)
 
+coverage: ## the same tests with branch coverage; the report is htmlcov/index.html
+	@$(MAKE) --no-print-directory test OPTIONS="--cov --cov-report=html --cov-report=term:skip-covered $(OPTIONS)"
+
 lint: .venv/.development ## lint, format, types, migrations
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .

@@ -54,7 +54,7 @@ def test_every_link_is_valid() -> None:
 def test_every_link_to_a_section_is_valid() -> None:
     assert not [
         f"{document.relative_to(ROOT)}: {file}#{anchor}"
-        for document in (*DOCUMENTS, ROOT / "CHANGELOG.md", *ROOT.glob("tests/*/README.md"))
+        for document in (*DOCUMENTS, ROOT / "CHANGELOG.md", ROOT / "SECURITY.md", *ROOT.glob("tests/*/README.md"))
         for file, anchor in re.findall(r"\]\(([\w./-]*)#([^)]+)\)", _prose(document))
         if SECTION + anchor not in _sections(document.parent / (file or document.name))
     ]

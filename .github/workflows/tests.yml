@@ -1,0 +1,38 @@
+# The commands of the README, on the oldest and the newest Python. `.ci/run` adds the tests that need root.
+name: Tests
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.14"]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+          cache: pip
+          cache-dependency-path: requirements*.txt
+      - name: make run
+        run: |
+          make run &
+          trap 'kill %1' EXIT
+          curl --fail --silent --show-error --location --output /dev/null \
+            --retry 120 --retry-delay 5 --retry-connrefused http://127.0.0.1:8000/
+      - run: make test
+      - run: make lint
+        if: matrix.python == '3.11'
