@@ -34,12 +34,6 @@ def add_numbers(cluster_id: int, items: Iterable[Item]) -> None:
         insert(MaskedNumber, ("cluster_id", "kind", "key", "number"), rows)
 
 
-def numbers_of(cluster_id: int, kind: str, keys: Iterable[str]) -> Mapping[str, int]:
-    """Return the numbers of these objects. Objects that were never observed have none."""
-    rows = MaskedNumber.objects.filter(cluster_id=cluster_id, kind=kind, key__in=tuple(keys))
-    return dict(rows.values_list("key", "number"))
-
-
 def kept_numbers(cluster_id: int, epoch: str, kind: str, keys: Iterable[str]) -> Mapping[str, int]:
     """Return the numbers of at least these objects. Numbers never change, so only new objects need a query."""
     known = _known(cluster_id, epoch, kind)

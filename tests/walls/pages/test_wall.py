@@ -19,7 +19,6 @@ from clustermgr.walls.models import Wall
 from clusters.access.permissions import EVERYTHING, Audience
 from clusters.domain.items import Node
 from clusters.domain.states import NodeState
-from clusters.ledger.masked_numbers import numbers_of
 from clusters.models import Cluster, Grant, MaskedNumber
 from clusters.operations import services
 from clusters.presenters.board.names import letters
@@ -173,3 +172,9 @@ def test_walls_share_all_parts_that_look_the_same(wall: Wall) -> None:
     first, same, changed = (set(view_of_wall(wall).regions) for wall in (wall, other, smaller))
     assert {region.region for region in first - same} == {"wall-counts"}
     assert {region.region for region in first - changed} == {"wall-counts", "wall-lines"}
+
+
+def numbers_of(cluster_id, kind, keys):
+    return dict(
+        MaskedNumber.objects.filter(cluster_id=cluster_id, kind=kind, key__in=keys).values_list("key", "number")
+    )
