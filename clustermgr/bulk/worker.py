@@ -14,7 +14,7 @@ from clusters.domain.times import pauses
 from clusters.ledger import processes
 from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
-from clusters.models.lookups import any_row_without
+from clusters.models.query_internals import any_row_without
 from clusters.workers.loop import Pause, repeat
 from clusters.workers.run_claims import ABANDONED
 

@@ -26,7 +26,7 @@ from clusters.domain.requests.scopes import Scope, included
 from clusters.domain.state import State
 from clusters.models import ApiToken, Cluster, Copy, Grant, GroupGrant, LimitedPermission, UnconfirmedRole
 from clusters.models.limited_permission import valid_at
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 User = AbstractBaseUser | AnonymousUser
 Limits = frozenset[tuple[int | None, Permit]]

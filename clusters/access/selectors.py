@@ -11,7 +11,7 @@ from django.db.models.fields.json import KT
 from clusters.access import permissions
 from clusters.access.permissions import Audience, User
 from clusters.models import Cluster
-from clusters.models.lookups import Prepared, rows
+from clusters.models.query_internals import Prepared, rows
 
 MAX_OUTLINES = 1024
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from clusters.access.signin import SEEN_AT
 from clusters.ledger.database.faults import stored_if_possible
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 _unexpired = Prepared(lambda key, now: Session.objects.filter(session_key=key, expire_date__gt=now))
 

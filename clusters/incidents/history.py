@@ -18,7 +18,7 @@ from clusters.domain.pools.items import PhysicalDisk, PoolVirtualDisk, StorageJo
 from clusters.domain.state import State
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Change, Transition
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 POOL_ITEMS = (StoragePool, PoolVirtualDisk, PhysicalDisk, StorageJob)
 KINDS = tuple(

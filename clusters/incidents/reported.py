@@ -31,8 +31,8 @@ from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
 from clusters.models import Incident, Operation, Source, Transition
-from clusters.models.lookups import Prepared
 from clusters.models.operation import CLONING
+from clusters.models.query_internals import Prepared
 from clusters.operations.verdicts import NODES_IN_WORK
 
 FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)

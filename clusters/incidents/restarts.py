@@ -16,7 +16,7 @@ from clusters.domain.incidents.unobserved import state_with_failed
 from clusters.domain.items import Resource, Role, key_of
 from clusters.incidents.history import Moment
 from clusters.models import LogEntry
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 RESOURCE_FAILED = 1069  # the cluster event
 MAX_AGE = timedelta(minutes=15)  # the logs of a node are read more often

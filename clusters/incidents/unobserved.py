@@ -17,7 +17,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.incidents.history import Moment
 from clusters.models import LogEntry
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 FENCED = 90001  # the cluster event
 OBSERVED_WITHIN = timedelta(minutes=1)  # the console reads an event sooner while it observes the cluster

@@ -17,7 +17,7 @@ from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Ledger
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.workers.loop import Pause, repeat
 
 MIN_PAUSE_SECONDS = 1.0

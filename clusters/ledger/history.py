@@ -18,7 +18,7 @@ from clusters.domain.observing.json_texts import json_texts
 from clusters.ledger import mapping
 from clusters.ledger.database.upsert import insert
 from clusters.models import Change, LogEntry, Operation, Transition
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 _TRANSITION_COLUMNS = "cluster_id seq recorded_at at kind key what before after cause evidence operation_id".split()
 _FACTS = ("at", "kind", "key", "what", "after")

@@ -16,7 +16,7 @@ from django.utils.asyncio import async_unsafe
 from clusters.domain.times import pauses
 from clusters.ledger import processes
 from clusters.models import Ledger
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 
 class LeaseLost(Exception):

@@ -51,7 +51,7 @@ from clusters.ledger.lease import LeaseLost, revoke
 from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Blob, Claim, Cluster, Gauge, Ledger, Operation, Sample, Source
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 WITHOUT_CONTROLLER: SetRegistry[str] = SetRegistry()
 """Actions whose open operations have no command. The process that began one ends it."""

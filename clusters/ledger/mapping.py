@@ -22,7 +22,7 @@ from clusters.domain.keys import Key
 from clusters.domain.observing.json_texts import json_texts
 from clusters.domain.values.registries import Registration, Registry
 from clusters.models import Observed
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 Convert = Callable[[Any], Any]
 ConvertColumn = Callable[[Iterable[Any]], Iterable[Any]]

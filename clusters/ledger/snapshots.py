@@ -20,7 +20,7 @@ from clusters.ledger import mapping
 from clusters.ledger.changes_since import Changed, changes_since
 from clusters.ledger.database import open_transactions
 from clusters.models import Ledger
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 
 @dataclass(frozen=True, slots=True)

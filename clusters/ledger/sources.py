@@ -14,7 +14,7 @@ from clusters.domain import codec
 from clusters.domain.times import pauses
 from clusters.ledger import outages
 from clusters.ledger.database.deferred_writes import DeferredWrites
-from clusters.models import Source, lookups
+from clusters.models import Source, query_internals
 
 MAIN = base.MAIN_SOURCE
 MIN_INTERVAL = timedelta(seconds=5)
@@ -31,7 +31,7 @@ def changed_sources(
 
     If `clock_jumped`, the main source counts as changed, so that pages receive the new time.
     """
-    stored = {row.name: row for row in lookups.rows(Source, "cluster", cluster_id)}
+    stored = {row.name: row for row in query_internals.rows(Source, "cluster", cluster_id)}
     changed = []
     for source in observed or (base.Source(MAIN, now),):
         row = stored.get(source.name) or Source(cluster_id=cluster_id, name=source.name)

@@ -11,7 +11,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.changes_since import Changed
 from clusters.ledger.positions import LedgerMark
 from clusters.models import Cluster
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import VERSION_FIELDS, load_changed, load_state_once, snapshot_of
 
 MAX_CHANGES = 32  # each keeps a state of its cluster in memory

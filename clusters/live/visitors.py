@@ -23,7 +23,7 @@ from clusters.domain.values.registries import ListRegistry
 from clusters.ledger.notify import Account
 from clusters.live import page_views
 from clusters.live.regions import View
-from clusters.models.lookups import rows
+from clusters.models.query_internals import rows
 
 Scope = Mapping[str, Any]
 Cookies = Mapping[str, str]

@@ -29,7 +29,7 @@ from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Cluster, Inquiry, Ledger
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.operations import connections, retention, sharing
 from clusters.operations.controller import Controller
 from clusters.operations.planner import Planner

@@ -17,7 +17,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.past.states import PastMoment
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Cluster, Ledger
-from clusters.models.lookups import rows
+from clusters.models.query_internals import rows
 
 P = ParamSpec("P")
 T = TypeVar("T")

@@ -6,7 +6,7 @@ from typing import Protocol, cast
 
 from clusters.domain.times import pauses
 from clusters.ledger import processes
-from clusters.models.lookups import any_row_without
+from clusters.models.query_internals import any_row_without
 from clusters.workers.claims import Claims, Row
 
 ABANDONED = timedelta(minutes=1)

@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters.domain.times import pauses
 from clusters.ledger import processes, sources
 from clusters.ledger.database.threads import in_database_thread
-from clusters.models.lookups import any_row_without
+from clusters.models.query_internals import any_row_without
 from clusters.models.run import StoredRun
 from clusters.workers.loop import repeat
 

@@ -19,7 +19,7 @@ from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.composing import LOOK_BACK
 from clusters.domain.operations import ENDS
 from clusters.models import Cluster, Incident, Ledger, Operation
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 
 OPERATION_ENDED = "operation.ended"
 INCIDENT_OPENED = "incident.opened"

@@ -18,7 +18,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.times import pauses
 from clusters.ledger import processes
 from clusters.models import Incident, Process
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.workers.claims import Claims
 
 SENDER_TIME = timedelta(minutes=5)  # much longer than all time limits of one attempt together

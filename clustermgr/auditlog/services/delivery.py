@@ -19,7 +19,7 @@ from clusters.credentials.keyring import UnreadableSecret
 from clusters.domain.times import pauses
 from clusters.ledger import lease
 from clusters.models import AuditEntry, AuditReceiver
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.workers.claims import Claims
 
 BATCH = 1000

@@ -17,7 +17,7 @@ from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.audit.seals import ChainLink, End, end_parts, seal_parts
 from clusters.models import AuditChain, AuditEntry
-from clusters.models.lookups import any_row_without
+from clusters.models.query_internals import any_row_without
 
 BATCH = 1000
 MAX_DELETED = 10_000  # in one transaction

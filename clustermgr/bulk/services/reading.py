@@ -25,7 +25,7 @@ from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.ledger import snapshots
 from clusters.ledger.database.threads import in_database_thread
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.operations.connections import CONTROLLED
 from clusters.workers.loop import repeat
 from vms.domain.shared_settings import PresentValues, is_same

@@ -7,7 +7,7 @@ from clustermgr.rehearsals.domain.comparison import harm
 from clustermgr.rehearsals.domain.results import RehearsalVerdict, Report
 from clustermgr.rehearsals.services.runs import report_of, with_reports
 from clusters.models import Cluster
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.facts import Fact
 from clusters.presenters.page_urls import page_url

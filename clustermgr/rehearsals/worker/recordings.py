@@ -25,7 +25,7 @@ from clusters.domain.state import State
 from clusters.ledger import clocks
 from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Change, Cluster
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.workers.claims import Claims, while_claimed
 from clusters.workers.loop import repeat
 

@@ -10,7 +10,7 @@ from clusters.domain.state import State
 from clusters.ledger.snapshots import Snapshot
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Cluster, Source
-from clusters.models.lookups import rows
+from clusters.models.query_internals import rows
 from clusters.presenters.current_state import snapshot_of
 
 

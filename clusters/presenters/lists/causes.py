@@ -22,7 +22,7 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, state_of
 from clusters.presenters.lists.margins import margin_now
 from clusters.presenters.lists.preempted import preempted_roles

@@ -19,7 +19,7 @@ from clusters.domain.states import INTERNAL_ROLES, NodeState
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL, UNKNOWN
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
-from clusters.models.lookups import rows
+from clusters.models.query_internals import rows
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
 from clusters.presenters.lists.causes import count_unknown_roles, down_roles, open_causes
 from clusters.presenters.lists.doubts import with_doubt

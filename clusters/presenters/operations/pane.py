@@ -18,8 +18,8 @@ from clusters.domain.state import State
 from clusters.domain.values.legible import legible
 from clusters.incidents.acknowledging import unseen
 from clusters.models import Cluster, Operation
-from clusters.models.lookups import Prepared
 from clusters.models.operation import CLONING
+from clusters.models.query_internals import Prepared
 from clusters.operations import repeating, undoing
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.operations.undo_labels import undo_label

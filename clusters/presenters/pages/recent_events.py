@@ -12,7 +12,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.times.periods import TimePeriod
 from clusters.models import Cluster, LogEntry
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.conditions import Conditions
 from clusters.presenters.lists.specification import ListSpec

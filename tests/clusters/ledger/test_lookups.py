@@ -7,7 +7,7 @@ from django.db.models import Count
 from django.forms import model_to_dict
 
 from clusters.models import Cluster, Source
-from clusters.models.lookups import Prepared, any_row_without, rows
+from clusters.models.query_internals import Prepared, any_row_without, rows
 
 pytestmark = pytest.mark.django_db
 

@@ -15,7 +15,7 @@ from clusters.access.signin import SignInMethod
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.ledger.database.faults import stored_if_possible
-from clusters.models.lookups import rows
+from clusters.models.query_internals import rows
 
 RULE_ID = 1
 

@@ -9,7 +9,7 @@ from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services.patching import run_of
 from clusters.models import Cluster
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.words.states import StateMark

@@ -12,7 +12,7 @@ from clustermgr.maintenance.models import ValidationRun
 from clustermgr.maintenance.presenters.validation.page import mark_of
 from clustermgr.maintenance.services.validation import run_of
 from clusters.models import Cluster
-from clusters.models.lookups import Prepared
+from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.lists.facts import Fact
 from clusters.presenters.page_urls import page_url

@@ -1,6 +1,7 @@
 """Runs queries that follow every change, or that every process runs every second.
 
-Django takes at least ten times longer to build such a query than SQLite to answer it. Here its SQL is built once.
+Django takes at least ten times longer to build such a query than SQLite to answer it. Here its SQL is built once,
+with Django's SQL compiler, which is no public API.
 """
 
 from collections.abc import Callable, Sequence
