@@ -1,8 +1,7 @@
-"""Makes the form field of a setting from its spec, and converts between the field's value and a command's text."""
+"""Makes the form field of a setting from its spec, and the value that the field shows."""
 
 from django import forms
 
-from clusters.domain.commands import setting_text
 from clusters.domain.commands.setting_values import Choice, Flag, Megabytes, Names, Number, ValueKind
 from clusters.presenters.words.values import gigabytes
 from vms.domain.setting_specs import BootOrder, Known
@@ -37,8 +36,3 @@ def initial_value(kind: ValueKind, text: str) -> object:
         case Names():
             return text.replace(",", ", ")
     return text
-
-
-def entered_text(value: object) -> str:
-    """Return the cleaned value of a field as the text of a command."""
-    return ",".join(value) if isinstance(value, list) else setting_text(value)

@@ -9,6 +9,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 
+from clusters.domain.commands import setting_text
 from clusters.domain.commands.setting_values import Choice
 from clusters.domain.items import Network, Role, key_of
 from clusters.domain.state import State
@@ -31,7 +32,7 @@ from vms.domain.windows.windows_settings import is_real_windows
 from vms.forms.fields import GigabytesField, NumberField, SettingField
 from vms.forms.hyperv_options import HyperVOptions
 from vms.forms.new_machine import MAX_DISK_GB, choices_of
-from vms.forms.setting_fields import entered_text, field_of, initial_value
+from vms.forms.setting_fields import field_of, initial_value
 from vms.presenters.machine_settings import SETTINGS, MachineSetting
 from vms.words.hardware import BOOT_DEVICES, SECURE_BOOT
 
@@ -159,7 +160,7 @@ class MachineSettingsForm(forms.Form):
         cleaned = self.cleaned_data
         texts = {}
         for setting in SETTINGS:
-            text = entered_text(cleaned[setting.field])
+            text = setting_text(cleaned[setting.field])
             cannot_be_cleared = isinstance(setting.spec.kind, Choice | BootOrder) or setting.field == "name"
             texts[setting.field] = self.stored[setting.field] if cannot_be_cleared and not text else text
         for limit in ("minimum", "maximum"):

@@ -53,7 +53,7 @@ def name_in_api(field: str) -> str:
     return names.get(field) or next((name for start, name in BEGINNINGS.items() if field.startswith(start)), field)
 
 
-def _settings(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
+def _by_kind(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
     for name, value in body.model_dump(include=BY_NAME.keys() - CONVERTED, exclude_none=True).items():
         field, kind = BY_NAME[name].field, BY_NAME[name].spec.kind
         if isinstance(kind, Megabytes):
@@ -62,6 +62,10 @@ def _settings(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
             yield field, value
         elif _as_set(",".join(value)) != _as_set(shown.stored[field]):
             yield field, ",".join(value)
+
+
+def _settings(shown: MachineSettingsForm, body: ChangedSettings) -> Entries:
+    yield from _by_kind(shown, body)
     if body.offline_action:
         yield "offline_action", int(OFFLINE_ACTIONS[body.offline_action])
     if body.dvd is not None and body.dvd != shown.stored["dvd"]:
