@@ -17,8 +17,7 @@ class NamedMachine:
 
 
 class ShutdownPhase(StrEnum):
-    """How far the shutdown of a machine and its later start have come."""
-
+    # How far a shutdown and the later start have come. A docstring would become a part of the API schema.
     STOPPING = "stopping"
     OFF = "off"
     MOVING_BACK = "moving-back"  # the drain has given it another owner
