@@ -34,10 +34,7 @@ from clusters.operations.batches import IN_ONE_TRANSACTION
 
 
 class Sender:
-    """Sends the calls of procedures to the nodes.
-
-    Sends the lines of one part. Several senders can work on the same part.
-    """
+    """Sends the lines of one part. Several senders can work on the same part."""
 
     def __init__(self, part: BulkEdit) -> None:
         self.part = part
@@ -81,13 +78,11 @@ class Sender:
         checks = checks_for(user, part)
         rest = range(part.sent, len(self.lines))
         requests = list(self._requests(checks, rest[:IN_ONE_TRANSACTION]))
-        # The second person decides about all lines together, so the first step looks at all of them.
-        wanted = (
-            (command for line in self.lines if line.is_sent for command in checks.commands(line))
-            if part.sent == 0
-            else (request.command for request in requests if not request.refusal)
-        )
-        if approvals.is_needed_for(cluster, list(wanted)):
+        if part.sent == 0:  # the second person decides about all lines together
+            wanted = [command for line in self.lines if line.is_sent for command in checks.commands(line)]
+        else:
+            wanted = [request.command for request in requests if not request.refusal]
+        if approvals.is_needed_for(cluster, wanted):
             self._ask_for_approval(user, list(self._requests(checks, rest)))
             return
         with batches.storing_together(cluster):
