@@ -13,6 +13,7 @@ from tests.support.menus import whole_menu
 
 MENU = "/clusters/ams/menu/role/dc-02"
 NODES = "/clusters/ams/targets/live-migrate?kind=role&key=dc-02"
+MUST_WAIT = "must wait"
 OF_ANOTHER = "/clusters/ams/targets/live-migrate?kind=role&key=app-prod-01"
 """Of a role whose node takes part in no migration."""
 
@@ -54,23 +55,23 @@ def test_an_impossible_node_is_shown_with_the_reason(alice: Client, cluster: Clu
 def test_a_node_at_its_migration_limit_says_that_the_move_will_wait(alice: Client, cluster: Cluster) -> None:
     _limit_to(cluster, "1")
     shown = _of(alice.get(OF_ANOTHER).content.decode(), "AMS-HV06")
-    assert "Fits, but must wait: AMS-HV06 already runs 1 of 1 allowed migrations" in shown
+    assert f"Fits, but {MUST_WAIT}: AMS-HV06 already runs 1 of 1 allowed migrations" in shown
     assert "target=ams-hv06" in shown
 
 
 def test_a_node_below_its_migration_limit_does_not_mention_waiting(alice: Client) -> None:
-    assert "waits" not in _of(alice.get(OF_ANOTHER).content.decode(), "AMS-HV06")
+    assert MUST_WAIT not in _of(alice.get(OF_ANOTHER).content.decode(), "AMS-HV06")
 
 
 def test_a_move_waits_if_its_source_node_is_at_the_migration_limit(alice: Client) -> None:
-    assert "but must wait: AMS-HV03 already runs 2 of 2 allowed migrations" in _of(
+    assert f"but {MUST_WAIT}: AMS-HV03 already runs 2 of 2 allowed migrations" in _of(
         alice.get(NODES).content.decode(), "AMS-HV02"
     )
 
 
 def test_a_quick_migration_ignores_the_migration_limit(alice: Client, cluster: Cluster) -> None:
     _limit_to(cluster, "1")
-    assert "waits" not in alice.get(OF_ANOTHER.replace("live-", "quick-")).content.decode()
+    assert MUST_WAIT not in alice.get(OF_ANOTHER.replace("live-", "quick-")).content.decode()
 
 
 def test_windows_server_2008_r2_refuses_a_migration_at_the_limit(alice: Client, cluster: Cluster) -> None:

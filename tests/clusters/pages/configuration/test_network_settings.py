@@ -74,8 +74,9 @@ def test_a_slow_network_for_live_migration_is_pointed_out(alice: Client, cluster
         ),
     )
     text = alice.post(CHANGES, UNCHANGED).content.decode()
-    assert "Cluster Network 1 is slow for live migration. A virtual machine with 640 GB" in text
-    assert "Migration is slow" not in alice.post(CHANGES, UNCHANGED | {"migration": ["net-2"]}).content.decode()
+    warning = "is slow for live migration"
+    assert f"Cluster Network 1 {warning}. A virtual machine with 640 GB" in text
+    assert warning not in alice.post(CHANGES, UNCHANGED | {"migration": ["net-2"]}).content.decode()
 
 
 def test_a_change_of_somebody_else_is_not_replaced_unseen(alice: Client, cluster: Cluster) -> None:

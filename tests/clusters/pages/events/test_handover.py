@@ -36,11 +36,11 @@ def test_the_page_lists_open_work(bob: Client, charlie: Client, cluster: Cluster
     now = timezone.now()
     facts = {"begins_at": now - timedelta(hours=1), "created_by_name": "root", "cluster": cluster}
     Silence.objects.create(ends_at=now + timedelta(hours=1), node="ams-hv03", reason="new memory", **facts)
-    Silence.objects.create(ends_at=now - timedelta(minutes=1), reason="over", **facts)
+    Silence.objects.create(ends_at=now - timedelta(minutes=1), reason="an expired silence", **facts)
     page = bob.get("/handover/").content.decode()
     for text in ("DC-02", "disk change", "new memory", "On AMS-HV02 instead of AMS-HV06"):
         assert text in page
-    assert "over</small>" not in page
+    assert "an expired silence" not in page
     assert "disk change" not in charlie.get("/handover/").content.decode()
 
 

@@ -58,5 +58,5 @@ def test_nothing_is_shown_if_the_memory_of_nodes_is_unknown(alice: Client, clust
     sample_cluster.store(cluster, instead=nodes(0))
     shown = strip(alice)
     assert "updated" in shown
-    assert "Enough memory" not in shown
-    assert "No room" not in shown
+    assert "Can lose" not in shown
+    assert "Cannot lose" not in shown
