@@ -38,8 +38,8 @@ async def test_the_view_of_the_majority_is_shown_and_the_machine_runs_once(
     lab: Lab, backend: Libvirt, isolated: str
 ) -> None:
     ids = await names(backend)
-    observations = await observe_until(backend, lambda seen: node(seen, isolated).state is NodeState.ISOLATED)
-    assert node(observations[-1], isolated).information.code == "node-unreachable-for-nodes"
+    # Until the majority has elected a coordinator, only the isolated node has a view.
+    await observe_until(backend, lambda seen: node(seen, isolated).information.code == "node-unreachable-for-nodes")
     own = lab.run("exec", isolated, "crm_mon", "-1", "--output-as=xml")
     assert 'with_quorum="false"' in own  # the isolated node responds, but does not see the others
     assert own.count('online="true"') == 1
