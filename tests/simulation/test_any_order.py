@@ -7,8 +7,10 @@ from random import Random
 import pytest
 
 from clustermgr.backends.simulator.engine import checkpoint
+from clustermgr.backends.simulator.forecast import forecast
 from clusters.domain.commands import PauseNode, ShutDownNode, StartRole
 from clusters.domain.items import Role
+from clusters.domain.observing.move_methods import methods_of
 from clusters.domain.requests.out_of_service import refusal
 from clusters.domain.verdicts.loses import loses
 from clusters.domain.verdicts.margin import margin
@@ -157,3 +159,10 @@ def test_a_medium_on_an_offline_volume_keeps_its_machine_down_whoever_owned_the_
     engine = cluster_after("nodes=2", setup, "set vm a dvd=win", "run 1m", "take-offline iso", "run 2m")
     assert loses(engine.state(), failure("N1")).lost_roles == ("a",)
     assert suffer(engine, failure("N1"))[1]
+
+
+@pytest.mark.parametrize(("faults", "method"), [((), "live"), (("fail link N1@fast",), "move")])
+def test_the_forecast_of_a_restart_names_the_way_in_which_a_machine_arrives(faults, method):
+    setup = "network lan use=cluster-client\nnetwork fast use=cluster migration=1\nvm a on=N1"
+    engine = cluster_after("nodes=3", setup, *faults, "run 1m")
+    assert methods_of(forecast(engine, [ShutDownNode("N1", restart=True)]).transitions) == {"a": method}

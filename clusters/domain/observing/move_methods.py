@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from enum import StrEnum
 
+from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.values.role_statuses import CONNECTED_STATUSES, RoleStatus
 
@@ -30,15 +31,26 @@ MOVE_STATUSES: dict[str, Method] = {
 def methods_of(transitions: Iterable[Transition]) -> dict[str, Method]:
     """Return how each role moves, from its statuses on the way. Roles that stay are left out."""
     methods: dict[str, Method] = {}
+    moved = set[Key]()
+    saved_on_source = set[Key]()
     for transition in transitions:
+        if transition.what == "owner":
+            moved.add(transition.key)
         if transition.key.kind != "role" or transition.what != "status":
             continue
+        if transition.after == RoleStatus.SAVED and transition.key not in moved:
+            saved_on_source.add(transition.key)
         manner = MOVE_STATUSES.get(transition.after)
+        if manner is Method.LIVE:
+            saved_on_source.discard(transition.key)
         # A move also starts the role on its target, which is not a restart.
         if manner is not None:
             methods[transition.key.id] = manner
         elif transition.after not in CONNECTED_STATUSES:
             methods.setdefault(transition.key.id, Method.RESTART)
+    for key in saved_on_source & moved:
+        if methods.get(key.id) is Method.LIVE:  # it has failed, and the node has shut down anyway
+            methods[key.id] = Method.MOVE
     return methods
 
 
