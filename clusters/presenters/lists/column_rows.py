@@ -8,7 +8,6 @@ from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain import items
 from clusters.domain.events.logs import log_of
-from clusters.domain.placement.dependents import members_of
 from clusters.domain.values.legible import legible
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation
@@ -74,7 +73,8 @@ def _processor_use(node: items.Node, names: Names) -> Cell:
 def _role_information(role: items.Role, names: Names) -> str:
     backup = str(BACKUP_STATES.get(role.backup, ""))
     text = sentence(role.information, names) or drift_text(role, names) or backup or replication_text(role)
-    return with_move(text, role, names) or sentence(members_of(role)) or machine_text(role, names)
+    members = _("Contains %(machines)s") % {"machines": ", ".join(role.machines)} if role.machines else ""
+    return with_move(text, role, names) or members or machine_text(role, names)
 
 
 def _operation(operation: Operation, names: Names) -> Cell:
