@@ -54,9 +54,8 @@ def test_a_role_that_failed_on_all_other_nodes_is_named(alice: Client, cluster: 
     assert "Cannot lose a node. Limit: owners" in strip(alice)
 
 
-def test_nothing_is_shown_if_the_memory_of_nodes_is_unknown(alice: Client, cluster: Cluster) -> None:
-    sample_cluster.store(cluster, instead=nodes(0))
+def test_nothing_is_promised_if_the_memory_of_nodes_is_unknown(alice: Client, cluster: Cluster) -> None:
+    sample_cluster.store(cluster, instead=tuple(replace(node, memory_mb=None) for node in nodes(220)))
     shown = strip(alice)
     assert "updated" in shown
-    assert "Can lose" not in shown
-    assert "Cannot lose" not in shown
+    assert "Can lose at most 5 nodes, one after the other. Unknown: memory" in shown
