@@ -26,7 +26,8 @@ MIGRATE_SECONDS = 600
 def with_database(folder: Path) -> Path:
     """Put a migrated database into the folder of an installation, and return the folder."""
     migrations = sorted(ROOT.glob("*/migrations/*.py"))
-    version = sha256(b"".join([django.__version__.encode(), *(path.read_bytes() for path in migrations)])).hexdigest()
+    contents = [path.name.encode() + path.read_bytes() for path in migrations]
+    version = sha256(b"".join([django.__version__.encode(), *contents])).hexdigest()
     CACHE.mkdir(parents=True, exist_ok=True)
     with (CACHE / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
