@@ -27,7 +27,7 @@ MUST_BE_KNOWN = frozenset({"verdict-witness-unknown", "volume-access-unknown", *
 
 def refusal(state: State, node: str, leaving: Collection[str] = (), analysis: OutageAnalysis | None = None) -> Message:
     """Return why the node cannot be taken out of service now, or NOTHING. The `leaving` nodes are counted as down,
-    because they may restart at any moment. A `analysis` of the state makes the check of many nodes faster."""
+    because they may restart at any moment. An `analysis` of the state makes the check of many nodes faster."""
     if reason := ACTIONS["pause-drain"].check(ActionContext(_without(state, leaving)), Key("node", node)):
         # A node that was drained before the run is ready, if its restart costs nothing.
         member = state.find(Node, node)
