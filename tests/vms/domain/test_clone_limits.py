@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import StartRole
 from clusters.domain.items import ClusterInfo
 from clusters.domain.messages import say
@@ -121,3 +122,8 @@ def test_without_its_identity_a_clone_is_known_by_its_role_or_its_name(fields):
     clone, machine = replace(KNOWN, role="guid"), replace(TWIN, uuid="", **fields)
     assert unconnected.find(state(clone, machine), machine.id) == clone
     assert unconnected.find(state(clone), "gone") is None
+
+
+@pytest.mark.parametrize(("connect", "codes"), [(False, []), (True, ["clone-is-connected"])])
+def test_only_a_connected_clone_can_disturb_its_original(connect, codes):
+    assert [one.message.code for one in Assessment([replace(CLONE, connect=connect)], state()).side_effects] == codes
