@@ -33,10 +33,10 @@ def recovery_refusal(state: State, node: Node, manner: Manner) -> Message:
     """Return why the roles of the node would start nowhere else, or NOTHING."""
     if refusal := starts_refusal(state):
         return refusal
-    return resource_recovery_refusal(node) if manner is Manner.FAIL else NOTHING
+    return unfenceable_refusal(node) if manner is Manner.FAIL else NOTHING
 
 
-def resource_recovery_refusal(node: Node) -> Message:
+def unfenceable_refusal(node: Node) -> Message:
     """Return why the failure of just this node would not be recovered from, or NOTHING."""
     return _remark(node, NOT_FENCEABLE)
 

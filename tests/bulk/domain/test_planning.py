@@ -5,13 +5,18 @@ from dataclasses import replace
 import pytest
 
 from clustermgr.bulk.domain import harms, planning
+from clustermgr.bulk.domain.impacts import impact_of_line
 from clustermgr.bulk.domain.lines import Change, Line
 from clustermgr.bulk.domain.planning import Selected
 from clustermgr.bulk.domain.wishes import How, Wish
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.messages import say
+from clusters.domain.requests.confirmed import beyond
 from clusters.domain.states import RoleState
+from clusters.domain.values.impact import NO_HARM
 from clusters.domain.verdicts.margin import margin
 from tests.clusters.domain.verdicts.small_cluster import GB, MACHINE, PACEMAKER, WEB, cluster, node
+from vms.domain.commands import SetMachine
 from vms.domain.items import Power
 from vms.domain.shared_settings import PresentValues
 
@@ -116,3 +121,9 @@ def test_a_machine_that_no_node_can_start_is_named(item, setting, fitting, large
 def test_only_the_loss_of_the_last_spare_node_needs_consent(before, after, expected):
     margins = (replace(margin(cluster()), nodes=nodes, certain=certain) for nodes, certain in (before, after))
     assert harms.loses_spare_node(*margins) is expected
+
+
+def test_a_line_confirms_the_value_that_its_preview_has_shown():
+    assessed = Assessment([SetMachine("web", (("cpus", "8"),))], cluster())
+    differences = [beyond(impact_of_line(NO_HARM, line("web", "cpus", seen, "8"), assessed), assessed) for seen in "42"]
+    assert [one.code for one in differences] == ["", "more-than-confirmed"]

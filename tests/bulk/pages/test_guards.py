@@ -1,5 +1,7 @@
 """What changes between the preview and the moment at which a line is sent."""
 
+from dataclasses import replace
+
 import pytest
 from django.contrib.auth.models import User
 
@@ -13,6 +15,8 @@ from clusters.domain.states import RoleState
 from clusters.models import Approval, ApprovalRule, Grant, Operation
 from clusters.operations import services
 from tests.bulk.office import lines_of
+from tests.clusters.pages.limits.oracle import Given
+from tests.clusters.pages.limits.people import user_with
 from vms.domain.items import Power
 
 BOTH = ("VM-0001", "VM-0002")
@@ -76,3 +80,22 @@ def test_the_preview_refuses_what_the_user_the_machine_or_the_cluster_does_not_a
     assert all(refused(reader, "save", first) + refused(office.user, "resume", first))
     monkeypatch.setattr(services, "unavailable_reason", lambda cluster: say("cluster-read-only"))
     assert refused(office.user, "save", first) == refused(office.user, "", first) == ["cluster-read-only"]
+
+
+def test_a_line_that_the_preview_has_refused_stays_refused(office):
+    part = confirmed(office, office.preview(*BOTH, notes=("set", "new")))
+    sender = sending.Sender(part)
+    sender.lines = [replace(sender.lines[0], refusal=say("bulk-no-room", node="N1")), sender.lines[1]]
+    sender.send_all()
+    office.work()
+    assert [office.machine(name).notes == "new" for name in BOTH] == [False, True]
+
+
+def test_nothing_is_sent_for_a_machine_that_has_left_the_rights_of_the_user(office):
+    for name in BOTH:
+        office.change(name, tags=("web",))
+    part = confirmed(office, office.preview(*BOTH, notes=("set", "new")))
+    BulkEdit.objects.filter(pk=part.pk).update(requested_by=user_with(Given("tag", "web", "operate", cluster="all")))
+    office.change("VM-0001", tags=())
+    office.work()
+    assert [office.machine(name).notes == "new" for name in BOTH] == [False, True]

@@ -6,14 +6,17 @@ import pytest
 
 from clustermgr.maintenance.domain.patching import beginning, impacts
 from clustermgr.maintenance.domain.patching.migration import RunMigration
-from clustermgr.maintenance.domain.patching.requests import Request, RequestResult, stage_requests
-from clustermgr.maintenance.domain.patching.steps import REFUSES_LOGONS, continue_run
+from clustermgr.maintenance.domain.patching.requests import Request, RequestResult, migration_token, stage_requests
+from clustermgr.maintenance.domain.patching.steps import REFUSES_LOGONS, continue_run, continue_unseen
+from clustermgr.maintenance.domain.patching.storage_mode import ModePhase, StorageMode
 from clustermgr.maintenance.domain.patching.tied_machines import plan_for_node, tied_machines
 from clusters.domain.commands import PauseNode, StartRole
 from clusters.domain.messages import say
-from clusters.domain.states import DrainState, RoleType
+from clusters.domain.states import DrainState, NodeState, RoleType
 from clusters.domain.values.impact import LOST, NO_HARM
-from tests.clusters.domain.verdicts.small_cluster import MACHINE, WEB, cluster, node, offer
+from clusters.domain.verdicts.recovery import NOTHING_STARTS
+from tests.clusters.domain.pools.pool_cluster import changed, pool_cluster
+from tests.clusters.domain.verdicts.small_cluster import MACHINE, WEB, WINDOWS, cluster, node, offer
 from tests.maintenance.domain.one_step import (
     DOWN,
     DRAINED,
@@ -34,6 +37,8 @@ from vms.domain.items import Power
 MIGRATING = (RunMigration(NAMED, "N3", START),)
 NO_LOGON = RequestResult(is_open=False, message=say(REFUSES_LOGONS))
 TIED = (offer("N2", switches=()), offer("N3", switches=()))
+WITHOUT_HYPERVISOR = replace(DRAINED, remarks=(say("hypervisor-down"),))
+MODE_ON = StorageMode(ModePhase.ON)
 ASKS = "asks a person"
 
 
@@ -61,6 +66,13 @@ ASKS = "asks a person"
     (work("draining failed"), DRAINED, None, {}, "failed"),
     (work("draining failed", message=say("patching-ended-early")), DRAINED, None, {"unattended": True}, "failed"),
     (work("draining"), DRAINED, FAILED, {"unattended": True}, "returning"),
+    (work("draining failed"), WITHOUT_HYPERVISOR, None, {"unattended": True}, "failed"),
+    (work("restarting"), WITHOUT_HYPERVISOR, SUCCEEDED, {}, "restarting"),
+    (work("draining", message=say("more-than-confirmed", why="")), UP, None, {}, ASKS),
+    (work("draining", refused_at=START + 3 * MINUTE), UP, None, {}, "waiting"),
+    (work("draining", storage_mode=StorageMode(ModePhase.DUE)), DRAINED, SUCCEEDED, {}, "draining"),
+    (work("storage-maintenance"), replace(DOWN, paused=False), None, {}, "storage-maintenance"),
+    (work("storage-maintenance", storage_mode=MODE_ON), DRAINED, SUCCEEDED, {"is_held": True}, "storage-maintenance"),
 ])  # fmt: skip
 def test_the_next_stage(before, member, result, options, expected):
     paused = run(before, paused=True, active_at=START + 4 * MINUTE, **options)
@@ -71,8 +83,8 @@ def test_the_next_stage(before, member, result, options, expected):
 def test_each_node_follows_its_own_operation():
     both = run(work("restarting"), work("restarting", "N3"), at_once=2)
     first, second = (request.token for request in stage_requests(both))
-    after = continue_run(both, cluster(DRAINED, replace(DRAINED, id="N3")), {first: SUCCEEDED, second: OPEN}, START)
-    assert [one.stage for one in after.nodes] == ["returning", "restarting"]
+    after = continue_run(both, cluster(DRAINED, replace(DRAINED, id="N3")), {first: OPEN, second: SUCCEEDED}, START)
+    assert [one.stage for one in after.nodes] == ["restarting", "returning"]
 
 
 @pytest.mark.parametrize(("other", "own", "at_once", "expected"), [
@@ -140,3 +152,42 @@ def test_a_run_announces_the_roles_that_fail_back(fields, options, is_interrupte
     planned, state = run(work(), **options), cluster(replace(WEB, id="files", type=RoleType.OTHER, **fields))
     assert bool(impacts.without_rule(impacts.planned_impact(planned, state)).objects) is is_interrupted
     assert bool(impacts.interrupted_by_failback(planned, state)) is is_interrupted
+
+
+@pytest.mark.parametrize(("other", "is_held"), [
+    (work("done"), False), (work("draining"), True), (work("done", shutdowns=(shutdown("starting"),)), True),
+])  # fmt: skip
+def test_a_paused_run_is_held_after_a_long_silence_only_if_it_was_at_work(other, is_held):
+    paused = run(other, work(name="N3"), paused=True)
+    assert continue_unseen(paused, cluster(), {}, START + 600 * MINUTE).is_held is is_held
+
+
+def test_a_node_does_not_go_on_while_the_run_migrates_its_machines():
+    emptying = run(work("draining", "N1", migrations=MIGRATING), paused=True)
+    found = {migration_token(0, 0, MIGRATING[0]): OPEN}
+    assert continue_run(emptying, cluster(*TIED), found, START).nodes[0].stage == "draining"
+
+
+@pytest.mark.parametrize(("stopping", "expected"), [(False, "storage-maintenance"), (True, "returning")])
+def test_the_drives_of_a_pool_are_prepared_before_a_person_patches(stopping, expected):
+    manual = run(work("draining"), restarts=False, stopping=stopping)
+    state = changed(pool_cluster(version="2016"), "N2", paused=True, state=NodeState.PAUSED, drain=DrainState.DRAINED)
+    assert continue_run(manual, state, results(manual, SUCCEEDED), START).nodes[0].stage == expected
+
+
+def test_no_machine_is_shut_down_that_another_role_depends_on():
+    app = replace(WEB, id="app", owner="N2", placement_reasons=(say("why-after-must", roles="web"),))
+    machines, reason = plan_for_node(cluster(*TIED, app), "N1", [NAMED])
+    assert (machines, reason.code) == ((), "verdict-dependents-stop")
+
+
+def test_no_machine_is_shut_down_while_the_storage_is_not_ready():
+    refused = run(work(name="N1", refused_at=START), may_shut_down=(NAMED,))
+    assert beginning.begin_next(refused, cluster(*TIED), START).nodes[0].shutdowns == ()
+
+
+@pytest.mark.parametrize("item", [
+    replace(WINDOWS, hint=say(min(NOTHING_STARTS))), replace(WEB, memory_mb=None),
+])  # fmt: skip
+def test_a_fault_of_the_cluster_or_unread_memory_ties_no_machine(item):
+    assert not tied_machines(cluster(item), "N1")

@@ -5,7 +5,9 @@ from datetime import timedelta
 
 import pytest
 
+from clustermgr.walls.presenters.answer import present_answer
 from clustermgr.walls.presenters.outages import last_outage
+from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState, RoleType
@@ -65,3 +67,14 @@ def test_the_chart_adds_the_outage_of_another_cluster_only_if_both_overlap(minut
     fail(one, 10, failed="FAILED", unknown="UNKNOWN")
     fail(other, minutes_ago, running="RESTARTED")
     assert [count for _at, count in last_outage([one, other]).steps] == counts
+
+
+def test_a_wall_without_clusters_is_not_calm():
+    assert present_answer([], WallSettings("wall", "UTC", 1)).look == "unknown"
+
+
+def test_the_answer_adds_up_the_clusters():
+    clusters = [stored("one"), stored("other")]
+    fail(clusters[0], 5, failed="FAILED", starting="STARTING")
+    answer = present_answer(clusters, WallSettings("wall", "UTC", 1))
+    assert (answer.roles_down, answer.roles_unknown, "AMS-HV03" in answer.problem) == (3, 2, True)

@@ -54,7 +54,7 @@ def fencing_works(state: State, at: datetime) -> Findings:
     elif hint == "cluster-maintenance-mode":
         yield unknown(say("found-fencing-unknown"))  # this hint replaces the others
     for node in state.nodes():
-        if against := recovery.resource_recovery_refusal(node):
+        if against := recovery.unfenceable_refusal(node):
             yield failed(say("found-failure-not-survived", why=to_parameter([against])), [node])
         elif doubt := recovery.doubt_about_recovery(node, Manner.FAIL):
             yield unknown(say("found-failure-unknown", why=to_parameter([doubt])), [node])

@@ -60,7 +60,8 @@ def summary(forecast, state):
     names = {node.id: node.name for node in state.all(Node)}
     roles = {part.name: (part.effect, part.method, names.get(part.target)) for part in forecast.outcomes}
     has_stopped = any(finding.code == "forecast-quorum-lost" for finding in forecast.findings)
-    return roles, has_stopped, forecast.afterwards, [replace(space, node="") for space in forecast.spaces]
+    spaces = [replace(space, node="", host_mb=0) for space in forecast.spaces]  # that share is read, not predicted
+    return roles, has_stopped, forecast.afterwards, spaces
 
 
 def questions(state):

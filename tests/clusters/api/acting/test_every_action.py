@@ -42,7 +42,7 @@ def without_conditions(cluster, monkeypatch):
     state = known.state.with_changes((key_of(item), item) for item in MORE)
     monkeypatch.setitem(snapshots._snapshots, cluster.pk, replace(known, state=state))
     monkeypatch.setattr("clusters.api.acting.plans._with_goals", lambda moment, action, steps: steps)
-    for check in ("registry._check", "registry.against_series", "admission.refusal", "answer_checks.refusal"):
+    for check in ("registry._check", "registry.series_refusal", "admission.refusal", "answer_checks.refusal"):
         monkeypatch.setattr(f"clusters.domain.actions.{check}", lambda *arguments: NOTHING)
 
 
