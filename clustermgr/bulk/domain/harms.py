@@ -13,9 +13,11 @@ from clusters.domain.verdicts.margin import Margin
 from clusters.domain.versions.windows_versions import is_windows
 
 
-def harms(commands_by_role: Mapping[str, Sequence[Command]], state: State) -> dict[Message, list[str]]:
-    """Return each harmful effect, without its parameter for names, and the roles that cause it."""
-    roles = defaultdict[Message, dict[str, None]](dict)
+def roles_by_harmful_effect(
+    commands_by_role: Mapping[str, Sequence[Command]], state: State
+) -> dict[Message, list[str]]:
+    """Return the roles that cause each harmful effect. Effects that differ only in names are merged."""
+    roles = defaultdict[Message, dict[str, None]](dict)  # each value is an ordered set
     for role, commands in commands_by_role.items():
         for effect in _harmful(commands, state):
             params = tuple(param for param in effect.params if param[0] != NAMES)
@@ -29,12 +31,12 @@ def _harmful(commands: Iterable[Command], state: State) -> Iterator[Message]:
 
 
 def loses_spare_node(before: Margin, after: Margin) -> bool:
-    """Return whether the cluster could lose a node before, and then cannot, or no longer certainly."""
+    """Return whether surviving the failure of one node becomes impossible or uncertain."""
     return bool((before.nodes and not after.nodes) or (before.certain and not after.certain))
 
 
-def too_large(lines: Iterable[Line], state: State, setting: str) -> list[str]:
-    """Return the names of the machines that get more memory, or more processors, than any node is known to have."""
+def oversized_machines(lines: Iterable[Line], state: State, setting: str) -> list[str]:
+    """Return the names of the machines that get more "memory_mb", or more "cpus", than any node is known to have."""
     if setting == "memory_mb":
         most = max((node.memory_for_machines_mb for node in state.nodes() if node.memory_mb), default=0)
     elif not is_windows(state.cluster):

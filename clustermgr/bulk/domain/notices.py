@@ -1,14 +1,14 @@
-"""What a preview says about the values that it compares with."""
+"""The messages of a preview about outdated or unread values."""
 
 from clusters.domain.messages import Message, say, to_parameter
 
 NO_EXPORT_ID = say("bulk-no-export-id")
 CHANGED_SINCE_EXPORT = say("bulk-changed-since-export")
-NOTES = (NO_EXPORT_ID, CHANGED_SINCE_EXPORT)
-"""These are no warnings."""
+INFORMATIONAL = (NO_EXPORT_ID, CHANGED_SINCE_EXPORT)
+"""These are shown as information."""
 EXPORT_UNKNOWN = say("bulk-export-unknown")
-"""The user must accept this one."""
+"""A warning that the user must accept before applying the edit."""
 
 
-def not_read(why: Message) -> Message:
+def settings_not_read(why: Message) -> Message:
     return say("bulk-settings-not-read", why=to_parameter([why]))

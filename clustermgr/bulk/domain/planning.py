@@ -112,6 +112,7 @@ def _following(values: PresentValues, role: str, changes: Sequence[Change]) -> l
         if most == "0" and least != "0":
             raise WrongValue(say("minimum-needs-dynamic-memory"))
         return []
+    needed: str | Message
     if most == "0":
         needed = "0"
     elif least == "0":

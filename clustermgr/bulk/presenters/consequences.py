@@ -79,7 +79,9 @@ class Consequences:
         self._effects = {}
         if assessed.side_effects:
             outdated = {line.role for line in part.lines if is_outdated(checks.values, line)}
-            self._effects = harms.harms({role: by_role[role] for role in by_role if role not in outdated}, part.state)
+            self._effects = harms.roles_by_harmful_effect(
+                {role: by_role[role] for role in by_role if role not in outdated}, part.state
+            )
         before = margin_now(row.cluster_id, state)
         self.now = margin_text(before, state)
         self.afterwards, self.warning = self._of_action() if row.action else self._of_settings(before)
@@ -102,7 +104,7 @@ class Consequences:
         """What needs no acceptance."""
         found = [self.part.sentence(meeting) for meeting in self._meetings[:MAX_EFFECTS]]
         for setting, wording in TOO_LARGE.items():
-            if names := harms.too_large(self.part.lines, self.state, setting):
+            if names := harms.oversized_machines(self.part.lines, self.state, setting):
                 found.append(wording % {"cluster": self.part.cluster_name, "names": texts.first_names(names)})
         dependents = PowerOrder(self.state.all(GroupSet)).dependents_left(self._commands)
         roles = filter(None, (self.state.find(Role, role) for role in dependents))

@@ -8,7 +8,7 @@ from functools import cache
 from django.utils.translation import gettext as _
 
 from clustermgr.bulk.domain.lines import CONFLICT, Change
-from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN, NOTES
+from clustermgr.bulk.domain.notices import EXPORT_UNKNOWN, INFORMATIONAL
 from clustermgr.bulk.domain.outcomes import Stage
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.consequences import MAX_EFFECTS, Consequences, Harm
@@ -91,9 +91,9 @@ class Preview:
         self.routes = [route for one in consequences for route in one.routes()]
         self.has_best_node = not row.answers.get("target")
         self.conflicts = [conflict for part in parts for conflict in _conflicts(part)]
-        self.notes = [parts[0].sentence(note) for note in NOTES if any(note in part.notices for part in parts)]
+        self.notes = [parts[0].sentence(note) for note in INFORMATIONAL if any(note in part.notices for part in parts)]
         for part in parts:
-            unread = (notice for notice in part.notices if notice not in (*NOTES, EXPORT_UNKNOWN))
+            unread = (notice for notice in part.notices if notice not in (*INFORMATIONAL, EXPORT_UNKNOWN))
             self.warnings += [f"{part.cluster_name}: {part.sentence(notice)}" for notice in unread]
         self.needs_approval = any(one.needs_approval for one in consequences)
 

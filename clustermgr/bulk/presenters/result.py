@@ -17,7 +17,7 @@ from clustermgr.bulk.domain.outcomes import (
     OPEN_STAGES,
     SUCCESSES,
     Stage,
-    repeatable,
+    retryable_stages,
 )
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.presenters import texts
@@ -103,7 +103,7 @@ class Result:
         self.stoppable = Counts(one for one in running if edits.may_stop(user, one)).of((Stage.WAITING, Stage.APPROVAL))
         audience = permissions.audience(user)
         own = Counts(part.row for part in parts if not self.is_running and audience.has_actions(part.row.cluster_id))
-        self.repeatable = own.of(repeatable(has_settings=not row.action))
+        self.repeatable = own.of(retryable_stages(has_settings=not row.action))
         self.can_undo = not row.action and bool(own.of(MAY_HAVE_CHANGED - {Stage.FAILED}))
         self.approvals = [
             (part.cluster_name, f"{reverse('approvals')}#{part.row.approval.key}")

@@ -19,7 +19,7 @@ from clustermgr.bulk.domain.outcomes import (
     first_outcome,
     outcome_json,
     read_outcome,
-    repeatable,
+    retryable_stages,
 )
 from clustermgr.bulk.domain.planning import Selected, selected_json
 from clustermgr.bulk.domain.wishes import How, Wish
@@ -205,7 +205,7 @@ def first_of_same(part: BulkEdit) -> str:
 
 def to_try_again(part: BulkEdit) -> list[Selected]:
     """Return the roles that did not get all their changes, with the same values."""
-    stages = repeatable(has_settings=not part.action)
+    stages = retryable_stages(has_settings=not part.action)
     return [
         Selected(
             line.role, line.name, [Wish(name, How.SET, after, before) for name, before, after in line.changes], line

@@ -6,7 +6,14 @@ from datetime import datetime, timedelta
 from functools import cached_property
 
 from clustermgr.bulk.domain.lines import Line
-from clustermgr.bulk.domain.outcomes import OPEN_STAGES, LineOutcome, Report, Stage, as_start, outcome_of
+from clustermgr.bulk.domain.outcomes import (
+    OPEN_STAGES,
+    LineOutcome,
+    OperationReport,
+    Stage,
+    outcome_of,
+    outcome_of_start,
+)
 from clustermgr.bulk.models import BulkEdit
 from clustermgr.bulk.services.edits import first_of_same, outcome_fields, outcomes_of
 from clustermgr.bulk.services.sending import line_number
@@ -32,7 +39,7 @@ class Follower:
         self._part = part
         self._lines = lines
         self._outcomes = outcomes_of(part)
-        self._reports = defaultdict[int, dict[str, Report]](dict)
+        self._reports = defaultdict[int, dict[str, OperationReport]](dict)
         self._seq = -1
 
     def step(self, now: datetime) -> bool:
@@ -54,7 +61,7 @@ class Follower:
                 continue
             if reports := self._reports.get(number):
                 reported = outcome_of(self._lines[number], reports.values(), values, now)
-                outcomes[number] = as_start(reported) if part.action == StartRole.name else reported
+                outcomes[number] = outcome_of_start(reported) if part.action == StartRole.name else reported
             else:
                 outcomes[number] = without_operation if number < part.sent else unsent
         is_sent = bool(part.stop_reason) or part.sent == len(self._lines)
@@ -79,7 +86,7 @@ class Follower:
             self._seq = max(self._seq, seq)
             if (number := line_number(part, token)) is not None:
                 why = codec.decode(message) if message else NOTHING
-                self._reports[number][token] = Report(Status(status), why, ended_at)
+                self._reports[number][token] = OperationReport(Status(status), why, ended_at)
 
     def _without_operation(self, now: datetime) -> LineOutcome:
         """Return the outcome of a line that counts as sent, and has no operation."""

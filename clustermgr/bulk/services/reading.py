@@ -164,4 +164,4 @@ def _store_progress(number: int, unread: int) -> None:
 def _end(number: int, error: Message) -> None:
     row = _waiting().filter(pk=number)
     for earlier in row.values_list("notices", flat=True):
-        row.update(unread=0, notices=[*earlier, message_json(notices.not_read(error))] if error else earlier)
+        row.update(unread=0, notices=[*earlier, message_json(notices.settings_not_read(error))] if error else earlier)

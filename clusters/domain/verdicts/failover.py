@@ -50,7 +50,7 @@ class Failover:
         self.capacity = Capacity(state)
         self.moved: dict[str, str] = {}
         self.startup_mb = {role: size for find in STARTUP_MEMORY for role, size in find(state).items()}
-        self.unmanaged, self._blocked = recovery.held_roles(state)
+        self.unmanaged, self._blocked = recovery.unmanaged_and_blocked_roles(state)
         self.doubt_about_starts = recovery.doubt_about_starts(state)
         self.may_overfill = roles_that_may_overfill(self.capacity)
         self.hosted: dict[str, list[Role]] = {node.id: [] for node in self.capacity.nodes}

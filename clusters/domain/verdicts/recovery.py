@@ -1,4 +1,4 @@
-"""Will the cluster move or restart the roles of a node at all? Only Pacemaker can be kept from it."""
+"""The conditions that prevent Pacemaker from recovering roles."""
 
 from clusters.domain.items import Node, Resource
 from clusters.domain.messages import NOTHING, Message, say
@@ -7,15 +7,15 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.outage import Manner
 
 NOTHING_STARTS = frozenset({"cluster-maintenance-mode", "no-fencing-device", "why-all-stopped", "node-fencing-failed"})
-"""Codes of the hint and the remarks of a cluster."""
+"""Codes in `ClusterInfo.hint` or `remarks`: the cluster starts no role."""
 UNCLEAN = frozenset({"node-unclean", "node-unclean-online"})
-"""Information of a node that Pacemaker is going to fence. No role starts anywhere before that has succeeded."""
+"""Codes in `Node.information`: Pacemaker will fence the node, and starts no role until that has succeeded."""
 NOT_FENCEABLE = "node-not-fenceable"
-"""Among the remarks of a node: no fencing device can cut its power."""
+"""A code in `Node.remarks`: no fencing device can cut its power."""
 FENCING_UNKNOWN = ("node-fencing-unknown", "node-fencing-device-failed")
-"""Likewise: only an attempt would show whether a device can."""
+"""Codes in `Node.remarks`: only an attempt would show whether a device can."""
 BLOCKED = frozenset({"migration-blocked", "resource-blocked"})
-"""Information of a resource that could not be stopped or migrated. It has failed, and may still run."""
+"""Codes in `Resource.information`: it could not be stopped or migrated. It has failed, and may still run."""
 
 
 def starts_refusal(state: State) -> Message:
@@ -42,11 +42,11 @@ def unfenceable_refusal(node: Node) -> Message:
 
 
 def doubt_about_recovery(node: Node, manner: Manner) -> Message:
-    """Return why that is unknown, or NOTHING."""
+    """Return why it is unknown whether the node can be fenced, or NOTHING."""
     return _remark(node, *FENCING_UNKNOWN) if manner is Manner.FAIL else NOTHING
 
 
-def held_roles(state: State) -> tuple[frozenset[str], frozenset[str]]:
+def unmanaged_and_blocked_roles(state: State) -> tuple[frozenset[str], frozenset[str]]:
     """Return the roles that the cluster leaves alone, and those that it does not touch until their node is fenced."""
     if Trait.MAINTENANCE not in state.cluster.traits:
         return frozenset(), frozenset()

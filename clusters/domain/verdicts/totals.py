@@ -15,7 +15,7 @@ from clusters.domain.values.utilization import Utilization
 class ClusterMemory:
     """The memory of the `nodes` that take roles. `total` also has what roles still use on paused nodes.
 
-    The failover reserve is the memory that the largest of them has for machines. A single node has none.
+    The failover reserve is the memory that the largest node has for machines. A single node has none.
     """
 
     total: Utilization
@@ -30,23 +30,23 @@ class ClusterMemory:
 
 
 def memory_hosts(nodes: Iterable[Node]) -> list[Node]:
-    """Return the servers for which the cluster reports memory, also if it is unknown now."""
+    """Return the servers for which the cluster reports memory (0: it does not; None: unknown at present)."""
     return [node for node in nodes if node.memory_mb != 0 and not is_guest_node(node)]
 
 
 def cluster_memory(hosts: Iterable[Node]) -> ClusterMemory | None:
-    """Return None if no node is in service, or the memory of one of them is unknown."""
+    """Return the sum, or None if no node is in service, or the memory of one of them is unknown."""
     serving = [node for node in hosts if node.state in IN_SERVICE]
     memories = {node.id: node.memory for node in serving}
-    total = added_up(list(memories.values()))
+    total = total_utilization(list(memories.values()))
     if total is None:
         return None
     accepting = [node for node in serving if node.state is NodeState.UP and not (node.paused or is_down(node))]
     free_mb = sum(memory.free_mb for node in accepting if (memory := memories[node.id]))
     reserve_mb = max(node.memory_for_machines_mb for node in accepting) if len(accepting) > 1 else 0
     if accepting:
-        closed_mb = sum(memory.free_mb for memory in memories.values() if memory) - free_mb
-        total = Utilization(total.used_mb, total.all_mb - closed_mb)
+        unusable_free_mb = sum(memory.free_mb for memory in memories.values() if memory) - free_mb
+        total = Utilization(total.used_mb, total.all_mb - unusable_free_mb)
     return ClusterMemory(total, len(accepting or serving), free_mb, reserve_mb)
 
 
@@ -58,8 +58,8 @@ def volumes_by_fullness(disks: Iterable[Disk]) -> list[Disk]:
     return sorted(volumes, key=lambda disk: (-disk.space.percent if disk.space else 1, disk.name))
 
 
-def added_up(parts: Sequence[Utilization | None]) -> Utilization | None:
-    """Return None if there are no parts, or one is unknown."""
+def total_utilization(parts: Sequence[Utilization | None]) -> Utilization | None:
+    """Return the sum, or None if there are no parts, or one is unknown."""
     known = [part for part in parts if part]
     if not known or len(known) < len(parts):
         return None

@@ -8,7 +8,7 @@ from django.utils.translation import ngettext
 from clusters.domain.items import Disk, key_of
 from clusters.domain.states import DiskState
 from clusters.domain.values.utilization import Utilization
-from clusters.domain.verdicts.totals import ClusterMemory, added_up, cluster_memory, memory_hosts
+from clusters.domain.verdicts.totals import ClusterMemory, cluster_memory, memory_hosts, total_utilization
 from clusters.models import Cluster
 from clusters.presenters.dashboard.shares import Fullness, full_objects, present_volumes, share_of
 from clusters.presenters.lists.summary import summarize
@@ -44,7 +44,7 @@ def storage_fullness(cluster: Cluster) -> Fullness | None:
     volumes = present_volumes(cluster)
     if not volumes:
         return None
-    total, fullest = added_up([disk.space for disk in volumes]), volumes[0]
+    total, fullest = total_utilization([disk.space for disk in volumes]), volumes[0]
     if total is None or fullest.space is None:
         return Fullness(share_of(None), note=_unknown_volumes(volumes))
     figures = {"volume": fullest.name, "percent": round(fullest.space.percent)}

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from clustermgr.bulk.domain.lines import Change, Line, line_json, read_line
-from clustermgr.bulk.domain.outcomes import Report, outcome_of
+from clustermgr.bulk.domain.outcomes import OperationReport, outcome_of
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Status
 from tests.clusters.domain.verdicts.small_cluster import cluster
@@ -31,7 +31,9 @@ REPORTED, NOT_REPORTED = Change("cpus", "2", "4"), Change("notes", "", "new")
     ],
 )
 def test_operations_and_reported_values_give_the_stage(statuses, changes, minutes, stage):
-    reports = [Report(Status(status), NOTHING, NOW - timedelta(minutes=minutes)) for status in statuses.split()]
+    reports = [
+        OperationReport(Status(status), NOTHING, NOW - timedelta(minutes=minutes)) for status in statuses.split()
+    ]
     assert outcome_of(Line("web", "web", changes=tuple(changes)), reports, PresentValues(cluster()), NOW).stage == stage
 
 

@@ -112,7 +112,7 @@ def test_a_line_is_refused_if_its_role_or_value_is_gone(item, sent, expected):
 ])  # fmt: skip
 def test_a_machine_that_no_node_can_start_is_named(item, setting, fitting, larger, expected):
     lines = [line("web", setting, "1", fitting), line("db", setting, "1", larger)]
-    assert harms.too_large(lines, cluster(item), setting) == expected
+    assert harms.oversized_machines(lines, cluster(item), setting) == expected
 
 
 @pytest.mark.parametrize(("before", "after", "expected"), [

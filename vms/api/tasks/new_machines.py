@@ -133,6 +133,7 @@ def _entered(state: State, body: NewMachine) -> dict[str, Any]:
 
 def _source(body: NewMachine) -> DiskSource:
     """Return what the disk is made from. Raises ApiProblem for fields that the page would hide, and the form ignore."""
+    excluded: tuple[str, ...]
     if body.file:
         excluded = ("template", "medium", "size_mb", "volume")
     elif body.template:

@@ -71,7 +71,7 @@ def of_role(unit: Unit, view: View) -> tuple[Message, ...]:
     members = list(dict.fromkeys(member.id.partition(":")[0] for member in unit.members))
     found = {limits(member, view.cib) for member in members}
     if len(found) == 1:
-        messages = _limit_messages(found.pop(), view)
+        messages = list(_limit_messages(found.pop(), view))
     elif found:
         messages = [say("fails-by-resource")]
     else:
