@@ -6,13 +6,17 @@ from clusters.domain.values.traits import Trait
 from vms.domain.commands import SetMachine
 from vms.domain.hardware import Firmware
 from vms.domain.items import Power, VirtualMachine
+from vms.domain.setting_specs import SPECS, Known
 
 ON_A_HOST = frozenset({Power.RUNNING, Power.PAUSED})
 PAUSED_BY_STORAGE = say("paused-by-storage-error")
 """The information of a role whose guest libvirt has paused. Unlike Hyper-V, it does not resume the guest itself."""
 READ_ONLY = "definition-read-only"
 """The code of the remark of a machine whose definition file the console may not replace."""
-MONITORING = ("monitor_heartbeat", "monitor_applications", "monitored_services", "protected_network")
+NOT_IN_LIBVIRT = frozenset(
+    spec.name for spec in SPECS if spec.in_bulk and not spec.in_libvirt and spec.known is not Known.ON_HYPERV
+)
+"""The name and the settings of Hyper-V alone have refusals of their own."""
 IN_CLUSTER = ("priority", "offline_action")
 """The settings that are not in that file."""
 
@@ -27,9 +31,9 @@ def settings_refusal(machine: VirtualMachine, command: SetMachine) -> Message:
     return NOTHING if command == SetMachine(command.role, in_cluster) else definition_change_refusal(machine)
 
 
-def monitoring_refusal(state: State, command: SetMachine) -> Message:
-    """Pacemaker watches only the process of a machine."""
-    names = [name for name, _text in command.values if name in MONITORING and not has_monitoring(state)]
+def unsupported_setting_refusal(state: State, command: SetMachine) -> Message:
+    """Return that machines on Pacemaker lack one of the settings, or NOTHING."""
+    names = [name for name, _text in command.values if name in NOT_IN_LIBVIRT and not has_monitoring(state)]
     return say("setting-not-with-pacemaker", name=names[0]) if names else NOTHING
 
 

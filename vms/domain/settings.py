@@ -61,7 +61,7 @@ def _refusals(
     fields = {name: value for name, value in wanted.items() if name != "priority"}
     if not Refusals(state).everything:  # of a read-only cluster, the console stores the tags itself
         yield libvirt_rules.settings_refusal(machine, command)
-    yield libvirt_rules.monitoring_refusal(state, command)
+    yield libvirt_rules.unsupported_setting_refusal(state, command)
     yield from windows_refusals(state, machine, command, fields)
     changed = replace(machine, **fields)
     if {"memory_mb", "memory_min_mb", "memory_max_mb"} & fields.keys():

@@ -1,4 +1,4 @@
-"""Reads what is posted to the released address `…/settings/<key>`.
+"""Reads what is posted to the released URL `…/settings/<key>`.
 
 Its form has the fields of the dialog. It omits check boxes that are not selected, and sends the values that it showed
 as commands contain them, such as memory in MB.
@@ -18,16 +18,23 @@ from vms.forms.fields import GigabytesField
 from vms.forms.settings import SWITCH, VLAN, MachineSettingsForm, initial_values
 from vms.presenters.machine_settings import SETTINGS
 
+RELEASED_SETTINGS = frozenset(
+    "name memory minimum maximum cpus dvd boot protected_network monitor_heartbeat monitor_applications services "
+    "priority offline_action start_action stop_action secure_boot tags notes".split()
+)
+"""Never add to these. A program that omits a later setting does not know it, and must not reset it."""
+
 
 def as_from_dialog(shown: MachineSettingsForm, posted: QueryDict) -> QueryDict:
     """Return the same entries as the dialog would post them."""
     seen = initial_values(_seen_settings(shown, posted))
     options = shown.hyperv.option_fields if shown.hyperv else ()
+    later = {setting.field for setting in SETTINGS} - RELEASED_SETTINGS
     converted = QueryDict(mutable=True)
     converted[WITH_OWN_FIELDS] = "on"
     for name, field in shown.fields.items():
-        if name in options and SEEN + name not in posted:
-            continue  # read after the form was opened
+        if name in (*options, *later) and SEEN + name not in posted:
+            continue  # that form did not have it
         if name.startswith(NEVER_EMPTY) and not posted.get(name):
             continue
         if name in ("minimum", "maximum") and not posted.get("dynamic"):

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -45,8 +44,11 @@ class DeviceTable:
 
 def plain_sections(settings: Iterable[Setting]) -> Iterator[Section]:
     """Yield a section for each heading of these settings."""
-    for heading, found in groupby(settings, lambda setting: FIELDS[setting.field.name].heading):
-        yield Section(heading, tuple(found))
+    by_heading: dict[str, list[Setting]] = {}
+    for setting in settings:
+        by_heading.setdefault(FIELDS[setting.field.name].heading.name, []).append(setting)
+    for found in by_heading.values():
+        yield Section(FIELDS[found[0].field.name].heading, tuple(found))
 
 
 def machine_sections(lines: Lines, omitted: Collection[str]) -> Iterator[Section]:
