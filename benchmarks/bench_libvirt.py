@@ -92,7 +92,8 @@ async def measure(machines: int) -> dict[str, float]:
 
 def in_own_process(checkout: Path) -> dict[str, float]:
     environment = {**os.environ, "MEASURED_CHECKOUT": str(checkout)}
-    return dict(json.loads(subprocess.check_output([sys.executable, __file__, "--once"], env=environment)))
+    output = subprocess.check_output([sys.executable, __file__, "--once"], env=environment, timeout=1800)
+    return dict(json.loads(output))
 
 
 def main() -> None:

@@ -28,14 +28,19 @@ Attributes = Mapping[str, Mapping[str, str]]
 def read_attributes(monitor: Monitor, cib: Cib) -> Attributes:
     """Return the attributes of all nodes, with those that Pacemaker creates itself, which begin with "#"."""
     attributes = {}
-    for node in monitor.nodes:
-        if node.type in MEMBERS:
+    for reported in monitor.nodes:
+        if reported.type in MEMBERS:
             kind = "cluster"
-        elif node.guest_resource:
+        elif reported.guest_resource:
             kind = "container"
         else:
             kind = "remote"
-        attributes[node.id] = {"#uname": node.name, "#id": node.id, "#kind": kind, "#cluster-name": cib.name}
+        attributes[reported.id] = {
+            "#uname": reported.name,
+            "#id": reported.id,
+            "#kind": kind,
+            "#cluster-name": cib.name,
+        }
     for (node, name), value in (*cib.attributes.items(), *cib.transient.items()):
         if node in attributes:
             attributes[node][name] = value
