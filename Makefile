@@ -56,7 +56,7 @@ pictures: .venv/.development $(NOVNC) ## take the pictures of the README and the
 	$(BIN)/python -m tests.pictures
 
 generate: recorder ## write all generated files again: API schema, client listings, column styles, parity.md, states.md
-	$(BIN)/python -m tests.generate
+	$(BIN)/python -m tests.project.generate
 
 recorder: .venv/.development ## write Export-ClusterRecording.ps1 again, after a change of the module or the self-test
 	$(BIN)/python -m clustermgr.backends.windows.recorder.script clients/powershell/Export-ClusterRecording.ps1

@@ -67,12 +67,12 @@ def test_only_the_start_changes_values_of_other_modules_and_only_tables_and_sign
     command = [sys.executable, "-m", "tests.project.watched_imports"]
     output = subprocess.check_output(command, input=" ".join(names), cwd=ROOT, env=environment, text=True, timeout=300)
     changes = json.loads(output)
-    assert [START, "clusters.domain.actions.registry.ACTIONS", "Table"] in changes
+    assert [START, "clusters.domain.actions.registry.ACTIONS", "Registry"] in changes
     assert not [
         f"{changer} changes {name}"
         for changer, name, kind in changes
         if not name.startswith("clustermgr.settings.")  # Django adds its defaults
-        if changer != START or kind not in ("Table", "Rows", "Members", "Signal", "ModelSignal")
+        if changer != START or kind not in ("Registry", "ListRegistry", "SetRegistry", "Signal", "ModelSignal")
     ]
 
 
