@@ -30,6 +30,7 @@ SPECIAL_READS = (
     Read(Part.MOVES, groups=ROLES),
     Read(Part.MACHINE, machine=MACHINE),
     Read(Part.MACHINE_FILES, machine=MACHINE),
+    Read(Part.MONITORED, machine=MACHINE),
     Read(Part.REPLICATION),
     Read(Part.REPLICATION, machine=MACHINE),
     Read(Part.LOG, log="System"),
