@@ -194,6 +194,10 @@ class Administrator:
     def confirms_with_name(self, name: str) -> None:
         """Type the name in the open dialog, and confirm. Repeat it if the forecast has changed in the meantime."""
         for _ in range(MAX_FORECASTS):
+            # The forecast moves the button when it arrives.
+            self.page.locator("#dialog").get_by_text("Getting the forecast").wait_for(
+                state="hidden", timeout=MAX_WAIT_MS
+            )
             self.page.fill("#ask [name=typed]", name)
             if not (refused := self.submits("#ask button.danger")):
                 return
