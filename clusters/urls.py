@@ -29,6 +29,7 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("tree/", navigation.present_state, name="tree"),
     path("first-steps/", first_steps.choose, name="first-steps"),
     path("find/", find.find, name="find"),
+    path("help/", documents.first_page, name="help"),
     path("help/terms/<slug:language>/", documents.terms, name="terms"),
     path("help/pictures/<slug:name>.png", documents.picture, name="document-picture"),
     path("help/<slug:name>/", documents.document, name="document"),

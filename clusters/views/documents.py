@@ -15,6 +15,13 @@ from clusters.views.login_required import signed_in
 
 @signed_in
 @require_safe
+def first_page(request: UserRequest) -> HttpResponse:
+    """Lead to the tour, which lists the other documents beside it."""
+    return redirect(library.url_of("tour"))
+
+
+@signed_in
+@require_safe
 def document(request: UserRequest, name: str) -> HttpResponse:
     """Show one document."""
     if name not in library.files():

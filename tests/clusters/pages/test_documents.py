@@ -71,6 +71,10 @@ def test_only_signed_in_users_read_the_documentation(db: None) -> None:
     assert Client().get("/help/terms/").status_code == 302
 
 
+def test_the_url_without_a_document_leads_to_the_tour(alice: Client) -> None:
+    assert alice.get("/help/", follow=True).redirect_chain == [("/help/tour/", 302)]
+
+
 def test_a_document_that_does_not_exist_is_not_found(alice: Client) -> None:
     assert alice.get("/help/secrets/").status_code == 404
     assert alice.get("/help/pictures/secrets.png").status_code == 404

@@ -20,7 +20,7 @@ from tests.support.menus import whole_menu
 
 USER_ADDRESSES = {"start": (), "find": (), "incidents": (), "sessions": (), "sessions-end": (), "columns": ("role",)}
 USER_ADDRESSES |= {"query-save": (), "query-delete": (1,), "handover": (), "document": ("terms",), "terms": ("en",)}
-USER_ADDRESSES |= {"first-steps": (), "housekeeping": (), "housekeeping-sheet": ()}
+USER_ADDRESSES |= {"first-steps": (), "help": (), "housekeeping": (), "housekeeping-sheet": ()}
 USER_ADDRESSES |= {"replication": (), "replication-sheet": (), "failover-steps": ()}
 USER_ADDRESSES |= {"timebar-clusters": (), "access": (), "view-as-stop": ()}
 USER_ADDRESSES |= {"approvals": (), "approval-count": (), "document-picture": ("nodes",)}
