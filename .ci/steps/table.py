@@ -15,6 +15,7 @@ RELEASES_WITH_CLIENTS = ("a0be2a18", "80b4ba48", "6792e27e")
 RELEASED_CLIENTS = f"^tests/released/clients/.*({'|'.join(RELEASES_WITH_CLIENTS)})"
 STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
 PAGES = rf"{STORAGE}|^tests/(\w+/(pages|api)|clusters/admin|accounts/(factors|openid))/"
+SIMULATED_PAGES = "^tests/simulation/test_(browsers|many_clusters|one_answer)"
 STORMS = r"^tests/lab/test_storm.*\[\d+\]"
 FIRST_STORMS = r"^tests/lab/test_storm.*\[[1-4]\]"
 FURTHER_MACHINES = "^tests/lab/machines/test_(patch_night|queued_migrations|ties_to_a_node)"
@@ -44,7 +45,8 @@ REPEATED = [step for step in CI if step.name in ("slow", "browsers", "lab", "ser
 FULL = (
     Step("openid", ".ci/openid"),
     *(replace(step, name=f"ci-{step.name}", is_concurrent=False) for step in REPEATED),
-    Step("simulation", PARALLEL, Selection("full", "nothing", "^tests/simulation/")),
+    Step("simulation", PARALLEL, Selection("full", "nothing", "^tests/simulation/", excluding=SIMULATED_PAGES)),
+    Step("simulation-pages", PARALLEL, Selection("full", "nothing", SIMULATED_PAGES)),
     Step("variants", PARALLEL, Selection("full", "nothing", excluding="^tests/simulation/")),
     Step("kill", f"env KILLS=50 {PYTEST}", Selection("ci,full", "kill")),
     Step("office-packages", ".ci/packages office"),

@@ -9,7 +9,7 @@ from django.contrib.auth.models import User
 from django.test import Client
 
 from clusters.access import permissions
-from clusters.ledger import positions, snapshots
+from clusters.ledger import masked_numbers, positions, snapshots
 from clusters.live import list_window, page_views, updates
 from clusters.live.updates import Frame, Page
 from tests.clusters.live.simulated_browser import Browser, Element
@@ -89,6 +89,7 @@ def start_with_empty_caches(
 ) -> None:
     """Forget what other tests have left, because their clusters have the same ids and sequence numbers."""
     updates.clear_caches()
+    masked_numbers._known.cache_clear()
     monkeypatch.setattr(snapshots, "_snapshots", {})
     tokens = list_window.RowTokens(size=remembered_lists)
     for module in ("clusters.live.updates", "clusters.live.list_window", "clusters.views.frame"):
