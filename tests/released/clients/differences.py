@@ -56,6 +56,19 @@ DIFFERENCES = (
 )
 
 
+def replace_cases_that_block(commit, clients, tree):
+    """Replace a case whose different result would keep the rest of its script from running.
+
+    1.3.0 has Stop-VM as its example of a command that the module refuses. Since 1.4.0 it stops the machine, and scripts
+    rely on that. The script would then wait forever for a live migration of that machine.
+    """
+    if (commit, clients) == ("80b4ba48", TODAY):
+        script = tree / "tests/clients/powershell/console.ps1"
+        content = script.read_bytes()
+        assert content.count(b"Stop-VM ") == 1
+        script.write_bytes(content.replace(b"Stop-VM ", b"Restart-VM "))
+
+
 def unexplained(commit, clients, places, errors):
     """Return the errors that are not listed, and the listed ones that are gone. `errors` has (place, case) as keys."""
     listed = {

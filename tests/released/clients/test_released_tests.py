@@ -12,7 +12,7 @@ import pytest
 
 from tests.clients.powershell.programs import needs_powershell
 from tests.released.clients.checkouts import COMMITS, RELEASED, TODAY, check_out
-from tests.released.clients.differences import unexplained
+from tests.released.clients.differences import replace_cases_that_block, unexplained
 from tests.support.source_code import ROOT
 
 MAX_SECONDS = 3600
@@ -48,6 +48,7 @@ FAILED_CASE = re.compile(r"FAILED (.*?)\n  expected .*?\n  actual   ([^\n]*)", r
 @pytest.mark.parametrize(("commit", "clients", "part"), RUNS)
 def test_the_released_tests_pass(commit, clients, part, tmp_path):
     tree = check_out(commit, clients, tmp_path / "released")
+    replace_cases_that_block(commit, clients, tree)
     results = run_tests(tree, PARTS[part], *(["--only-with-console"] if clients == RELEASED else []))
     print(f"{commit}, {clients}, {part}: {list(results.values()).count('')} of {len(results)} tests pass")
     found = unexplained(commit, clients, PARTS[part], dict(errors_by_case(results)))
