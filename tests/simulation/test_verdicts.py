@@ -23,7 +23,11 @@ def test_each_outage_of_a_node_ends_as_the_verdict_says(seed):
     manners = [manner for manner in Manner if engine.profile.drain or manner is not Manner.DRAIN]
     for outage in (Outage((node,), manner) for node in nodes_in_service(engine) for manner in manners):
         verdict = loses(engine.state(), outage)
-        if verdict.answer is not VerdictAnswer.UNKNOWN:
+        if [reason.message.code for reason in verdict.reasons] == ["verdict-pool-one-node-at-a-time"]:
+            # Microsoft's procedure forbids a second planned outage, also where no role would stop.
+            assert outage.manner is not Manner.FAIL
+            assert len(nodes_in_service(engine)) < len(engine.state().nodes())
+        elif verdict.answer is not VerdictAnswer.UNKNOWN:
             assert suffer(engine, outage)[1] == bool(verdict.reasons), (outage, verdict)
 
 
