@@ -1,16 +1,15 @@
 """An open page of a simulated browser: frames update it as its websocket would, and it is compared with a new page."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from copy import deepcopy
 from datetime import datetime
 
-import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
 from clusters.access import permissions
-from clusters.ledger import masked_numbers, positions, snapshots
-from clusters.live import list_window, page_views, updates
+from clusters.ledger import positions
+from clusters.live import page_views, updates
 from clusters.live.updates import Frame, Page
 from tests.clusters.live.simulated_browser import Browser, Element
 
@@ -82,19 +81,6 @@ class OpenPage:
             elif _with_clocks(browser.page.find(name)) != _with_clocks(fresh.page.find(name)):
                 yield f"{browser.address} {name}: {browser.page.find(name)} is not {fresh.page.find(name)}"
         yield from _other_rows(browser, fresh)
-
-
-def start_with_empty_caches(
-    monkeypatch: pytest.MonkeyPatch, clock: Callable[[], float], remembered_lists: int = 1000
-) -> None:
-    """Forget what other tests have left, because their clusters have the same ids and sequence numbers."""
-    updates.clear_caches()
-    masked_numbers._known.cache_clear()
-    monkeypatch.setattr(snapshots, "_snapshots", {})
-    tokens = list_window.RowTokens(size=remembered_lists)
-    for module in ("clusters.live.updates", "clusters.live.list_window", "clusters.views.frame"):
-        monkeypatch.setattr(f"{module}.ROW_TOKENS", tokens)
-    monkeypatch.setattr(updates, "LIST_WINDOWS", list_window.WindowCache(clock=clock))
 
 
 def _with_clocks(region: Element | None) -> Element | None:

@@ -14,7 +14,8 @@ from clusters.domain.states import NodeState
 from clusters.models import Ledger
 from tests.clusters.live.ledger_writer import LedgerWriter, key, role
 from tests.clusters.live.simulated_browser import Browser
-from tests.simulation.open_pages import OpenPage, start_with_empty_caches
+from tests.simulation.open_pages import OpenPage
+from tests.support.live_caches import start_with_empty_caches
 
 ROLES = "/clusters/lab/roles/"
 ADDRESSES = (

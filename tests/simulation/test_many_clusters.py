@@ -19,8 +19,9 @@ from clustermgr.walls.models import Wall
 from clusters.live import updates
 from clusters.models import Cluster, Grant
 from clusters.operations import retention
-from tests.simulation.open_pages import OpenPage, start_with_empty_caches
+from tests.simulation.open_pages import OpenPage
 from tests.simulation.simulated_site import SimulatedCluster, Site
+from tests.support.live_caches import start_with_empty_caches
 
 CLUSTERS = 20
 ROUNDS = 8
