@@ -16,6 +16,11 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
 
+import django
+
+django.setup()
+
+# ruff: noqa: E402 (Django is set up before the models are imported)
 from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.rehearsals.domain.results import RehearsalVerdict
@@ -23,7 +28,6 @@ from clustermgr.rehearsals.services.low_priority import call_with_low_priority
 from clustermgr.server.backend_table.rehearsals import run_rehearsals
 from clusters.domain.items import key_of
 from clusters.domain.state import State
-from vms.domain.rules import STORED_CLASSES
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 TICK_SECONDS = 0.05
@@ -59,8 +63,6 @@ async def measure(state: State) -> Figures:
 
 
 def main() -> None:
-    for addition in STORED_CLASSES:  # Django would do this
-        addition.install()
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("--nodes", type=int, default=64)
     parser.add_argument("--machines", type=int, default=8000)

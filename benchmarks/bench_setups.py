@@ -5,6 +5,7 @@ The peer is the simulator's own checkpoint: the same objects as compressed JSON,
 "replaced" is that cluster with replaced names.
 """
 
+import os
 import sys
 import time
 from argparse import ArgumentParser
@@ -16,7 +17,13 @@ from typing import TypeVar
 from uuid import NAMESPACE_OID, uuid5
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clustermgr.settings")
 
+import django
+
+django.setup()
+
+# ruff: noqa: E402 (Django is set up before the models are imported)
 from benchmarks.support.report import Figures, add_json, show
 from clustermgr.backends.simulator.copies.from_state import engine_from_state
 from clustermgr.backends.simulator.engine import checkpoint
@@ -26,7 +33,6 @@ from clusters.domain.items import Item, Resource
 from clusters.domain.state import State
 from vms.domain.hardware import IntegrationService
 from vms.domain.items import VirtualMachine
-from vms.domain.rules import STORED_CLASSES
 
 T = TypeVar("T")
 
@@ -77,8 +83,6 @@ def _guid(text: str) -> str:
 
 
 def main() -> None:
-    for addition in STORED_CLASSES:  # Django would do this
-        addition.install()
     parser = ArgumentParser(description=__doc__)
     add_json(parser)
     options = parser.parse_args()

@@ -1,6 +1,12 @@
 """How benchmarks calculate and print their figures. The figures themselves are not judged here."""
 
+import os
+import subprocess
+import sys
 from collections import Counter
+from pathlib import Path
+
+import pytest
 
 from benchmarks.bench_processes import place_of
 from benchmarks.bench_walls import SCREENS, TARGETS, VIEWERS, compared
@@ -8,6 +14,17 @@ from benchmarks.support.browser import delays
 from benchmarks.support.report import flatten, table
 from benchmarks.support.sizes import changed, cluster_of
 from clusters.domain.items import Role
+
+BENCHMARKS = sorted(Path(__file__).parents[2].glob("benchmarks/bench_*.py"))
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("benchmark", BENCHMARKS, ids=lambda path: path.stem)
+def test_a_benchmark_starts_in_a_process_without_django(benchmark, tmp_path):
+    environment = {"PATH": os.environ["PATH"], "TMPDIR": str(tmp_path), "CLUSTERMGR_VAR_DIR": str(tmp_path)}
+    command = [sys.executable, benchmark, "--help"]
+    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    assert "--json" in result.stdout, result.stderr
 
 
 def test_a_delay_lasts_until_the_page_shows_the_commit_or_a_later_one():
