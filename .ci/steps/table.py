@@ -16,6 +16,8 @@ RELEASED_CLIENTS = f"^tests/released/clients/.*({'|'.join(RELEASES_WITH_CLIENTS)
 STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
 PAGES = rf"{STORAGE}|^tests/(\w+/(pages|api)|clusters/admin|accounts/(factors|openid))/"
 SIMULATED_PAGES = "^tests/simulation/test_(browsers|many_clusters|one_answer)"
+WINDOWS = "^tests/backends/windows/"
+WINDOWS_ACTIONS = f"{WINDOWS}(acting|assumptions|storm)/"
 STORMS = r"^tests/lab/test_storm.*\[\d+\]"
 FIRST_STORMS = r"^tests/lab/test_storm.*\[[1-4]\]"
 FURTHER_MACHINES = "^tests/lab/machines/test_(patch_night|queued_migrations|ties_to_a_node)"
@@ -47,7 +49,9 @@ FULL = (
     *(replace(step, name=f"ci-{step.name}", is_concurrent=False) for step in REPEATED),
     Step("simulation", PARALLEL, Selection("full", "nothing", "^tests/simulation/", excluding=SIMULATED_PAGES)),
     Step("simulation-pages", PARALLEL, Selection("full", "nothing", SIMULATED_PAGES)),
-    Step("variants", PARALLEL, Selection("full", "nothing", excluding="^tests/simulation/")),
+    Step("variants", PARALLEL, Selection("full", "nothing", excluding=f"^tests/simulation/|{WINDOWS}")),
+    Step("windows-actions", PARALLEL, Selection("full", "nothing", WINDOWS_ACTIONS)),
+    Step("windows-reading", PARALLEL, Selection("full", "nothing", WINDOWS, excluding=WINDOWS_ACTIONS)),
     Step("kill", f"env KILLS=50 {PYTEST}", Selection("ci,full", "kill")),
     Step("office-packages", ".ci/packages office"),
     Step("clients", f"env EXAMPLES=30 {POWERSHELL}", Selection("ci,full", CLIENTS, excluding=RELEASED_CLIENTS)),
