@@ -78,7 +78,7 @@ TEXTS = (
     model_names(models.SavedQuery, lazy("saved query"), lazy("saved queries")),
     model_names(models.Grant, lazy("access right"), lazy("access rights")),
     model_names(models.GroupGrant, lazy("access right of a group"), lazy("access rights of groups")),
-    model_names(models.LimitedPermission, lazy("limited permission"), lazy("limited permissions")),
+    model_names(models.LimitedPermission, lazy("limited right"), lazy("limited rights")),
     model_names(models.RefusedSignIn, lazy("refused sign-in"), lazy("refused sign-ins")),
     model_names(models.WrongTries, lazy("failed password attempts"), lazy("failed password attempts")),
     model_names(models.ChangeCount, lazy("count of changes"), lazy("counts of changes")),

@@ -114,7 +114,7 @@ class LimitedPermission(models.Model):
         if kind is not LimitKind.CLUSTER and not self.limit_value:
             raise ValidationError({"limit_value": _("Enter the tag, machine or node.")})
         if kind is LimitKind.TAG and "," in self.limit_value:
-            raise ValidationError({"limit_value": _("Enter one tag. Add another permission for each further tag.")})
+            raise ValidationError({"limit_value": _("Enter one tag. Add another right for each further tag.")})
         if kind in WITH_ID and self.cluster_id is None:
             raise ValidationError({"cluster": _("Select the cluster of this machine or node.")})
         if self.action_set != ActionSet.CHOSEN:

@@ -15,7 +15,7 @@ from clusters.views.superusers import superusers_only
 
 manages_access = superusers_only(
     gettext_lazy("Only administrators manage access"),
-    gettext_lazy("Ask an administrator of the console to change permissions or the ways to sign in."),
+    gettext_lazy("Ask an administrator of the console to change rights or the ways to sign in."),
 )
 
 

@@ -150,7 +150,7 @@ def _tier_word(access: ClusterAccess) -> str:
         return _("Administrator")
     if access.tier == Tier.OPERATOR:
         return _("Operator")
-    return _("Limited permissions") if access.has_actions else _("Reader")
+    return _("Limited rights") if access.has_actions else _("Reader")
 
 
 def context_of_all_clusters(request: UserRequest) -> tuple[list[Cluster], dict[str, Any]]:

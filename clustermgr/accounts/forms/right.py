@@ -148,7 +148,7 @@ class RightForm(forms.Form):
             raise ValidationError(_("Enter the tag, machine or node."))
         if kind is LimitKind.TAG:
             if "," in value:
-                raise ValidationError(_("Enter one tag. Add another permission for each further tag."))
+                raise ValidationError(_("Enter one tag. Add another right for each further tag."))
             return PermitScope(kind, value)
         if cluster is None:
             raise ValidationError(_("Select the cluster of this machine or node."))

@@ -167,7 +167,7 @@ def _permissions(user: User, clusters: list[Cluster]) -> str:
     everything = [_("all clusters")]
     tiers = {
         _("Operator"): everything if audience.operates is None else operated,
-        _("Limited permissions"): limited,
+        _("Limited rights"): limited,
         _("Reader"): everything if audience.reads is None and audience.operates is not None else read,
     }
     return "; ".join(f"{tier}: {', '.join(names)}" for tier, names in tiers.items() if names) or _("No access")

@@ -206,7 +206,7 @@ def admin_login(request: HttpRequest) -> HttpResponse | HttpResponseRedirect:
     if not request.user.is_authenticated:
         return redirect_to_login(request.GET.get("next") or reverse("admin:index"))
     title = _("You do not have access to the Django admin")
-    text = _("Ask an administrator of the console to give you the staff status. Bulk edits need no further permission.")
+    text = _("Ask an administrator of the console to give you the staff status. Bulk edits need no further right.")
     return render_denial(request, title, text)
 
 
