@@ -26,7 +26,7 @@ PAGES = {
     "cluster page": "/clusters/bench001/",
     "search": "/find/?q=VM-0042",
 }
-REQUESTS = 6
+REQUESTS = 60
 SETTLE_SECONDS = 6
 START_SECONDS = 60  # after a start, every cluster is cleaned up and checked for incidents once
 IDLE_SECONDS = 20
