@@ -177,7 +177,7 @@ def _start(operation: Operation, now: datetime) -> tuple[Operation, tuple[Effect
     if too_late := late_start_refusal(operation.command, now):
         return _move(operation, Status.FAILED, message=too_late), ()
     # Running before the command is sent: if this process is killed now, the next controller applies the replay rule.
-    started = _move(operation, Status.RUNNING, submitted_at=now)
+    started = _move(operation, Status.RUNNING, submitted_at=now, message=NOTHING)
     return started, (Submit(operation.key, operation.command),)
 
 

@@ -38,6 +38,7 @@ SEND_SECONDS = 20  # to send a command, not to carry it out
 MIN_PAUSE_SECONDS = 0.05  # between observations, so that a busy backend leaves processor time to the others
 MAX_RETRY_SECONDS = 4  # well below the 15 seconds after which the quorum is shown as unknown
 GRACE = timedelta(seconds=10)  # an observation that starts this long after a command was sent must know its key
+FIRST_READING = timedelta(minutes=2)  # after their first observation, backends read details in the background
 
 log = logging.getLogger(__name__)
 
@@ -85,6 +86,7 @@ class Controller:
         self._observe_soon = False
         self._cluster_time: datetime | None = None  # of the last observation
         self._responded_at = clock()
+        self._first_observed_at: datetime | None = None
         self._failed_attempts = 0
         self._stored_sources: tuple[Source, ...] = ()  # without their times
         self._may_have_operations = True  # until the database was read
@@ -228,6 +230,7 @@ class Controller:
     def _remember(self, observation: Observation, at: datetime) -> None:
         self._cluster_time = observation.at
         self._responded_at = at
+        self._first_observed_at = self._first_observed_at or at
         self._failed_attempts = 0
         self._tasks = {**observation.tasks}
 
@@ -244,7 +247,8 @@ class Controller:
         if observation and open_operations:
             decision = without_replaced(self.cluster_id, observation.state, open_operations, decision)
         observed = observation.state if observation else None
-        decision = without_risen(self.cluster_id, observed, open_operations, decision)
+        is_reading = not pauses.is_over(FIRST_READING, self._first_observed_at or now, now)
+        decision = without_risen(self.cluster_id, observed, open_operations, decision, may_wait=is_reading)
         decision = without_unsafe(self.cluster_id, observed, open_operations, decision, now)
         to_store = observation
         if attempt and not observation:

@@ -17,10 +17,13 @@ from clusters.models import Operation as Row
 from clusters.operations.decisions import Decision
 
 
-def without_risen(cluster_id: int, observed: State | None, stored: Sequence[Operation], decision: Decision) -> Decision:
+def without_risen(
+    cluster_id: int, observed: State | None, stored: Sequence[Operation], decision: Decision, *, may_wait: bool = False
+) -> Decision:
     """Return the decision in which those operations fail. Without an observation, the last known state counts.
 
     An operation that has started is not judged again: the cluster may be carrying it out.
+    With `may_wait`, one that depends on an unread value stays queued, and is judged again in the next step.
     """
     sent = {effect.key for effect in decision.effects if isinstance(effect, Submit)}
     if not sent:
@@ -29,22 +32,28 @@ def without_risen(cluster_id: int, observed: State | None, stored: Sequence[Oper
     confirmed = {key: stored_impact(impact) for key, impact in rows}
     known = snapshots.current(cluster_id).state
     state = known if observed is None else with_remembered(observed, known)
-    ended = {}
+    withheld = {}
     for operation in stored:
-        is_starting = operation.status is Status.QUEUED and operation.key in sent
-        if is_starting and (why := _objection(cluster_id, operation, confirmed.get(operation.key), state)):
-            ended[operation.key] = replace(operation, status=Status.FAILED, message=why)
+        if operation.status is not Status.QUEUED or operation.key not in sent:
+            continue
+        assessed = Assessment([operation.command], state)
+        why = _objection(cluster_id, operation, confirmed.get(operation.key), assessed)
+        if why and may_wait and any(effect.is_unread for effect in assessed.side_effects):
+            withheld[operation.key] = replace(operation, message=say("waits-for-reading"))
+        elif why:
+            withheld[operation.key] = replace(operation, status=Status.FAILED, message=why)
     effects: list[Effect] = []
     for effect in decision.effects:
         if not isinstance(effect, Submit):
             effects.append(effect)
-        elif effect.key not in ended:
+        elif effect.key not in withheld:
             effects.append(replace(effect, confirmed=confirmed.get(effect.key)))
-    return Decision(tuple(ended.get(operation.key, operation) for operation in decision.changed), tuple(effects))
+    unchanged = {operation.key for operation in stored if withheld.get(operation.key) == operation}
+    changed = tuple(withheld.get(one.key, one) for one in decision.changed if one.key not in unchanged)
+    return Decision(changed, tuple(effects))
 
 
-def _objection(cluster_id: int, operation: Operation, confirmed: Impact | None, state: State) -> Message:
-    assessed = Assessment([operation.command], state)
+def _objection(cluster_id: int, operation: Operation, confirmed: Impact | None, assessed: Assessment) -> Message:
     # After a restart of the console, some values are unread for minutes. They were compared when this was stored.
     if difference := beyond(confirmed, assessed, accepts_unread=True):
         return difference

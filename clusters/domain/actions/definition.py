@@ -150,6 +150,7 @@ class CommandEffect:
     `is_answer`: it only repeats what the person has chosen, whatever the state is.
     `role`: the id of the role that it happens to, if that need not be the object of the command.
     `down`: how it interrupts that role.
+    `is_unread`: it is assumed because a value has not been read, so a later observation may remove it.
     """
 
     risk: Risk
@@ -158,6 +159,7 @@ class CommandEffect:
     is_answer: bool = False
     role: str = ""
     down: Down | None = None
+    is_unread: bool = False
 
 
 Finder = Callable[[Any, State], Iterable[CommandEffect]]

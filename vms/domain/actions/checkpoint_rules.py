@@ -15,6 +15,7 @@ from vms.domain.items import VirtualMachine
 LONGEST_BACKUP = timedelta(hours=12)
 """An older recovery checkpoint counts as left over."""
 OF_PROGRAMS = frozenset({CheckpointType.RECOVERY, CheckpointType.REPLICA, CheckpointType.OTHER})
+UNREAD_WARNINGS = frozenset({"checkpoint-type-not-read", "volume-space-unknown"})
 
 
 def suggest_backup(checkpoints: Iterable[Checkpoint], now: datetime) -> bool:

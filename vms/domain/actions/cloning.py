@@ -76,7 +76,8 @@ def started_on_network(state: State, role: str) -> Iterator[CommandEffect]:
     if unconnected.is_connected(machine):
         yield _on_network(machine, clone)
     elif not machine.is_hardware_known:
-        yield CommandEffect(Risk.INTERRUPTS, say("clone-adapters-unread", machine=machine.name, name=clone.original))
+        warning = say("clone-adapters-unread", machine=machine.name, name=clone.original)
+        yield CommandEffect(Risk.INTERRUPTS, warning, is_unread=True)
 
 
 def resumed_on_network(command: ResumeMachine, state: State) -> Iterator[CommandEffect]:

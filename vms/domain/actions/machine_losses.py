@@ -114,7 +114,8 @@ def checkpoint_lost(command: DeleteCheckpoint, state: State) -> Iterator[Command
 
 
 def checkpoint_needed(command: ApplyCheckpoint | DeleteCheckpoint, state: State) -> Iterator[CommandEffect]:
-    yield from (CommandEffect(Risk.INTERRUPTS, warning) for warning in checkpoint_rules.warnings(state, command))
+    for warning in checkpoint_rules.warnings(state, command):
+        yield CommandEffect(Risk.INTERRUPTS, warning, is_unread=warning.code in checkpoint_rules.UNREAD_WARNINGS)
 
 
 def dependents_moved(command: LiveMigrate, state: State) -> Iterator[CommandEffect]:

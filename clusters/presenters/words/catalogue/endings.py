@@ -30,6 +30,7 @@ SENTENCES = Sentences({
     "stop-waits-for-role": lazy("Follows the start order in reverse: %(role)s stops first."),
     "drain-waits": lazy("Starts when %(node)s is drained."),
     "copy-waits": lazy("%(name)s is created after the earlier clones."),
+    "waits-for-reading": lazy("Waits until the console has read the cluster completely."),
     "cancelled-before-start": lazy("Cancelled before it started."),
     "deadline-passed": lazy("The cluster did not report the result in time. Check the object before you try again."),
     "role-was-replaced": lazy("The role was deleted, or another role has its name now."),
