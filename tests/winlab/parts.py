@@ -56,7 +56,7 @@ def part_tables(node: "LabNode", part: str, names: Sequence[str]) -> Tables:
             return {"moves": machines.moves(view, groups, only_moving=True)}
         case "Jobs":
             return {"jobs": lab.jobs.rows(node.id)}
-    return node.counters.tables(view, node.id, node.now())
+    return node.counters.tables(view, node.item, node.now())
 
 
 def tables_of_groups(node: "LabNode", names: Sequence[str]) -> Tables:

@@ -18,8 +18,8 @@ class Counters:
         self._sums: dict[tuple[str, datetime | None], list[int]] = {}
         self._read_at = 0
 
-    def tables(self, view: View, node: str, now: datetime) -> dict[str, Rows]:
-        machines = machines_on(view, node)
+    def tables(self, view: View, node: Node, now: datetime) -> dict[str, Rows]:
+        machines = machines_on(view, node.id)
         readings, seconds = readings_of(view, machines), (view.engine.now - self._read_at) / 1000
         stamp, sums, disks, adapters = str((now - EPOCH) // timedelta(microseconds=1) * 10), {}, [], []
         for vm in (vm for vm in machines if vm.role in readings):
@@ -36,9 +36,7 @@ class Counters:
                 adapters.append(ROW["networkload"](name, *_shares(after[2:], len(vm.adapters)), stamp))
         self._sums, self._read_at = sums, view.engine.now
         used_mb = sum(vm.memory_mb for vm in machines if vm.power not in ("off", "saved"))
-        free = ROW["freememory"](
-            "System Balancer", max(view.state.find(Node, node).memory_for_machines_mb - used_mb, 0)
-        )
+        free = ROW["freememory"]("System Balancer", max(node.memory_for_machines_mb - used_mb, 0))
         return {"diskload": disks, "networkload": adapters, "freememory": [free]}
 
 
