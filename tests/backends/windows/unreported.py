@@ -212,7 +212,6 @@ UNREPORTED = {
     "vm.migration_failure": WITH_LESS_DETAIL,
     "vm.migration_left_mb": WITHOUT_SOURCE,
     "vm.migration_round": WITHOUT_SOURCE,
-    "vm.monitored_services": WITHOUT_SOURCE,
     "vm.pending": Allowed("Windows stores no settings for the next start", is_empty),
     "vm.power": Allowed(
         "a node outside the cluster reports nothing",
