@@ -18,6 +18,8 @@ THOROUGH = {
     "INCIDENT-a-role-that-fails",
 }  # fmt: skip
 """The scenarios after which more pages are compared."""
+VOLUME_PATH = re.compile(r"Volume\{[^}]+\}(?=\S* is on no volume of the cluster)")
+"""A volume outside the cluster has no other name."""
 
 
 def cases():
@@ -49,6 +51,5 @@ def test_a_scenario_gives_the_same_pages(twins_after, path, version):
     )
     assert bool(wrong) is ((path.stem, version) in OTHER_MOVES), "\n".join(wrong)
     assert same
-    assert not [
-        line for title, lines in windows.items() for line in lines if GUID.search(line) and "event" not in title
-    ]
+    shown = [line for title, lines in windows.items() for line in lines if "event" not in title]
+    assert not [line for line in shown if GUID.search(VOLUME_PATH.sub("", line))]
