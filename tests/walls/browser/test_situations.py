@@ -208,16 +208,17 @@ def test_a_long_headline_fits_and_a_long_title_cuts_no_other_line(screen, size):
         wall.page.locator("h1 span").evaluate(WRITE, headline)
         assert wall.page.locator("h1").evaluate("one => one.scrollWidth <= one.clientWidth"), headline
     # In one call, because the ages beside the details change their width while time passes.
-    before, after = wall.page.evaluate("""() => {
+    measure = """hasDetails => {
       const titles = [...document.querySelectorAll('#wall-lines .sign + b')];
       const width = () => {
         document.dispatchEvent(new CustomEvent('live:frame'));
-        return titles[0].nextElementSibling.clientWidth;
+        return (hasDetails ? titles[0].nextElementSibling : titles[0]).clientWidth;
       };
       const before = width();
       titles.at(-1).textContent = 'A very long title '.repeat(6);
       return [before, width()];
-    }""")
+    }"""
+    before, after = wall.page.evaluate(measure, size != PHONE)
     assert after == before > 0
 
 
