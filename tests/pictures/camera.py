@@ -14,6 +14,7 @@ MAX_SCENE_SECONDS = 180
 
 
 def photograph(page, name):
+    page.locator("#live").get_by_text("Connecting").wait_for(state="hidden")
     _picture(page).save(FOLDER / f"{name}.png", optimize=True)
 
 
