@@ -23,7 +23,7 @@ BENCHMARKS = sorted(Path(__file__).parents[2].glob("benchmarks/bench_*.py"))
 def test_a_benchmark_starts_in_a_process_without_django(benchmark, tmp_path):
     environment = {"PATH": os.environ["PATH"], "TMPDIR": str(tmp_path), "CLUSTERMGR_VAR_DIR": str(tmp_path)}
     command = [sys.executable, benchmark, "--help"]
-    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=120)
     assert "--json" in result.stdout, result.stderr
 
 
