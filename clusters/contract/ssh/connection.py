@@ -35,6 +35,7 @@ KEEPALIVE_INTERVAL_SECONDS = 2.0
 KEEPALIVE_COUNT_MAX = 3
 REFUSED_PAUSE_SECONDS = 60.0  # after a refused key or a wrong host key: repeated attempts can lock the account
 AGENT_VARIABLE = "SSH_AUTH_SOCK"
+NO_KNOWN_HOSTS = ((), (), ())  # asyncssh then asks `_HostKeyRecorder`; None would accept every key
 # Requested in this order after the type of the confirmed key, so that a machine always shows the same one of its keys.
 HOST_KEY_ALGORITHMS = (
     "ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "rsa-sha2-512", "rsa-sha2-256",
@@ -62,14 +63,18 @@ class Address:
 
 
 class _HostKeyRecorder(asyncssh.SSHClient):
-    """Refuses every host key that is not confirmed, and records it."""
+    """Records the host key, and accepts only the confirmed one.
 
-    def __init__(self) -> None:
+    asyncssh does not get that key: it would then ask only for its type, and not show a new key of another type.
+    """
+
+    def __init__(self, confirmed: asyncssh.SSHKey | None = None) -> None:
+        self._confirmed = confirmed
         self.key: asyncssh.SSHKey | None = None
 
     def validate_host_public_key(self, host: str, addr: str, port: int, key: asyncssh.SSHKey) -> bool:
         self.key = key
-        return False
+        return self._confirmed is not None and key.public_data == self._confirmed.public_data
 
 
 class Connection:
@@ -123,7 +128,7 @@ class Connection:
         async with self._translated_errors(recorder):
             with contextlib.suppress(asyncssh.HostKeyNotVerifiable):
                 async with asyncio.timeout(CONNECT_TIMEOUT_SECONDS):
-                    await self._open_connection(recorder, tunnel, client_keys=None, known_hosts=([], [], []))
+                    await self._open_connection(recorder, tunnel, client_keys=None, known_hosts=NO_KNOWN_HOSTS)
             if recorder.key is None:
                 raise NotReached(self.name, reason="no host key")
             return recorder.key
@@ -133,9 +138,10 @@ class Connection:
         if self._refusal and now < self._refusal[0]:
             raise self._refusal[1]
         tunnel = await self._jump_host.open() if self._jump_host else ()
-        recorder = _HostKeyRecorder()
+        confirmed = _public_key(self.name, self.address.host_key) if self.address.host_key else None
+        recorder = _HostKeyRecorder(confirmed)
         try:
-            known_hosts = self._confirmed_host_keys()
+            known_hosts = NO_KNOWN_HOSTS if confirmed else self._known_hosts_file()
             async with self._login() as keys, self._translated_errors(recorder):
                 return await self._open_connection(recorder, tunnel, client_keys=keys, known_hosts=known_hosts)
         except (WrongHostKey, HostKeyChanged, AuthenticationRefused, KeyRefused) as refusal:
@@ -166,11 +172,9 @@ class Connection:
 
     # host key
 
-    def _confirmed_host_keys(self) -> str | tuple[list[asyncssh.SSHKey], list[object], list[object]]:
-        """Return the confirmed host keys in the form of asyncssh. Raises TransportError."""
+    def _known_hosts_file(self) -> str:
+        """Return the file with the confirmed host keys. Raises TransportError."""
         address = self.address
-        if address.host_key:
-            return [_public_key(self.name, address.host_key)], [], []
         if address.known_hosts_file is None:
             raise HostKeyNotConfirmed(self.name)
         self._require_readable(address.known_hosts_file)
@@ -241,6 +245,10 @@ class Connection:
                 new = recorder.key.get_fingerprint()
                 raise HostKeyChanged(self.name, old=old, new=new) from error
             raise WrongHostKey(self.name, file=address.known_hosts_file) from error
+        except asyncssh.KeyExchangeFailed as error:
+            if address.known_hosts_file and not address.host_key and "host key" in error.reason:
+                raise WrongHostKey(self.name, file=address.known_hosts_file) from error  # it has another type
+            raise NotReached(self.name, reason=error_text(error)) from error
         except asyncssh.PermissionDenied as error:
             if address.key_file and not (address.agent or address.credential):
                 raise AuthenticationRefused(self.name, user=address.user, file=address.key_file) from error

@@ -109,6 +109,15 @@ async def test_a_host_key_of_another_type_is_an_error(node: Node) -> None:
     assert node.logins == 0
 
 
+async def test_a_host_key_of_another_type_than_in_the_file_is_an_error(node, tmp_path):
+    file = tmp_path / "known"
+    file.write_bytes(b"* " + asyncssh.generate_private_key("ecdsa-sha2-nistp256").export_public_key())
+    ssh = connect(node, known_hosts_file=str(file), nodes={"node1": {**node.options, "host_key": ""}})
+    with pytest.raises(WrongHostKey):
+        await ssh.run(["true"], DEADLINE_SECONDS)
+    assert node.logins == 0
+
+
 @pytest.mark.parametrize("pinned", ["", "nonsense"])
 async def test_a_node_without_a_confirmed_host_key_is_not_used(node: Node, pinned: str) -> None:
     ssh = connect(node, nodes={"node1": {**node.options, "host_key": pinned}})
