@@ -7,7 +7,7 @@ are handled immediately, also while an observation takes long.
 
 import asyncio
 import logging
-from collections.abc import Callable, Coroutine, Sequence, Set
+from collections.abc import Callable, Sequence, Set
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -154,7 +154,7 @@ class Controller:
             self.number = number
             await notify.position_changed(self.cluster_id, number, is_progress=number == self._pace.progress_commit)
         for effect in effects:
-            self._start(self._submit(effect) if isinstance(effect, Submit) else self._cancel(effect))
+            self._send(effect)
         if attempt and attempt.observation:
             self._record_readings(attempt.observation, attempt.started_at)
         return number
@@ -302,11 +302,12 @@ class Controller:
         # An observation may take long, so the command may also have been sent after it started.
         first = started_at - GRACE
         last = started_at + 2 * timedelta(seconds=OBSERVE_SECONDS + SEND_SECONDS)
-        return frozenset(key for key, at in self._sent.items() if at is None or first < at < last)
+        sent = self._sent.copy()  # the event loop changes it while this thread runs
+        return frozenset(key for key, at in sent.items() if at is None or first < at < last)
 
     def _forget_all_but(self, open_keys: Set[str]) -> None:
         for memory in (self._sent, self._refused):
-            for key in [key for key in memory if key not in open_keys]:
+            for key in set(memory) - set(open_keys):
                 del memory[key]
         self._cancelled &= set(open_keys)
 
@@ -321,15 +322,18 @@ class Controller:
             state = state.with_changes([(key_of(info), replace(info, has_quorum=None))])
         return Observation(snapshot.at or now, state, cursor=self._cursor, sources=(Source(MAIN_SOURCE, None, error),))
 
-    def _start(self, work: Coroutine[None, None, None]) -> None:
-        """Run in the background."""
-        task = asyncio.create_task(work)
+    def _send(self, effect: Effect) -> None:
+        """Send in the background. The key is recorded here, because the next step can run before the task starts."""
+        if isinstance(effect, Submit):
+            self._sent[effect.key] = None
+            task = asyncio.create_task(self._submit(effect))
+        else:
+            self._cancelled.add(effect.key)
+            task = asyncio.create_task(self._cancel(effect))
         self._background.add(task)
         task.add_done_callback(self._background.discard)
 
     async def _submit(self, submit: Submit) -> None:
-        # Before the first await: otherwise a step in between would take the command for one that was never sent.
-        self._sent[submit.key] = None
         try:
             async with asyncio.timeout(SEND_SECONDS):
                 await submit_to(self._backend, submit.key, submit.command, submit.confirmed)
@@ -337,19 +341,17 @@ class Controller:
         except Refused as refused:
             self._refused[submit.key] = Task(Phase.FAILED, message=refused.message)
         except Exception as error:
-            # The command may have arrived: the next observation decides, by the command's replay rule.
-            self._sent.pop(submit.key, None)
+            # The command may have arrived. The first observation that starts from now on decides, by the replay rule.
+            self._sent[submit.key] = self._clock() - GRACE
             self._log_failure("submit", submit.key, error)
         self._request_observation()
 
     async def _cancel(self, cancel: Cancel) -> None:
-        # Remembered before it is sent, so that it is sent once; forgotten when it fails, so that it is sent again.
-        self._cancelled.add(cancel.key)
         try:
             async with asyncio.timeout(SEND_SECONDS):
                 await self._backend.cancel(cancel.key)
         except Exception as error:
-            self._cancelled.discard(cancel.key)
+            self._cancelled.discard(cancel.key)  # so that it is sent again
             self._log_failure("cancel", cancel.key, error)
         self._request_observation()
 
