@@ -121,6 +121,14 @@ def test_no_machine_is_shut_down_while_a_second_one_cannot_leave():
     assert (machines, reason.code) == ((), "patching-roles-without-target")
 
 
+def test_no_machine_is_shut_down_if_the_node_cannot_leave_beside_another_one():
+    state = cluster(*TIED, replace(WEB, id="files", name="files", type=RoleType.OTHER), node("N3", memory_mb=4096))
+    assert plan_for_node(state, "N1", [NAMED])[0] == (NAMED,)
+    assert list(tied_machines(state, "N1", leaving=["N2"])) == ["web"]
+    machines, reason = plan_for_node(state, "N1", [NAMED], leaving=["N2"])
+    assert (machines, bool(reason)) == ((), True)
+
+
 def test_a_paused_machine_is_not_offered_for_a_shutdown():
     assert list(tied_machines(cluster(*TIED), "N1")) == ["web"]
     assert not tied_machines(cluster(*TIED, replace(MACHINE, power=Power.PAUSED)), "N1")

@@ -47,6 +47,7 @@ def state(*items):
         (replace(OFF, disks=(replace(DISK, used_mb=None),)), "volume-too-small"),
         (replace(OFF, checkpoints=(Checkpoint("c", "c"),)), "volume-too-small"),
         (replace(OFF, id="other"), "clone-disk-shared"),
+        (replace(OFF, id="other", disks=(replace(DISK, path="/V/Web.IMG"),)), "clone-disk-shared"),
         (replace(ROLE, replication_mode=ReplicationMode.REPLICA), "clone-of-replica"),
         (replace(ROLE, replication_mode=ReplicationMode.PRIMARY), ""),
         (replace(VOLUME, used_mb=24_500), "volume-too-small"),
