@@ -83,5 +83,12 @@ def client_ip(request: HttpRequest) -> str:
     """Return the address of the browser. In X-Forwarded-For, only the entries of our own proxies can be trusted."""
     forwarded = [part.strip() for part in request.headers.get("X-Forwarded-For", "").split(",") if part.strip()]
     if settings.PROXIES and forwarded:
-        return forwarded[-settings.PROXIES :][0]
+        return _without_port(forwarded[-settings.PROXIES :][0])
     return str(request.META.get("REMOTE_ADDR", ""))
+
+
+def _without_port(address: str) -> str:
+    """Remove the port that some proxies add, such as Azure Application Gateway."""
+    if address.startswith("["):
+        return address[1:].partition("]")[0]
+    return address.partition(":")[0] if address.count(":") == 1 else address
