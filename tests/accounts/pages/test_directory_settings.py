@@ -48,7 +48,7 @@ def save(client=None, **changes):
 
 def test_without_the_package_the_page_says_how_to_install_it(monkeypatch):
     monkeypatch.setattr(configuration, "is_installed", lambda: False)
-    assert "clustermgr[ldap]" in administrator().post(reverse("directory"), FIELDS).text
+    assert "pip install 'django-auth-ldap" in administrator().post(reverse("directory"), FIELDS).text
     assert not Directory.objects.exists()
 
 
