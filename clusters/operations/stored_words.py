@@ -41,4 +41,4 @@ def of_command(command: Command, state: State) -> Words | None:
 
 def lines_in(words: Mapping[str, list[str]] | None, language: str = "") -> list[str]:
     """Return the lines in this language, or else in the active one. Requests of earlier versions have none."""
-    return words.get(language or translation.get_language(), words.get(ENGLISH, [])) if words else []
+    return words.get(language or translation.get_language() or ENGLISH, words.get(ENGLISH, [])) if words else []

@@ -80,7 +80,8 @@ class LimitedRequest(Request):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         # Django reads the forms. Twisted would read them first, with up to 26 times their size in memory.
-        super().__init__(*args, **options | {"parsePOSTFormSubmission": False})
+        options["parsePOSTFormSubmission"] = False
+        super().__init__(*args, **options)
 
     def gotLength(self, length: int | None) -> None:
         """Check the length in the header."""

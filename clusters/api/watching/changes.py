@@ -44,7 +44,8 @@ def watch_changes(request: ApiRequest, cluster: str, query: Query[ChangesQuery])
     server-sent events `position`, `changes` and `reset`. Its last event is `end`, if the token may no longer read.
     """
     found = request.caller.cluster(cluster)
-    selection = Selection(_kinds(query.kind), translation.get_language() if query.objects else "")
+    language = translation.get_language() or "en"
+    selection = Selection(_kinds(query.kind), language if query.objects else "")
     since = _given_position(request, query, found.pk) or positions.now([found.pk])[0]
     is_stream = streams.CONTENT_TYPE in request.headers.get("Accept", "").lower()
     if (is_stream or query.wait) and page_limit.is_reached(request.caller.token.owner_id):

@@ -23,7 +23,7 @@ def stream(request: ApiRequest, since: LedgerMark, selection: Selection) -> Open
     extensions = getattr(request, "scope", {}).get("extensions", {})
     write = extensions.get(WRITE_BODY_EXTENSION, lambda text: False)
     follower = Follower(Permit(request.caller, since.cluster), selection, since, write)
-    return OpenResponse(_events(follower, translation.get_language()), CONTENT_TYPE)
+    return OpenResponse(_events(follower, translation.get_language() or "en"), CONTENT_TYPE)
 
 
 async def _events(follower: Follower, language: str) -> AsyncGenerator[bytes]:

@@ -149,7 +149,11 @@ class Connection:
             raise
 
     async def _open_connection(
-        self, recorder: _HostKeyRecorder, tunnel: object, client_keys: object, known_hosts: object
+        self,
+        recorder: _HostKeyRecorder,
+        tunnel: asyncssh.SSHClientConnection | tuple[()],
+        client_keys: object,
+        known_hosts: object,
     ) -> asyncssh.SSHClientConnection:
         address = self.address
         return await asyncssh.connect(

@@ -85,5 +85,5 @@ def explanation(phrase: Phrase) -> str:
         return ""
     source = phrase.product
     if phrase.language:
-        source = translation.get_language_info(phrase.language)["name_translated"]
+        source = str(translation.get_language_info(phrase.language)["name_translated"])
     return _("%(source)s: “%(text)s”") % {"source": source, "text": phrase.shown} if source else ""
