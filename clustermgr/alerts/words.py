@@ -7,6 +7,11 @@ from clusters.presenters.words.sentences import Sentences
 ALERTS = {
     "alert-answer": lazy("The server answered: %(answer)s"),
     "alert-unreachable": lazy("The server could not be reached, or did not answer in time."),
+    "alert-certificate": lazy(
+        "The console refuses the certificate of the server: %(reason)s. The certificate must be valid for this host "
+        "name, and the console's computer must trust its certificate authority."
+    ),
+    "alert-tls": lazy("The encrypted connection failed: %(reason)s. Check that the server uses HTTPS on this port."),
     "alert-open-in-backup": lazy(
         "A backup of the console was restored in which this message was not sent yet. It may have been sent later."
     ),

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 from clustermgr.alerts.services import transport
 from clustermgr.alerts.services.address_formats import WEB, Invalid, Parsed
 from clustermgr.alerts.services.transport import NotDelivered, Parcel
+from clusters.credentials.authorities import trusted_bundle
 from clusters.domain.messages import say
 
 PREFIX = "whsec_"
@@ -74,18 +75,20 @@ def send(parcel: Parcel) -> None:
     (url, secret), body = split(parcel.url), parcel.text.encode()
     signed = headers(secret, parcel.id, int(time.time()), body)
     try:
-        with requests.post(
-            url,
-            data=body,
-            headers={"Content-Type": "application/json", "User-Agent": transport.APP_NAME, **signed},
-            timeout=(transport.CONNECT_SECONDS, transport.ANSWER_SECONDS),
-            allow_redirects=False,  # the new request would be a GET without the message
-            stream=True,  # the body of the answer is not read
-        ) as answer:
+        with (
+            trusted_bundle() as bundle,
+            requests.post(
+                url,
+                data=body,
+                verify=bundle,
+                headers={"Content-Type": "application/json", "User-Agent": transport.APP_NAME, **signed},
+                timeout=(transport.CONNECT_SECONDS, transport.ANSWER_SECONDS),
+                allow_redirects=False,  # the new request would be a GET without the message
+                stream=True,  # the body of the answer is not read
+            ) as answer,
+        ):
             status = answer.status_code
     except (OSError, ValueError) as error:  # its text may contain the address
-        if transport.is_answer_missing(error):
-            raise NotDelivered(say("alert-unconfirmed", seconds=int(transport.ANSWER_SECONDS))) from None
-        raise NotDelivered(say("alert-unreachable")) from None
+        raise NotDelivered(transport.connection_failure(error) or say("alert-unreachable")) from None
     if not 200 <= status < 300:
         raise NotDelivered(transport.http_failure(status))

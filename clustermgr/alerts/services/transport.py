@@ -17,7 +17,8 @@ from typing import TYPE_CHECKING, Any
 from django.conf import settings
 from django.core.mail import EmailMultiAlternatives
 
-from clusters.domain.messages import Message, say
+from clusters.credentials.authorities import trusted_bundle
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.legible import legible
 
 if TYPE_CHECKING:
@@ -115,6 +116,8 @@ def _mail_failure(error: Exception) -> Message:
     server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
     if isinstance(error, smtplib.SMTPNotSupportedError):
         return say("alert-mail-security", server=server)
+    if isinstance(error, ssl.SSLCertVerificationError):
+        return say("alert-mail-tls", server=server, reason=f"{error.reason} ({error.verify_message})")
     if isinstance(error, ssl.SSLError):
         return say("alert-mail-tls", server=server, reason=error.reason or type(error).__name__)
     if isinstance(error, TimeoutError):
@@ -134,11 +137,13 @@ def send_to_chat(parcel: Parcel) -> None:
 
 def send_unchanged(parcel: Parcel) -> None:
     """Send the message with apprise. Raises NotDelivered."""
-    service = plugin(parcel.url)
+    service: Any = plugin(parcel.url)
     if service is None:
         raise NotDelivered(say("alert-address-invalid"))
     _identify(service, parcel)
-    with _captured() as answers:
+    with trusted_bundle() as bundle, _captured() as answers:
+        if service.verify_certificate:
+            service.verify_certificate = bundle  # apprise passes it to requests as `verify`
         try:
             delivered = service.notify(
                 body=parcel.text, title=parcel.subject, notify_type=parcel.urgency.value, overflow="truncate"
@@ -172,8 +177,9 @@ def _explain(answers: "Answers") -> Message:
     text = "\n".join(answers.texts)
     if found := HTTP_ERROR.search(text):
         return http_failure(int(found[1]))
-    if any(map(is_answer_missing, answers.errors)):
-        return say(UNCONFIRMED, seconds=int(ANSWER_SECONDS))
+    for error in answers.errors:
+        if reason := connection_failure(error):
+            return reason
     return say("alert-unreachable" if "onnection error" in text else "alert-rejected")
 
 
@@ -183,7 +189,26 @@ def http_failure(code: int) -> Message:
     return say("alert-redirect" if 300 <= code < 400 else "alert-answer", answer=f"{code} {phrase}".strip())
 
 
-def is_answer_missing(error: BaseException) -> bool:
+def connection_failure(error: BaseException) -> Message:
+    """Return the reason if TLS has failed or only the answer is missing, and otherwise NOTHING."""
+    if _is_answer_missing(error):
+        return say(UNCONFIRMED, seconds=int(ANSWER_SECONDS))
+    cause: BaseException | None = error
+    while cause and not isinstance(cause, ssl.SSLError):
+        cause = cause.__cause__ or cause.__context__ or _wrapped_error(cause)
+    if isinstance(cause, ssl.SSLCertVerificationError):
+        return say("alert-certificate", reason=cause.verify_message.rstrip("."))
+    if isinstance(cause, ssl.SSLError):
+        return say("alert-tls", reason=cause.reason or type(cause).__name__)
+    return NOTHING
+
+
+def _wrapped_error(error: BaseException) -> BaseException | None:
+    """Return the error that urllib3 has passed as an argument of its own."""
+    return next((argument for argument in error.args if isinstance(argument, BaseException)), None)
+
+
+def _is_answer_missing(error: BaseException) -> bool:
     """Return whether the request was sent completely, and only the answer is missing."""
     from requests import ReadTimeout
 

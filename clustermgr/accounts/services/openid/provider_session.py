@@ -1,12 +1,11 @@
 """The HTTP requests to providers: short, verified, and with a reason if they fail."""
 
-import os
-import ssl
 from typing import Any
 
 import requests
 
 from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem
+from clusters.credentials.authorities import trusted_bundle
 
 TIMEOUT_SECONDS = 5
 ERRORS = {
@@ -25,9 +24,11 @@ class ProviderSession(requests.Session):
 
     def request(self, method: str, url: str | bytes, *args: Any, **options: Any) -> requests.Response:
         """Return a response that contains a JSON object. Raises NotConfirmed."""
-        options |= {"timeout": TIMEOUT_SECONDS, "allow_redirects": False, "verify": _authorities()}
+        options |= {"timeout": TIMEOUT_SECONDS, "allow_redirects": False}
         try:
-            response = super().request(method, url, *args, **options)
+            with trusted_bundle() as bundle:
+                options["verify"] = bundle
+                response = super().request(method, url, *args, **options)
         except requests.exceptions.SSLError as error:
             raise NotConfirmed(Problem.CERTIFICATE, str(url)) from error
         except (OSError, ValueError) as error:
@@ -52,8 +53,3 @@ def _check(response: requests.Response) -> None:
         raise NotConfirmed(ERRORS.get(error, Problem.BAD_RESPONSE), f"{error}: {body.get('error_description', status)}")
     if response.status_code != 200:
         raise NotConfirmed(Problem.BAD_RESPONSE, status)
-
-
-def _authorities() -> str | bool:
-    """Prefer the certificate authorities of the system, because companies add their own there."""
-    return os.environ.get("REQUESTS_CA_BUNDLE") or ssl.get_default_verify_paths().cafile or True
