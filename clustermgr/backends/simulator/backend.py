@@ -14,6 +14,7 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from typing import Any, Protocol, TypeVar
 
 from clustermgr.backends.simulator import gate
+from clustermgr.backends.simulator.cluster.catching_up import catch_up
 from clustermgr.backends.simulator.cluster.older_clusters import complete_older
 from clustermgr.backends.simulator.engine import checkpoint, readings
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
@@ -84,7 +85,7 @@ class Simulator:
     """One simulated cluster. `build` creates it in its first state; `clock` is the wall clock in seconds, `zone` the
     time zone of the hours that administrators set (P13). Checkpoints are `checkpoint_s` apart. `complete` adds to
     each observed state what the engine does not simulate. One observation adds at most `max_step_s`. If the
-    cluster `catches_up`, the first one also adds the time by which it is behind the wall clock, within that limit."""
+    cluster `catches_up`, the first one also adds the time by which it is behind the wall clock."""
 
     def __init__(
         self,
@@ -179,7 +180,8 @@ class Simulator:
 
     async def _in_thread(self, function: Callable[..., T], *arguments: object) -> T:
         """Call a function that uses the engine. It continues if the caller is cancelled, such as after a timeout."""
-        work = self._thread_work = asyncio.ensure_future(asyncio.to_thread(function, *arguments))
+        work = asyncio.ensure_future(asyncio.to_thread(function, *arguments))
+        self._thread_work = work
         return await asyncio.shield(work)
 
     async def _wait_for_thread(self) -> None:
@@ -215,14 +217,23 @@ class Simulator:
         engine.nodes_changed()
         unapplied = [entry for entry in saved.inputs if entry.at is None]
         self._inbox.extendleft(reversed(unapplied))  # a repeated key has no effect
+        catches_up = self._catches_up and engine.facts.cluster.speed == 1
+        if catches_up and _behind_s(engine) > self._max_step_s:
+            await asyncio.to_thread(self._catch_up, engine, unapplied)
         self._observed_at = self._saved_at = self._clock()
         # After a slow recovery, a checkpoint is due soon, because another crash would repeat it.
         unsaved = MAX_REPEATED + 1 if self._observed_at - began > SLOW_RECOVERY_SECONDS else 1
         self._saved_count = engine.journal.count + engine.timeline.count - unsaved
-        behind_s = (datetime.now(UTC) - engine.moment()).total_seconds()
-        if self._catches_up and engine.facts.cluster.speed == 1 and 0 < behind_s <= self._max_step_s:
-            self._observed_at -= behind_s
+        if catches_up:
+            self._observed_at -= max(0, _behind_s(engine))
         return engine
+
+    def _catch_up(self, engine: Engine, unapplied: Sequence[Input]) -> None:
+        """Advance to the wall clock. A restart cannot repeat this, so a checkpoint has to follow."""
+        for entry in unapplied:  # first, or they would begin after their deadlines
+            _apply(engine, entry)
+        catch_up(engine, _ms(engine, datetime.now(UTC)))
+        self._has_unsaved_news = True
 
     def _listen(self, partner: Partner, engine: Engine) -> None:
         """A restart cannot repeat what the partner has said, so a checkpoint has to follow before time advances."""
@@ -314,3 +325,7 @@ def _apply(engine: Engine, entry: Input) -> None:
 
 def _ms(engine: Engine, at: datetime) -> int:
     return (at - engine.origin) // timedelta(milliseconds=1)
+
+
+def _behind_s(engine: Engine) -> float:
+    return (datetime.now(UTC) - engine.moment()).total_seconds()

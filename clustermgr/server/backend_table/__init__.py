@@ -94,7 +94,6 @@ def create_simulator(
     if cluster.demo_loaded_at:
         build = partial(samples.with_demo_volumes, build)
     storage = SimulatorStorage(SimulatorStore(cluster.pk))
-    # A demo cluster stands still while the others are created, and while the server starts.
     catches_up = cluster.demo_loaded_at is not None and clock is time.monotonic
     return Simulator(
         build, VIRTUAL_MACHINES, storage, clock, zone, checkpoint_s, GuestAddresses(), partner, max_step_s, catches_up

@@ -5,6 +5,7 @@ from clustermgr.backends.simulator.engine.handlers import handles
 from clusters.domain.commands import SetClock, SetLife
 
 EVERY_MS = (60_000, 240_000)
+TIMER = "life"
 
 
 @handles(SetLife)
@@ -18,9 +19,9 @@ def switch(engine: Engine, on: bool) -> None:
     """Switch random events on or off."""
     engine.change(engine.facts.cluster, alive=on)
     if on:
-        engine.after(engine.random.randint(*EVERY_MS), "life", "life")
+        engine.after(engine.random.randint(*EVERY_MS), TIMER, "life")
     else:
-        engine.timeline.stop("life")
+        engine.timeline.stop(TIMER)
 
 
 def cause_event(engine: Engine) -> None:
@@ -28,7 +29,7 @@ def cause_event(engine: Engine) -> None:
     is_idle = not (engine.role_changes or engine.transfers or engine.drains) and engine.facts.cluster.has_quorum
     if is_idle and engine.tables.on_life:
         engine.random.choice(engine.tables.on_life)(engine)
-    engine.after(engine.random.randint(*EVERY_MS), "life", "life")
+    engine.after(engine.random.randint(*EVERY_MS), TIMER, "life")
 
 
 @handles(SetClock)

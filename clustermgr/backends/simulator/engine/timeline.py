@@ -40,6 +40,14 @@ class Timeline:
             heappop(self.heap)
         return self.heap[0][0] if self.heap else None
 
+    def skip_to(self, moment: int) -> None:
+        """Advance the time without handling timers. Those that are due meanwhile expire then, in their order."""
+        due = []
+        while entry := self.pop(moment):
+            due.append(entry)
+        for _at, _count, timer, handler, args in due:
+            self.after(0, timer, handler, *args)
+
     def pop(self, until: int) -> Entry | None:
         """Take the next entry that expires by `until`, and advance the time to it, or to `until` if there is none."""
         at = self.next_at()
