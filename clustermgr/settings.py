@@ -181,6 +181,8 @@ BACKEND_SETUPS = "clustermgr.server.backend_table.setups"
 BACKEND_SETUP_CHECK = "clustermgr.server.backend_table.setup_check.check_file"
 BACKEND_SELF_TESTS = "clustermgr.server.backend_table.real.SELF_TESTS"
 
+NO_DEMO = is_on("CLUSTERMGR_NO_DEMO")  # the first start creates only the superuser
+
 # Metrics for Prometheus (docs/run/monitoring.md). Without a token, the address does not exist.
 METRICS_TOKEN = secret("CLUSTERMGR_METRICS_TOKEN")
 METRICS_PER_ROLE = is_on("CLUSTERMGR_METRICS_PER_ROLE")

@@ -13,7 +13,7 @@ NEED_DATABASE = frozenset("backup checkupgrade clearsessions dbshell dumpdata ru
 """With DATABASE_URL, they also work on a computer that has no folder yet."""
 NEED_DATABASE_AND_KEYS = frozenset(
     "addcluster changepassword checkaudit copycluster createsuperuser createtoken createvm firststart loaddata "
-    "loaddemo resetcluster resetfactor rotatekeys selftest validatecluster".split()
+    "loaddemo removedemo resetcluster resetfactor rotatekeys selftest validatecluster".split()
 )
 
 

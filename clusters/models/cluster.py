@@ -42,6 +42,10 @@ class Cluster(models.Model):
         return self.name
 
     @property
+    def is_simulated(self) -> bool:
+        return self.backend == "simulator"
+
+    @property
     def is_copy(self) -> bool:
         """Return without a query whether this is a simulated cluster that has a row in `Copy`."""
         return isinstance(self.options, dict) and self.options.get("sample") == COPY_SAMPLE

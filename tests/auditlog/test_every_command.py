@@ -23,7 +23,8 @@ ACTS = {
     "createsuperuser": ("--noinput --username new --email a@example.org", "rights-changed", "--noinput"),
 }
 """The arguments of an act, its event, and arguments that are refused."""
-IN_OWN_TESTS = {"restore", "loaddemo", "firststart"}  # a restore needs a database file; the others save recorded tables
+# A restore needs a database file; the others change recorded tables.
+IN_OWN_TESTS = {"restore", "loaddemo", "removedemo", "firststart"}
 WITHOUT_ACT = """checkaudit checkupgrade installnovnc makemessages migrate scenario selftest validatecluster
     writeendpoint""".split()
 

@@ -11,6 +11,7 @@ from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import events
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.quiet import held_until
+from clustermgr.alerts.services.report import mark_simulated
 from clusters.domain.values.legible import legible
 from clusters.models import Cluster
 
@@ -55,11 +56,12 @@ def _store(
     for address in addresses:
         with translation.override(address.language):
             subject, text = (legible(" ".join(part.split())) for part in words())
+            marked = mark_simulated(subject, cluster)
         message = AlertMessage(address=address, place=None, level=level, created_at=now, due_at=now)
-        message.subject, message.text = subject[:255], f"{text}\n\n{url}\n"
+        message.subject, message.text = marked[:255], f"{text}\n\n{url}\n"
         if SERVICES[address.service].is_for_events:
             data = {"subject": subject, "text": text, "url": url}
-            message.event, message.text = key, events.body(event, now, cluster.slug if cluster else None, data)
+            message.event, message.text = key, events.body(event, now, cluster, data)
         elif later:
             message.due_at = later
         rows.append(message)

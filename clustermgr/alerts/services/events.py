@@ -41,9 +41,12 @@ class _Event:
     row: Operation | Incident
 
 
-def body(event_type: str, at: datetime, cluster: str | None, data: Mapping[str, Any]) -> str:
+def body(event_type: str, at: datetime, cluster: Cluster | None, data: Mapping[str, Any]) -> str:
     """Return the JSON of a message."""
-    return json.dumps({"type": event_type, "timestamp": at, "cluster": cluster, "data": data}, default=_time)
+    content = {"type": event_type, "timestamp": at, "cluster": cluster.slug if cluster else None, "data": data}
+    if cluster and cluster.is_simulated:
+        content["simulated"] = True
+    return json.dumps(content, default=_time)
 
 
 class EventComposer:
@@ -89,7 +92,7 @@ class EventComposer:
             place=None,
             level=AlertAddress.Level.WARNING,
             subject=f"{event.type}: {cluster.name}, {name}"[:255],
-            text=body(event.type, event.at, cluster.slug, data),
+            text=body(event.type, event.at, cluster, data),
             created_at=now,
             due_at=now,
         )

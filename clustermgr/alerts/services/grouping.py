@@ -81,7 +81,9 @@ def _combine(receiver: AlertAddress, rows: Sequence[AlertMessage], now: datetime
     if len(rows) < 2:
         return rows[0]
     level = max(row.level for row in rows)
-    first = next(row for row in rows if row.level == level)
+    # A real alert must not hide behind a subject that says "Simulated".
+    real = [row for row in rows if row.incident and not row.incident.cluster.is_simulated]
+    first = max(real or rows, key=lambda row: row.level)
     rest = len(rows) - 1
     title = ngettext("%(first)s, and %(count)s more alert", "%(first)s, and %(count)s more alerts", rest)
     links = [(row.subject, incident_url(row.incident)) for row in rows if row.incident]

@@ -22,7 +22,7 @@ from clusters.incidents import records
 from clusters.ledger import snapshots
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
-from clusters.models import Incident, Source
+from clusters.models import Cluster, Incident, Source
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.quorum import quorum_words, with_margin
 from clusters.presenters.moment_urls import record_url
@@ -51,7 +51,7 @@ class ReportRow:
     name: str = ""
     word: str = ""
     tone: str = ""
-    is_link: bool = False  # the text is a receiver
+    is_link: bool = False  # the text is a URL
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,11 +99,11 @@ def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -
     else:
         tone, word = "warn", _("Warning")
     return Report(
-        subject=subject(incident, is_over, names),
+        subject=one_line(mark_simulated(subject(incident, is_over, names), row.cluster)),
         tone=tone,
         word=word,
         place=_("%(cluster)s, incident %(number)s") % {"cluster": marked_name(row.cluster), "number": row.pk},
-        title=incident_title(incident, names),
+        title=mark_simulated(incident_title(incident, names), row.cluster),
         lead=_lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone)),
         url=incident_url(row),
         moment_url=settings.CONSOLE_URL + record_url(row.cluster.slug, row.began_at),
@@ -129,6 +129,13 @@ def subject(incident: Value, is_over: bool, names: Names) -> str:
     return one_line(title)
 
 
+def mark_simulated(title: str, cluster: Cluster | None) -> str:
+    """Mark the title if it is about a simulated cluster. The mark comes first, because phones cut off the end."""
+    if cluster is None or not cluster.is_simulated:
+        return title
+    return _("[Simulated] %(title)s") % {"title": title}
+
+
 def one_line(text: str) -> str:
     """Return the text as a subject: short, and without line breaks."""
     line = legible(" ".join(text.split()))
@@ -136,7 +143,7 @@ def one_line(text: str) -> str:
 
 
 def incident_url(row: Incident) -> str:
-    """Return the receiver of the incident's page."""
+    """Return the URL of the incident's page."""
     return settings.CONSOLE_URL + reverse("incident", args=[row.cluster.slug, row.pk])
 
 
@@ -236,7 +243,7 @@ def _steps(row: Incident, incident: Value, names: Names) -> Section:
 
 
 def summary(subjects: Sequence[tuple[str, str]], title: str, level: int) -> Report:
-    """Return one message for several. `subjects` are their subjects and receivers."""
+    """Return one message for several. `subjects` are their subjects and URLs."""
     is_critical = level == IncidentLevel.CRITICAL
     return Report(
         subject=one_line(title),

@@ -28,7 +28,7 @@ MAX_NAME_LENGTH = 100
 def switch(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Start a recording, or stop it and open its page. The break panel shows both like every other change."""
     access.require_operator()
-    if access.cluster.backend != "simulator":
+    if not access.cluster.is_simulated:
         raise Http404
     if request.POST.get("on") == "on":
         try:

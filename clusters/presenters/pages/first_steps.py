@@ -79,7 +79,7 @@ def present_first_steps(user: User, audience: Audience, readable: Sequence[Clust
 
 def demo_of(readable: Sequence[Cluster]) -> Cluster | None:
     """Return the large cluster of the demo, unless the user also has a real cluster."""
-    if any(cluster.backend != "simulator" for cluster in readable):
+    if any(not cluster.is_simulated for cluster in readable):
         return None
     demos = (one for one in readable if isinstance(one.options, dict) and one.options.get("sample") == SAMPLE)
     return min(demos, key=lambda cluster: cluster.pk, default=None)

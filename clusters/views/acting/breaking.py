@@ -21,7 +21,7 @@ BREAKABLE = ("node", "role", "disk", "interface", "resource", "cluster", "access
 @cluster_page
 def panel(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show possible and active faults, and how the cluster responds. A real cluster offers a copy instead."""
-    if access.cluster.backend != "simulator":
+    if not access.cluster.is_simulated:
         offer = {"copies": copies_of(access.cluster, access.audience)}
         return render_page(request, access, "clusters/faults/real.html", (Crumb(_("Break panel")),), offer)
     state = access.state
@@ -58,7 +58,7 @@ def panel(request: UserRequest, access: ClusterAccess) -> HttpResponse:
 @cluster_view
 def faults(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return the possible faults of one object as a fragment."""
-    if access.cluster.backend != "simulator":
+    if not access.cluster.is_simulated:
         raise Http404
     target = _target(request)
     block = possible_faults(access.cluster, target.kind, target.id, access.rights)

@@ -31,7 +31,10 @@ _NOTE = "password-check"
 
 
 class Command(BaseCommand):
-    help = "If there are no users yet, create an administrator and the demo clusters. Show how to sign in."
+    help = (
+        "If there are no users yet, create an administrator and the demo clusters. Show how to sign in. "
+        "CLUSTERMGR_NO_DEMO=yes leaves out the demo."
+    )
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=text("HOST", "127.0.0.1"))
@@ -50,7 +53,7 @@ class Command(BaseCommand):
             password = _password_in(password_file)
             user = User.objects.create_superuser(NAME, password=password)
             notes.write(_NOTE, f"{_fingerprint(user, password)} same")
-            if not Cluster.objects.exists():
+            if not settings.NO_DEMO and not Cluster.objects.exists():
                 call_command("loaddemo", rehearse=options["rehearse"], full=options["full_demo"])
                 if options["full_demo"]:  # not in `loaddemo`, which must not plan work in the name of an existing user
                     add_schedule(Cluster.objects.get(slug="amsterdam"), user, timezone.now())
