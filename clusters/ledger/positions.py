@@ -5,12 +5,9 @@ that reconnects sends its position and receives what it missed.
 """
 
 from collections.abc import Iterable
-from datetime import datetime
 from typing import NamedTuple
 
-from django.db.models import Min
-
-from clusters.models import Ledger, Source
+from clusters.models import Ledger
 
 
 class LedgerMark(NamedTuple):
@@ -54,13 +51,3 @@ def read(clusters: Iterable[int]) -> dict[int, LedgerMark]:
     """Return the marks of these clusters, with one query."""
     heads = Ledger.objects.filter(cluster__in=tuple(clusters)).values_list("cluster", "epoch", "seq")
     return {cluster: LedgerMark(cluster, epoch, seq) for cluster, epoch, seq in heads}
-
-
-def ages(clusters: Iterable[int]) -> dict[int, datetime | None]:
-    """Return when the slowest source of each cluster last responded, with one query.
-
-    Sources that do not respond at all are ignored here, because pages show them separately.
-    """
-    answering = Source.objects.filter(cluster__in=tuple(clusters), failing_since=None)
-    sources = answering.order_by().values_list("cluster")
-    return dict(sources.annotate(Min("seen_at")))

@@ -211,7 +211,7 @@ class PageSocket:
 
     async def _send_position(self) -> None:
         """Show the browser that it is connected, and how old the content of the page is."""
-        ages = self._hub.observed_at(self.page.view.clusters)
+        ages = self._hub.ages(self.page.view.clusters)
         await self._send_text(updates.position_of_page(self.page, updates.format_ages(ages)))
 
     async def _check_regularly(self) -> None:

@@ -10,7 +10,6 @@ from asyncio import AbstractEventLoop, Task
 from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Set
 from contextlib import suppress
-from datetime import datetime
 from time import monotonic
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -18,8 +17,10 @@ from weakref import WeakKeyDictionary
 from channels.db import database_sync_to_async
 from channels.layers import get_channel_layer
 from django.conf import settings
+from django.utils import timezone
 
 from clusters.ledger import positions
+from clusters.ledger.ages import Age, read_ages
 from clusters.ledger.database.cancellation import kept_cancellation
 from clusters.ledger.notify import WEB_PROCESSES, Account, group
 from clusters.ledger.positions import LedgerMark, Position
@@ -33,14 +34,14 @@ LATE_SECONDS = 5  # a heartbeat that takes so long counts as missed
 JOIN_SECONDS = 1  # the longest that a page waits for the channel layer when it connects
 
 Wake = Callable[[], None]
-Heads = tuple[Mapping[int, LedgerMark], Mapping[int, datetime | None]]
-"""For each cluster, its newest sequence number and the time of its last observation."""
+Heads = tuple[Mapping[int, LedgerMark], Mapping[int, Age]]
+"""For each cluster, its newest sequence number and the age of its data."""
 ReadHeads = Callable[[Iterable[int]], Awaitable[Heads]]
 
 
 def _read_heads_now(clusters: Iterable[int]) -> Heads:
     wanted = tuple(clusters)
-    return positions.read(wanted), positions.ages(wanted)
+    return positions.read(wanted), read_ages(wanted, timezone.now())
 
 
 _read_heads: ReadHeads = database_sync_to_async(_read_heads_now, thread_sensitive=False)
@@ -61,7 +62,7 @@ class Hub:
         self._changes_by_account = Counter[Account | None]()
         self._read_heads = read
         self._marks: dict[int, LedgerMark] = {}
-        self._observed_at: dict[int, datetime | None] = {}
+        self._ages: dict[int, Age | None] = {}
         self._watchers: dict[int, set[Wake]] = defaultdict(set)
         self._wakes: dict[Wake, tuple[int, ...]] = {}
         self._held = HeldChanges(self._wake_for_others)
@@ -123,9 +124,9 @@ class Hub:
             upto.append((mark if is_held else newest.get(own.cluster)) or LedgerMark(own.cluster, "", 0))
         return tuple(upto)
 
-    def observed_at(self, clusters: tuple[int, ...]) -> tuple[tuple[int, datetime | None], ...]:
-        """Return when each cluster was last observed, as read at the last heartbeat."""
-        return tuple((cluster, self._observed_at.get(cluster)) for cluster in clusters)
+    def ages(self, clusters: tuple[int, ...]) -> tuple[tuple[int, Age | None], ...]:
+        """Return the age of each cluster's data, as read at the last heartbeat."""
+        return tuple((cluster, self._ages.get(cluster)) for cluster in clusters)
 
     async def read(self, clusters: Iterable[int]) -> None:
         """Read the positions of these clusters from the database, and wake pages whose clusters have changed."""
@@ -133,7 +134,7 @@ class Hub:
         if not wanted:
             return
         marks, ages = await self._read_heads(wanted)
-        self._observed_at.update(ages)
+        self._ages.update({cluster: ages.get(cluster) for cluster in wanted})
         self._advance(*(mark for cluster, mark in marks.items() if cluster in self._watchers))
 
     async def receive(self, message: Mapping[str, Any]) -> None:

@@ -7,7 +7,6 @@ is Resync, and the browser loads the page again.
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
-from datetime import datetime
 from functools import lru_cache, partial
 from typing import Any
 
@@ -19,6 +18,7 @@ from django.utils.safestring import SafeString
 from clusters.access.permissions import Audience
 from clusters.domain.keys import Key, dom_id
 from clusters.ledger import positions
+from clusters.ledger.ages import Age
 from clusters.ledger.changes_since import Changed
 from clusters.ledger.positions import LedgerMark, Position
 from clusters.live import changed_regions, loaded_changes
@@ -160,9 +160,14 @@ def _load_all(audience: Audience, upto: Position) -> dict[int, Cluster]:
     return {cluster.pk: cluster for cluster in loaded_changes.all_readable(audience)}
 
 
-def format_ages(ages: Iterable[tuple[int, datetime | None]]) -> str:
-    """Return when each cluster was last observed, in the format that browsers expect."""
-    return " ".join(f"{cluster}={at.isoformat(timespec='seconds')}" for cluster, at in ages if at)
+def format_ages(ages: Iterable[tuple[int, Age | None]]) -> str:
+    """Return the ages in the format that browsers expect, such as "7=2027-01-02T10:00:00+00:00=unread"."""
+    return " ".join(_format_age(cluster, age) for cluster, age in ages if age)
+
+
+def _format_age(cluster: int, age: Age) -> str:
+    text = f"{cluster}={age.seen_at.isoformat(timespec='seconds')}"
+    return f"{text}=unread" if age.is_unread else text
 
 
 def position_of_page(page: Page, ages: str | None = None) -> SafeString:

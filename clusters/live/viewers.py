@@ -129,7 +129,7 @@ class Viewers:
 
     def _heartbeat(self, page: Page) -> str:
         """Return the position with the times when the clusters were last observed, which frames do not contain."""
-        return updates.position_of_page(page, updates.format_ages(self._hub.observed_at(self.view.clusters)))
+        return updates.position_of_page(page, updates.format_ages(self._hub.ages(self.view.clusters)))
 
     def _unite_equal_pages(self) -> None:
         """Let pages share their frames that differ only in what the server remembers to have sent to them."""

@@ -9,6 +9,7 @@ from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django_htmx.http import HttpResponseClientRedirect
@@ -18,6 +19,7 @@ from clusters.access import permissions, selectors
 from clusters.access.permissions import Audience, Denied
 from clusters.domain.actions.definition import Tier
 from clusters.ledger import positions
+from clusters.ledger.ages import read_ages
 from clusters.live import page_views, updates
 from clusters.live.list_window import ROW_TOKENS
 from clusters.models import Cluster
@@ -182,7 +184,7 @@ def render_position(at: positions.Position, keys: Sequence[str] = ()) -> str:
     """Return the element with the position of the page. `keys` are those of the rows in its list."""
     if not at:
         return ""
-    ages = updates.format_ages(positions.ages(mark.cluster for mark in at).items())
+    ages = updates.format_ages(read_ages((mark.cluster for mark in at), timezone.now()).items())
     return updates.position_element(at, ROW_TOKENS.store(tuple(keys)) if keys else "", ages)
 
 

@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clustermgr.bulk.admin import filters, role_page, selecting, sheets
 from clustermgr.bulk.admin.cards import BulkList
 from clustermgr.bulk.presenters import texts
+from clustermgr.bulk.presenters.old_data import old_data_warning
 from clusters.access import permissions
 from clusters.admin.observed import ObservedAdmin
 from clusters.admin.wording import column
@@ -33,6 +34,9 @@ class PresentRows(ChangeList):
     def get_queryset(self, request: HttpRequest, exclude_parameters: Any = None) -> QuerySet[Any]:
         rows: QuerySet[Any] = super().get_queryset(request, exclude_parameters)
         return rows if any(name.startswith("gone") for name in request.GET) else rows.filter(gone=False)
+
+    def old_data(self) -> str:
+        return old_data_warning(row.cluster for row in self.result_list)
 
 
 class EditedList(BulkList, ObservedAdmin):

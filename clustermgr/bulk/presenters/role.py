@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 
 from clustermgr.bulk.presenters import texts
 from clustermgr.bulk.presenters.form import sections
+from clustermgr.bulk.presenters.old_data import old_data_warning
 from clusters.models import Cluster, Operation
 from clusters.operations.availability import unavailable_reason
 from clusters.operations.stored_words import lines_in
@@ -49,7 +50,7 @@ class RolePage:
         self.mark = states.role_mark(found) if found else None
         self.node = self._nodes.get(found.owner, "") if found else ""
         self.href = page_url("role", cluster.slug, role) if found and cluster.enabled else ""
-        self.outdated = sentence(unavailable_reason(cluster))
+        self.outdated = sentence(unavailable_reason(cluster)) or old_data_warning([cluster])
 
     def sections(self) -> Iterator[tuple[str, list[tuple[str, str]]]]:
         """Yield the titles of the form, each with the labels and values of its settings."""

@@ -9,7 +9,7 @@ from django.db.models import Count, FloatField, Value
 
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.state import State
-from clusters.ledger import positions
+from clusters.ledger.ages import Age, read_ages
 from clusters.ledger.sources import MAIN, has_current_data
 from clusters.models import Cluster, Incident, Operation, Source, Total
 from clusters.presenters.current_state import state_of
@@ -50,7 +50,7 @@ class Figures:
 
 def read_contacts(clusters: Sequence[Cluster], now: datetime) -> dict[int, Contact]:
     """Return the contact with each cluster."""
-    ages = positions.ages(cluster.pk for cluster in clusters)
+    ages = read_ages((cluster.pk for cluster in clusters), now)
     sources = {source.cluster_id: source for source in Source.objects.filter(name=MAIN)}
     return {
         cluster.pk: _contact(sources[cluster.pk], ages.get(cluster.pk), now) if cluster.pk in sources else Contact()
@@ -58,11 +58,10 @@ def read_contacts(clusters: Sequence[Cluster], now: datetime) -> dict[int, Conta
     }
 
 
-def _contact(source: Source, oldest: datetime | None, now: datetime) -> Contact:
-    """Return the contact with a cluster. Of its hosts that respond, the slowest one did so at `oldest`."""
+def _contact(source: Source, age: Age | None, now: datetime) -> Contact:
     # If no process controls the cluster, its source has no error, but the last response is old.
     responds = has_current_data(source, now)
-    at = oldest if responds else source.seen_at
+    at = age.seen_at if responds and age else source.seen_at
     age_s = None if at is None else max(0, (now - at).total_seconds())
     return Contact(responds, source.error.get("code") in WITHOUT_QUORUM, age_s)
 

@@ -51,11 +51,13 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
     down = sum(summary.down_roles for summary in summaries)
     facts = facts_of(findings, clusters, settings)
     upcoming = next_work(clusters, settings) if len(facts) < 3 and settings.shows_moves and clusters else None
+    disabled = _disabled_text(settings.disabled_clusters)
     if not clusters:
-        return Answer("unknown", _("UNKNOWN"), _("This wall has no clusters."), (), None, 0, None)
+        return Answer("unknown", _("UNKNOWN"), disabled or _("This wall has no clusters."), (), None, 0, None)
     if not findings:
         moving = _count(summaries, tuple(MOVING)) if settings.shows_moves else 0
         why = moving_text(moving) if moving else _totals(summaries)
+        why = f"{disabled} {why}".strip()
         return Answer("work" if moving else "calm", headline(None, 0, 0), why, facts, upcoming, down, None)
     first = findings[0]
     words, unknown = _headline(findings, down, clusters), sum(summary.unknown_roles for summary in summaries)
@@ -63,8 +65,14 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
     if first.harm is not Harm.PLANNED:
         problem = first.title.strip("[]")  # the browser adds brackets of its own
         where = first.where if len(clusters) > 1 else ""
-    why = _why(first, where)
+    why = f"{_why(first, where)} {disabled}".strip()
     return Answer(first.look, words, why, facts, upcoming, down, first.cause, unknown, problem)
+
+
+def _disabled_text(count: int) -> str:
+    if not count:
+        return ""
+    return ngettext("%(count)s cluster is disabled.", "%(count)s clusters are disabled.", count) % {"count": count}
 
 
 def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:

@@ -30,7 +30,6 @@ MAX_NODES = 130
 """No screen has room for the columns of more nodes."""
 MAX_NAMED_NODES = 16
 MAX_NAMED_ROLES = 320
-DEFAULT_INTERVAL_SECONDS = 1.0
 TONES = ("calm", "work", "warning", "unknown", "critical")
 """By severity."""
 
@@ -89,7 +88,6 @@ def _pieces(cluster: Cluster, settings: WallSettings, detail: Detail) -> tuple[P
         "named": f"{named_down(down, names)} {caption}" if names_all else "",
         "short": _short(summary, first.harm) if first else "",
         "isOld": summary.contact.old or summary.never_responded,
-        "interval": summary.contact.every_s or DEFAULT_INTERVAL_SECONDS,
         "roles": summary.roles if settings.shows_roles else 0,
         "nodes": node_looks(cluster),
         "longestName": _longest_name(cluster, settings) if has_names else "",

@@ -6,6 +6,7 @@ from datetime import time
 
 from clustermgr.walls.models import Wall
 from clusters.models import Cluster
+from clusters.models.cluster import all_clusters
 from clusters.presenters.board.names import WallNames
 
 PIXELS = 576.6
@@ -29,6 +30,7 @@ class WallSettings:
     shows_accounts: bool = False
     dim_from: str = ""  # "22:00", in `time_zone`; "": the wall is never dimmed
     dim_until: str = ""
+    disabled_clusters: int = 0  # it would show them if they were enabled
 
     @property
     def content(self) -> "WallSettings":
@@ -68,7 +70,14 @@ def settings_of(wall: Wall) -> WallSettings:
         shows_accounts=wall.shows_accounts,
         dim_from=_clock(wall.dim_from),
         dim_until=_clock(wall.dim_until),
+        disabled_clusters=_count_disabled(wall),
     )
+
+
+def _count_disabled(wall: Wall) -> int:
+    if wall.all_clusters or not wall.pk:
+        return len(all_clusters(Cluster.objects.filter(enabled=False)))
+    return wall.clusters.filter(enabled=False).count()
 
 
 def scale(inches: int, metres: int) -> float:

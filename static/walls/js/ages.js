@@ -1,19 +1,8 @@
 /* Says when what the wall shows may no longer be true: the connection is lost, or nothing observes a cluster. */
 (() => {
-  const OLD_AFTER = 60e3; /* without an observation of a cluster */
-  const { now, briefAge, clock, setText } = window.clusterConsole;
+  const { now, briefAge, clock, setText, unreadClusters } = window.clusterConsole;
   const find = (id) => document.getElementById(id),
     isLost = () => document.body.matches('.stale, .actions-off');
-
-  /* The server names the last observation of each cluster at every heartbeat. */
-  let seen = new Map();
-  const readAges = (clusters) => {
-    const pairs = find('at')
-        .dataset.seen.split(' ')
-        .map((pair) => pair.split('=')),
-      latest = new Map(pairs.map(([cluster, moment]) => [Number(cluster), Date.parse(moment)]));
-    seen = new Map(clusters.map(({ id }) => [id, latest.get(id) ?? seen.get(id)]));
-  };
 
   const showLastKnown = (band, since) => {
     const part = (name) => band.querySelector(`[data-old="${name}"]`);
@@ -26,7 +15,7 @@
 
   /* Return the clusters of which the server has heard nothing, without knowing that. Anything worse stays the answer. */
   const showAges = (clusters) => {
-    const isSilent = ({ id, isOld, interval }) => !isOld && now() - seen.get(id) > Math.max(OLD_AFTER, 3e3 * interval),
+    const isSilent = ({ id, isOld }) => !isOld && unreadClusters().has(id),
       silent = clusters.filter(isSilent),
       [lost, band] = [find('band'), find('wall-silent')],
       isHidden = !silent.length || isLost() || find('wall-answer').matches('.down, .critical');
@@ -43,10 +32,10 @@
         band.querySelector('.why span'),
         silent.length === 1 ? one : band.dataset.many.replace('{count}', silent.length),
       );
-      showLastKnown(band, Math.min(...silent.map(({ id }) => seen.get(id))));
+      showLastKnown(band, Math.min(...silent.map(({ id }) => unreadClusters().get(id))));
     }
     return new Set(silent.map(({ id }) => id));
   };
 
-  Object.assign(window.wall, { isLost, readAges, showAges });
+  Object.assign(window.wall, { isLost, showAges });
 })();

@@ -9,7 +9,7 @@
     LEAST_HEADLINE_FIT = 0.25,
     MAX_COLUMN_SHARE = 0.3;
   const { now, clock, setText, everySecond } = window.clusterConsole;
-  const { isLost, readAges, showAges, readClusters, drawMap, drawChart, isOutlineOver, forgetWidths } = window.wall;
+  const { isLost, showAges, readClusters, drawMap, drawChart, isOutlineOver, forgetWidths } = window.wall;
   const body = document.body,
     find = (id) => document.getElementById(id),
     settings = () => find('wall-counts').dataset,
@@ -133,7 +133,6 @@
       drawnFor = '';
       markOutage();
     }
-    readAges(clusters);
     tick();
   });
   addEventListener('resize', draw);
@@ -141,7 +140,6 @@
     forgetWidths();
     draw();
   });
-  readAges(clusters);
   tick();
   everySecond(tick);
   loadReadings();

@@ -17,7 +17,8 @@ from clusters.domain.messages import say
 from clusters.domain.operations import Status
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState
-from clusters.ledger import changes_since, lease, ledger, positions, snapshots
+from clusters.ledger import changes_since, lease, ledger, snapshots
+from clusters.ledger.ages import Age, read_ages
 from clusters.ledger.lease import LeaseLost
 from clusters.models import Change, Cluster, Ledger, Node, Operation
 from clusters.models import LogEntry as StoredEntry
@@ -209,7 +210,7 @@ def test_a_removed_source_is_deleted(books: LedgerWriter) -> None:
     engine_only = Observation(NOON, State.of([N1]), sources=(engine,))
     assert books.commit(engine_only) == 2
     assert not StoredSource.objects.filter(failing_since__isnull=False).exists()
-    assert list(positions.ages(Cluster.objects.values_list("pk", flat=True)).values()) == [NOON]
+    assert list(read_ages(Cluster.objects.values_list("pk", flat=True), NOON).values()) == [Age(NOON)]
     assert books.commit(engine_only) is None
     assert StoredSource.objects.get().name == "engine"
 

@@ -306,7 +306,7 @@ async def test_a_heartbeat_sends_the_position_to_all_pages(group: Viewers, page:
     for reader in readers:
         group.add(reader, list_pending=False)
     await local_hub().heartbeat()
-    ages = updates.format_ages(local_hub().observed_at(page.view.clusters))
+    ages = updates.format_ages(local_hub().ages(page.view.clusters))
     for reader in readers:
         (text,) = reader.received
         assert f'data-position="{positions.write(page.position)}"' in text

@@ -19,6 +19,7 @@ from clusters.domain.commands import InjectFault
 from clusters.domain.faults import Fault
 from clusters.incidents.acknowledging import acknowledge
 from clusters.ledger import positions
+from clusters.ledger.ages import Age
 from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.readings.recorder import Recorder
 from clusters.live import updates
@@ -106,5 +107,5 @@ class Room:
 
     def _heartbeat(self):
         return updates.position_of_page(
-            self._page, updates.format_ages((one, self.now) for one in self._page.view.clusters)
+            self._page, updates.format_ages((one, Age(self.now)) for one in self._page.view.clusters)
         )

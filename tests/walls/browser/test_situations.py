@@ -183,9 +183,10 @@ def test_a_cluster_that_stops_responding_at_night_brightens_the_wall(screen):
     )
 
 
-def test_clusters_that_nothing_observes_are_unknown_although_the_server_says_nothing(screen):
+def test_clusters_that_nothing_observes_are_unknown_although_no_failure_is_stored(screen):
     wall = screen("calm")
     heartbeat = re.search(r'<i id="at".*?</i>', wall.film["opening"])[0]
+    heartbeat = re.sub(r"\d=[\dT:+-]+", r"\g<0>=unread", heartbeat)
     wall.film["steps"]["later"] = heartbeat.replace('data-now="2026-03-01T13:30', 'data-now="2026-03-01T13:32')
     wall.show("later")
     expect(wall.page.locator("#wall-silent")).to_contain_text("No news from 2 clusters.")

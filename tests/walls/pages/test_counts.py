@@ -7,10 +7,11 @@ import pytest
 
 from clustermgr.walls.presenters.answer import present_answer
 from clustermgr.walls.presenters.outages import last_outage
-from clustermgr.walls.presenters.settings import WallSettings
+from clustermgr.walls.presenters.settings import WallSettings, settings_of
 from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState, RoleType
+from clusters.models import Wall
 from clusters.operations import services
 from clusters.presenters.lists import causes
 from tests.support import sample_cluster, sample_incident
@@ -78,3 +79,13 @@ def test_the_answer_adds_up_the_clusters():
     fail(clusters[0], 5, failed="FAILED", starting="STARTING")
     answer = present_answer(clusters, WallSettings("wall", "UTC", 1))
     assert (answer.roles_down, answer.roles_unknown, "AMS-HV03" in answer.problem) == (3, 2, True)
+
+
+def test_a_wall_counts_its_own_disabled_clusters():
+    shown = stored("one")
+    own, _other = (services.add_cluster(slug, slug, "simulator", enabled=False) for slug in ("two", "three"))
+    wall = Wall.objects.create(name="Wall", slug="wall", all_clusters=True)
+    assert "2 clusters are disabled." in present_answer([shown], settings_of(wall).content).why
+    wall.all_clusters = False
+    wall.clusters.add(own)
+    assert present_answer([], settings_of(wall).content).why == "1 cluster is disabled."

@@ -110,15 +110,6 @@
     );
   };
 
-  /* Show how old the data of each cluster is: the server gives the moment, times.js counts on. */
-  const updateAges = () => {
-    const { now, seen } = document.getElementById('at').dataset;
-    if (now) window.clusterConsole.setTime(now);
-    const moments = new Map(seen.split(' ').map((pair) => pair.split('=')));
-    for (const age of document.querySelectorAll('time[data-seen-of]'))
-      if (moments.has(age.dataset.seenOf)) age.setAttribute('datetime', moments.get(age.dataset.seenOf));
-  };
-
   /* Apply a frame. Return how many rows it changed, and how many of them are too many to mark; null if the page must be
      loaded again. */
   const applyFrame = (html) => {
@@ -137,7 +128,7 @@
       for (const row of rows)
         changed.push(list === undefined ? update(row) : append(row, document.getElementById(list)));
     }
-    updateAges();
+    window.clusterConsole.updateAges();
     const rows = changed.filter(Boolean);
     if (rows.length > MAX_MARKED_ROWS) return { changes, unmarked: rows.length };
     rows.forEach(mark);
@@ -152,6 +143,7 @@
     window.clusterConsole.rememberLayout?.();
     window.clusterConsole.morph(document.body, fresh.body, { ...RULES, inside: true });
     settle(document.body);
+    window.clusterConsole.updateAges();
   };
 
   /* Change one element into a fresh one. What the given rules keep also stays. */
@@ -168,6 +160,5 @@
     applyParts,
     replacePage,
     merge,
-    updateAges,
   });
 })();

@@ -23,7 +23,8 @@
     readPosition = () => document.getElementById('at').dataset,
     address = () => location.pathname + location.search,
     loadedBranches = () => window.clusterConsole.loadedBranches?.() ?? ''; /* a wall has no tree */
-  const silentSince = () => Date.parse(document.querySelector('.strip.is-old .no-response time')?.dateTime);
+  const silentSince = () =>
+    Date.parse(document.querySelector('.strip.is-old .no-response:not([hidden]) time')?.dateTime);
   const writeSince = (since) => {
     for (const text of since ? document.querySelectorAll('span[data-since]') : [])
       window.clusterConsole.setText(text, window.clusterConsole.clock.format(since));

@@ -80,7 +80,6 @@
   const briefAge = (seconds) => (seconds < 60 ? roughAge(seconds) : age(seconds).split(' ').slice(0, 2).join(' '));
   /* Heartbeats contain the time of the last observation of each cluster. Until the next one, it may look this much too old. */
   const FRESH_SECONDS = 20;
-  const OVERDUE = 60e3;
   const observationAge = (seconds) => (seconds < FRESH_SECONDS ? `< ${FRESH_SECONDS} s` : roughAge(seconds));
   const now = () => Date.now() + clockDifference;
   /* A simulated cluster has its own clock. Its strip contains a time of that clock, the time
@@ -143,8 +142,6 @@
     for (const each of root.querySelectorAll('[data-until]'))
       setHidden(each, now() > Date.parse(each.dataset.until) || isForOthers(each));
     for (const each of root.querySelectorAll('[data-apart]')) setHidden(each, !isClockDifferent(each));
-    for (const age of root.querySelectorAll('[data-overdue] > time[datetime]'))
-      setHidden(age.parentNode, now() - Date.parse(age.dateTime) < OVERDUE);
   };
   let clockDifferences = '';
   const tick = () => {

@@ -9,7 +9,8 @@ from django.test import Client
 from clusters import models
 from clusters.domain.items import Role
 from clusters.domain.messages import say
-from clusters.ledger import positions, snapshots
+from clusters.ledger import snapshots
+from clusters.ledger.ages import Age, read_ages
 from clusters.models import Cluster
 from tests.support import sample_cluster
 
@@ -43,4 +44,4 @@ def test_an_unreachable_node_does_not_change_the_age_of_the_data(cluster: Cluste
         times = {"seen_at": sample_cluster.NOON + timedelta(seconds=seen), "failing_since": failing}
         models.Source.objects.update_or_create(cluster=cluster, name=name, defaults=times)
     models.Source.objects.exclude(name__startswith="node").delete()
-    assert positions.ages([cluster.pk]) == {cluster.pk: sample_cluster.NOON + timedelta(minutes=1)}
+    assert read_ages([cluster.pk], sample_cluster.NOON) == {cluster.pk: Age(sample_cluster.NOON + timedelta(minutes=1))}
