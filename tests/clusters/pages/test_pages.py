@@ -248,3 +248,9 @@ def test_the_overview_says_since_when_a_role_needs_attention(alice: Client, clus
 def test_a_cluster_without_an_observation_is_not_shown_as_empty(alice: Client, cluster: Cluster) -> None:
     Ledger.objects.filter(cluster=cluster).delete()
     assert "hv-ams has not been read yet" in alice.get("/clusters/ams/roles/").content.decode()
+
+
+def test_bulk_edits_are_offered_only_to_staff_who_may_change_something(alice, bob, cluster):
+    User.objects.update(is_staff=True)
+    for url, offer in (("/", "Edit machines in bulk"), (f"/clusters/{cluster.slug}/roles/", "Edit in bulk")):
+        assert [offer in person.get(url).text for person in (alice, bob)] == [True, False]
