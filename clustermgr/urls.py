@@ -3,7 +3,7 @@
 from django.contrib import admin
 from django.urls import include, path
 
-from clustermgr.server.health.page import health
+from clustermgr.server.health.page import fault_line, health
 from clustermgr.server.metrics.page import metrics
 
 handler400 = "clustermgr.server.error_pages.bad_request"
@@ -15,6 +15,7 @@ urlpatterns = [
     path("", include("clustermgr.accounts.urls")),
     path("admin/", admin.site.urls),
     path("health/details/", health, name="health"),
+    path("health/faults/", fault_line, name="health-faults"),
     path("metrics", metrics),  # the URL that Prometheus uses by default
     path("i18n/", include("django.conf.urls.i18n")),
     path("", include("clustermgr.rehearsals.urls")),

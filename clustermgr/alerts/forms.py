@@ -12,7 +12,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clustermgr.alerts.models import AlertAddress, QuietHours, Silence
-from clustermgr.alerts.services import addresses, quiet, signing
+from clustermgr.alerts.services import addresses, outbox, quiet, signing
 from clustermgr.alerts.services.address_formats import Invalid, Parsed
 from clustermgr.alerts.services.channels import EVENT_SELECTION, SERVICES
 from clustermgr.alerts.services.rules import RuleInEffect, RulesInEffect
@@ -97,6 +97,7 @@ class AddressForm(AddressModelForm):
             address.tested_at = None
             address.test_error = {}
             addresses.store(address, self.parsed)
+            outbox.end_pauses(address.pk, timezone.now())
         else:
             address.save()
         self.save_m2m()

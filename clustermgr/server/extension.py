@@ -2,6 +2,7 @@
 
 from clusters.extending import Extension
 from clusters.ledger.snapshots import ON_REMOVAL
+from clusters.presenters.pages.added_panels import START_PANELS, AddedPanel
 
 
 def _forget_metrics(cluster_id: int) -> None:
@@ -10,6 +11,13 @@ def _forget_metrics(cluster_id: int) -> None:
     rendering.forget(cluster_id)
 
 
+def _faults_panel() -> AddedPanel:
+    from clustermgr.server.health.page import faults_panel  # slow to load
+
+    return faults_panel()
+
+
 EXTENSION = Extension(
+    pages=(START_PANELS.register(_faults_panel),),
     signals=(ON_REMOVAL.register(_forget_metrics),),
 )

@@ -18,6 +18,7 @@ from clusters.presenters.lists.column_choices import choices
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
+from clusters.presenters.pages.added_panels import START_PANELS, panels_context
 from clusters.presenters.pages.all_clusters import present_rows
 from clusters.presenters.pages.copy_origin import origin_of
 from clusters.presenters.pages.first_steps import present_first_steps
@@ -42,6 +43,8 @@ def start(request: UserRequest) -> HttpResponse:
     context["shown"] = present_rows(all_clusters(readable))
     context["first_steps"] = present_first_steps(request.user, audience, readable)
     context["expiring_tokens"] = list(token_lists.expiring_for(request.user, timezone.now()))
+    if request.user.is_superuser:
+        context |= panels_context([panel() for panel in START_PANELS])
     return render(request, "clusters/start/start.html", context)
 
 

@@ -10,6 +10,14 @@ groups:
           summary: Prometheus gets no metrics from the cluster console
           description: The state of all clusters is unknown. Check the console and the token.
 
+      - alert: ClusterConsoleFault
+        expr: clustermgr_console_faults > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "A part of the cluster console does not work: {{ $labels.part }}"
+          description: The page Console settings > Health has the cause.
+
       - alert: ClusterNotResponding
         expr: clustermgr_cluster_responding == 0
         for: 2m

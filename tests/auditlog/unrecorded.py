@@ -32,6 +32,7 @@ BOOKKEEPING = {
     "django_admin_log",
     "vms_screenticket",  # its use has the entry
 }
+PROVIDER_FAULT = 'UPDATE "clusters_openidprovider" SET "problem" ='  # no setting
 COMPARED = {*RECORDED, "clusters.OpenIdProvider"}
 """Saving these has an entry exactly if a value differs."""
 
@@ -44,6 +45,8 @@ def demand_entries(respond):
 
         def watch(execute, sql, parameters, many, context):
             result = execute(sql, parameters, many, context)
+            if sql.startswith(PROVIDER_FAULT):
+                return result
             if (found := WRITE.match(sql)) and (context["cursor"].rowcount or "RETURNING" in sql):
                 written.add(found[1])
             return result

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from clustermgr.server.metrics.definitions import AGE, OF_CLUSTERS, OF_ROLES, PROCESSES
+from clustermgr.server.metrics.definitions import AGE, CONSOLE_FAULTS, OF_CLUSTERS, OF_ROLES, PROCESSES
 from clustermgr.server.metrics.nodes_and_volumes import OF_NODES_AND_VOLUMES
 from tests.support.source_code import ROOT
 
@@ -17,7 +17,7 @@ RULES = FOLDER / "alerts.yml"
 DASHBOARD = json.loads((FOLDER / "dashboard.json").read_text(encoding="utf-8"))
 QUERIES = [target["expr"] for panel in DASHBOARD["panels"] for target in panel["targets"]]
 METRICS = {metric.name: {"cluster", *metric.labels} for metric in (AGE, *OF_CLUSTERS, *OF_NODES_AND_VOLUMES, *OF_ROLES)}
-METRICS[PROCESSES.name] = set(PROCESSES.labels)
+METRICS |= {metric.name: set(metric.labels) for metric in (PROCESSES, CONSOLE_FAULTS)}
 
 needs_promtool = pytest.mark.skipif(not shutil.which("promtool"), reason="the Debian package prometheus is missing")
 
@@ -62,6 +62,7 @@ def test_prometheus_accepts_the_rules_and_the_queries_of_the_dashboard(tmp_path:
 
 
 HEALTHY = {
+    'clustermgr_console_faults{part="alerts"}': "0x60",
     'up{job="clustermgr"}': "1x60",
     'clustermgr_cluster_responding{cluster="ams"}': "1x60",
     'clustermgr_quorum{cluster="ams"}': "1x60",
@@ -80,6 +81,7 @@ HEALTHY = {
     'clustermgr_live_migration_blackout_seconds_total{cluster="ams"}': "0+0.2x60",
 }
 FAULTS = {
+    "ClusterConsoleFault": {'clustermgr_console_faults{part="alerts"}': "1x60"},
     "ClusterConsoleDown": {'up{job="clustermgr"}': "0x60"},
     "ClusterNotResponding": {'clustermgr_cluster_responding{cluster="ams"}': "0x60"},
     "ClusterWithoutQuorum": {'clustermgr_quorum{cluster="ams"}': "0x60"},

@@ -17,6 +17,8 @@ class OpenIdProvider(models.Model):
     is_enabled = models.BooleanField(default=False)
     reports_sign_in_time = models.BooleanField(default=False)  # one of its ID tokens had the claim `auth_time`
     offers_revocation = models.BooleanField(default=False)  # as of its last ID token
+    problem = models.CharField(max_length=40, blank=True)  # the `Problem` that keeps everybody from signing in
+    failing_since = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         app_label = "clusters"

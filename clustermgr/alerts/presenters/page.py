@@ -14,6 +14,7 @@ from django.utils.translation import ngettext
 from clustermgr.alerts.models import AlertAddress, AlertMessage
 from clustermgr.alerts.services import outbox
 from clustermgr.alerts.services.channels import SERVICES, Channel
+from clustermgr.alerts.services.faults import is_test_outdated
 from clustermgr.alerts.services.report import incident_url
 from clustermgr.alerts.services.rules import RuleInEffect, RulesInEffect
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
@@ -202,8 +203,6 @@ def undelivered_text(lines: Iterable[LogLine]) -> str:
 def _address_line(address: AlertAddress, failure: AlertMessage | None, last: datetime | None) -> AddressLine:
     service = SERVICES[address.service]
     names = ", ".join(cluster.name for cluster in address.clusters.all())
-    # A later alert says more about the address than a failed test.
-    is_outdated = bool(address.test_error and address.tested_at and last and last > address.tested_at)
     return AddressLine(
         address=address,
         service=service,
@@ -213,7 +212,7 @@ def _address_line(address: AlertAddress, failure: AlertMessage | None, last: dat
         failure=failure,
         failure_text=sentence(failure.error) if failure else "",
         last_sent_at=last,
-        test="" if is_outdated else test_result(address),
+        test="" if is_test_outdated(address, last) else test_result(address),
         test_failed=bool(address.test_error),
     )
 

@@ -73,10 +73,14 @@ def record(claimed: Claimed, now: datetime, took_s: float, reason: Message = NOT
         message.due_at = now + pause if pause else None
     message.save()
     if not reason:
-        # The service works again, so that other messages need not wait for the end of their pauses.
-        AlertMessage.objects.filter(address=message.address_id, due_at__gt=now).exclude(error={}).update(due_at=now)
+        end_pauses(message.address_id, now)
     elif message.event:
         _give_up_oldest(message)
+
+
+def end_pauses(receiver_id: int, now: datetime) -> None:
+    """Try the failed messages of a receiver again now, because it works again or has another URL."""
+    AlertMessage.objects.filter(address=receiver_id, due_at__gt=now).exclude(error={}).update(due_at=now)
 
 
 def _give_up_oldest(failed: AlertMessage) -> None:

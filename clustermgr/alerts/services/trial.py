@@ -34,6 +34,8 @@ def send(receiver: AlertAddress, now: datetime) -> Message:
     receiver.tested_at, receiver.test_s = now, time.monotonic() - began
     receiver.test_error = codec.encode(reason) if reason else {}
     receiver.save(update_fields=["tested_at", "test_s", "test_error"])
+    if not reason:
+        outbox.end_pauses(receiver.pk, now)
     return reason
 
 

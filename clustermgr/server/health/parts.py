@@ -1,4 +1,4 @@
-"""Checks the parts of the console: database, channel layer, libraries, control of the clusters, alerts, audit log."""
+"""Checks the parts of the console: database, channel layer, libraries, clusters, alerts, sign-in, audit log."""
 
 import asyncio
 import logging
@@ -17,8 +17,13 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clustermgr.accounts.models import OpenIdProvider
+from clustermgr.accounts.services.directory import configuration, status
+from clustermgr.accounts.services.openid.faults import fault_of
+from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clustermgr.alerts.models import AlertAddress
 from clustermgr.alerts.services import outbox
+from clustermgr.alerts.services.faults import receiver_faults
 from clustermgr.auditlog.presenters.states import receiver_states, seal_state
 from clustermgr.server.error_pages import database_fault
 from clustermgr.server.health.libraries import limitations
@@ -56,7 +61,18 @@ class Part:
 def check_parts() -> list[Part]:
     """Return all parts, in a fixed order."""
     clusters = load_states_once(Cluster.objects.filter(enabled=True).order_by("name", "pk"))
-    return [_database(), _channel_layer(), *_libraries(clusters), *_clusters(clusters), *_alerts(), *_audit_log()]
+    return [_database(), _channel_layer(), *_libraries(), *_clusters(clusters), *_alerts(), *_sign_in(), *_audit_log()]
+
+
+def silent_faults() -> dict[str, list[Part]]:
+    """Return by kind the faults that no page or metric of a cluster shows. This neither writes nor connects."""
+    kinds = {
+        "alerts": _alerts(),
+        "sign-in": _sign_in(),
+        "audit-log": _audit_log(),
+        "libraries": (part for part in _libraries() if part.mark.tone == "crit"),  # the others are only slower
+    }
+    return {kind: [part for part in parts if part.has_fault] for kind, parts in kinds.items()}
 
 
 def _works() -> StateMark:
@@ -115,12 +131,12 @@ async def _reaches_channel_layer() -> bool:
     return True
 
 
-def _libraries(clusters: Sequence[Cluster]) -> Iterator[Part]:
+def _libraries() -> Iterator[Part]:
     """Return what works in the plain way or not at all."""
     if settings.PLAIN_WEB_SERVER:
         text = _("The web server uses standard Daphne, because CLUSTERMGR_PLAIN_WEB_SERVER is set.")
         yield Part("box", _("Web server"), StateMark("off", "calm", _("Standard Daphne")), text)
-    for limitation in limitations(any(cluster.backend == "windows" for cluster in clusters)):
+    for limitation in limitations(Cluster.objects.filter(enabled=True, backend="windows").exists()):
         yield Part("box", limitation.name, _fault() if limitation.is_fault else _warning(), limitation.text)
 
 
@@ -152,13 +168,33 @@ def _cluster(cluster: Cluster, mark: StateMark, text: str, since: datetime | Non
 
 
 def _alerts() -> Iterator[Part]:
-    """Return each address to which alerts could not be delivered. Without addresses, there is nothing to check."""
-    failing = outbox.first_failures()
-    for message in failing.values():
-        text = _("Alerts could not be delivered: %(reason)s") % {"reason": sentence(message.error)}
-        yield Part("bell", message.address.name, _fault(), text, message.failing_since)
-    if not failing and AlertAddress.objects.exists():
-        yield Part("bell", _("Alerts"), _works(), _("All alerts were delivered."))
+    """Return each receiver that alerts do not reach. Without receivers, there is nothing to check."""
+    href = reverse("alerts")
+    failing = list(receiver_faults())
+    for fault in failing:
+        name = _("Alerts to %(name)s") % {"name": fault.receiver.name}
+        text = _("Alerts could not be delivered: %(reason)s") % {"reason": sentence(fault.error)}
+        yield Part("bell", name, _fault(), text, fault.since, href)
+    if failing or not AlertAddress.objects.exists():
+        return
+    text = _("All alerts were delivered.")
+    if outbox.undelivered().exists():
+        text = _("Alerts arrive again. Some earlier ones were not delivered.")
+    yield Part("bell", _("Alerts"), _works(), text, href=href)
+
+
+def _sign_in() -> Iterator[Part]:
+    """Return each OpenID provider and the directory, if they fail."""
+    name = _("Sign-in with %(name)s")
+    ending = _("This fault ends with the next successful sign-in or test.")
+    for provider in OpenIdProvider.objects.order_by("name", "pk"):
+        if problem := fault_of(provider):
+            text = f"{SENTENCES[problem]} {ending}"
+            href = reverse("openid-provider", args=[provider.pk])
+            yield Part("world", name % {"name": provider.name}, _fault(), text, provider.failing_since, href)
+    directory = configuration.current()
+    if directory and (text := status.of(directory, timezone.now()).text):
+        yield Part("users", name % {"name": "LDAP"}, _fault(), text, href=reverse("directory"))
 
 
 def _audit_log() -> Iterator[Part]:

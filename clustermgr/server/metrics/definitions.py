@@ -70,6 +70,9 @@ LAST_BLACKOUT = Metric(
     ("role", "name"),
 )
 PROCESSES = Metric("clustermgr_processes", "Running processes of the console.", ("version", "stored_format"))
+CONSOLE_FAULTS = Metric(
+    "clustermgr_console_faults", "Faults of the console itself, as the page Health lists them.", ("part",)
+)
 
 OF_CLUSTERS = (
     CLUSTER, RESPONDING, QUORUM, MARGIN, VOTES, VOTES_PRESENT, VOTES_NEEDED, NODES, ROLES, INCIDENTS,

@@ -11,8 +11,10 @@ from prometheus_client import generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 from prometheus_client.core import Metric as Family
 
+from clustermgr.server.health.parts import silent_faults
 from clustermgr.server.metrics.definitions import (
     AGE,
+    CONSOLE_FAULTS,
     OF_CLUSTERS,
     OF_ROLES,
     PROCESSES,
@@ -51,7 +53,10 @@ def render(now: datetime, *, with_roles: bool) -> str:
     for metric in (*OF_CLUSTERS, *OF_NODES_AND_VOLUMES, *(OF_ROLES if with_roles else ())):
         parts.append(_write(metric, {}))  # its name, type and help text
         parts += [texts[cluster.pk].get(metric, "") for cluster in clusters]
-    return "".join((*parts, _write_processes()))
+    faults: Values = {(kind,): len(found) for kind, found in silent_faults().items()}
+    return "".join(
+        (*parts, _write(PROCESSES, _processes(), of_cluster=False), _write(CONSOLE_FAULTS, faults, of_cluster=False))
+    )
 
 
 def forget(cluster_id: int) -> None:
@@ -67,19 +72,15 @@ def _write_cluster(figures: Figures, *, with_roles: bool) -> Texts:
     return {metric: _write(metric, values).removeprefix(_write(metric, {})) for metric, values in samples.items()}
 
 
-def _write_processes() -> str:
-    """Return the only metric that has no label `cluster`."""
+def _processes() -> Values:
     now = lease.clock()
     alive = (process for process in registry.listed(now) if registry.is_alive(process, now))
-    family = GaugeMetricFamily(PROCESSES.name, PROCESSES.help, labels=PROCESSES.labels)
-    for labels, count in sorted(Counter((process.version, process.stored_format) for process in alive).items()):
-        family.add_metric(labels, count)
-    return generate_latest(_Single(family)).decode()
+    return Counter((process.version, process.stored_format) for process in alive)
 
 
-def _write(metric: Metric, values: Values) -> str:
+def _write(metric: Metric, values: Values, *, of_cluster: bool = True) -> str:
     kind = CounterMetricFamily if metric.name.endswith("_total") else GaugeMetricFamily
-    family = kind(metric.name, metric.help, labels=("cluster", *metric.labels))
+    family = kind(metric.name, metric.help, labels=("cluster", *metric.labels) if of_cluster else metric.labels)
     for labels, value in sorted(values.items()):
         family.add_metric(labels, value)
     return generate_latest(_Single(family)).decode()

@@ -21,6 +21,9 @@ BREAK_PANELS: ListRegistry[Callable[[Cluster], AddedPanel]] = ListRegistry()
 ACCESS_PANELS: ListRegistry[Callable[[], AddedPanel]] = ListRegistry()
 """Functions that return a panel that superusers see below all rights on the page Access."""
 
+START_PANELS: ListRegistry[Callable[[], AddedPanel]] = ListRegistry()
+"""Functions that return a panel that superusers see above the clusters on the start page."""
+
 
 def panels_context(panels: Sequence[AddedPanel]) -> dict[str, object]:
     """Return the context for a page that includes each template in `added_panels`."""

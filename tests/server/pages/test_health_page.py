@@ -139,7 +139,7 @@ def test_undelivered_alerts_are_a_fault(root: Client) -> None:
     AlertMessage.objects.create(**message)  # not tried yet
     assert "Alerts" in parts(root)
     AlertMessage.objects.create(**message, error=codec.encode(say("unreachable", node="mail")), failing_since=now)
-    assert re.match(r"Alerts could not be delivered: .*mail.* Fault$", parts(root)["On call"])
+    assert re.match(r"Alerts could not be delivered: .*mail.* Fault$", parts(root)["Alerts to On call"])
 
 
 def test_names_are_escaped(root: Client, cluster: Cluster) -> None:

@@ -54,7 +54,7 @@ def read(slug: str = "ams") -> dict[str, Values]:
     for family in text_string_to_metric_families(page()):
         for sample in family.samples:
             labels = dict(sample.labels)
-            if labels.pop("cluster") == slug:
+            if labels.pop("cluster", None) == slug:
                 found.setdefault(sample.name.removeprefix("clustermgr_"), {})[tuple(labels.values())] = sample.value
     return found
 

@@ -12,7 +12,7 @@ from django.views.decorators.debug import sensitive_variables
 
 from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem, lacks_groups, text_of
 from clustermgr.accounts.models import OpenIdProvider
-from clustermgr.accounts.services.openid import discovery, provider_secrets, sign_in_time, signatures
+from clustermgr.accounts.services.openid import discovery, faults, provider_secrets, sign_in_time, signatures
 
 VERIFIER_BYTES = 96  # 128 characters, the most that PKCE allows
 NOTHING_TO_REVOKE = ("invalid_token:", "invalid_grant:", "unsupported_token_type:")  # errors of a revocation
@@ -32,7 +32,8 @@ def authorization_url(
 ) -> tuple[str, str]:
     """Return the address to which the browser goes, and the verifier for its code. Raises NotConfirmed."""
     # Read again, so that people see a message instead of the browser's error page when the provider is down.
-    about = discovery.metadata(provider.issuer, again=True)
+    with faults.recorded(provider):
+        about = discovery.metadata(provider.issuer, again=True)
     verifier = token_urlsafe(VERIFIER_BYTES)
     fields = {
         "client_id": provider.client_id,
@@ -52,13 +53,16 @@ def authorization_url(
 def redeem(provider: OpenIdProvider, redirect_url: str, code: str, verifier: str) -> Tokens:
     """Raises NotConfirmed."""
     fields = {"grant_type": "authorization_code", "redirect_uri": redirect_url, "code": code, "code_verifier": verifier}
-    return _request_tokens(provider, fields)
+    # Any visitor can cause these two with a code that does not exist.
+    with faults.recorded(provider, ignored=(Problem.GRANT_REFUSED, Problem.BAD_RESPONSE)):
+        return _request_tokens(provider, fields)
 
 
 @sensitive_variables()
 def refresh(provider: OpenIdProvider, token: str) -> Tokens:
     """Raises NotConfirmed."""
-    return _request_tokens(provider, {"grant_type": "refresh_token", "refresh_token": token})
+    with faults.recorded(provider, ignored=(Problem.GRANT_REFUSED,)):
+        return _request_tokens(provider, {"grant_type": "refresh_token", "refresh_token": token})
 
 
 @sensitive_variables()
@@ -79,8 +83,9 @@ def revoke(about: discovery.Metadata, client_id: str, secret: str, token: str) -
 
 def identity(provider: OpenIdProvider, tokens: Tokens) -> dict[str, Any]:
     """Return the claims of the ID token, and store what the provider can do. Raises NotConfirmed."""
-    about = discovery.metadata(provider.issuer)
-    claims = signatures.verified(tokens.identity, about, provider.client_id, ("sub", "exp"))
+    with faults.recorded(provider):
+        about = discovery.metadata(provider.issuer)
+        claims = signatures.verified(tokens.identity, about, provider.client_id, ("sub", "exp"))
     sign_in_time.note(provider, claims)
     if provider.offers_revocation != bool(about.revocation_url):
         provider.offers_revocation = bool(about.revocation_url)
@@ -93,7 +98,8 @@ def completed(provider: OpenIdProvider, tokens: Tokens, claims: Mapping[str, Any
     url = discovery.metadata(provider.issuer).userinfo_url
     if not url or ("email" in claims and not lacks_groups(claims, provider.groups_claim)):
         return dict(claims)
-    further = discovery.fetch(url, tokens.access)
+    with faults.recorded(provider, ignored=(Problem.GRANT_REFUSED,)):
+        further = discovery.fetch(url, tokens.access)
     if further.get("sub") != claims["sub"]:
         raise NotConfirmed(Problem.INVALID_TOKEN, "userinfo: sub")
     if "email" in claims and further.get("email") != claims["email"]:
@@ -113,6 +119,7 @@ def _request_tokens(provider: OpenIdProvider, fields: dict[str, str]) -> Tokens:
         answer = session.post(about.token_url, data=filled, auth=basic).json()
     if "access_token" not in answer:
         raise NotConfirmed(Problem.BAD_RESPONSE, "access_token")
+    faults.clear(provider)
     return Tokens(*(text_of(answer, name) for name in ("access_token", "id_token", "refresh_token")))
 
 

@@ -19,7 +19,7 @@ from clustermgr.accounts.domain.openid_claims import (
     text_of,
 )
 from clustermgr.accounts.models import OpenIdProvider
-from clustermgr.accounts.services.openid import attempts, client, discovery, provider_secrets
+from clustermgr.accounts.services.openid import attempts, client, discovery, faults, provider_secrets
 from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clusters.access import company_accounts
 from clusters.models import DirectoryGroup
@@ -47,7 +47,8 @@ def connection_steps(provider: OpenIdProvider, redirect_url: str) -> Iterator[Pr
     """Yield what can be tested without a person, until a step fails."""
     title = _("Issuer URL")
     try:
-        about = discovery.metadata(provider.issuer, again=True)
+        with faults.recorded(provider):
+            about = discovery.metadata(provider.issuer, again=True)
         yield ProviderTestStep(title, "good", _("The provider responds with this issuer."), about.issuer)
         title = _("Signing keys")
         if not (keys := discovery.keys(about, again=True)):
@@ -101,6 +102,7 @@ def _client_step(title: str, provider: OpenIdProvider, redirect_url: str) -> Pro
         client.redeem(provider, redirect_url, "connection-test", secrets.token_urlsafe(48))
     except NotConfirmed as refusal:
         if refusal.problem is Problem.GRANT_REFUSED:
+            faults.clear(provider)
             return ProviderTestStep(title, "good", _("The provider does not object to the client ID and the secret."))
         if refusal.problem is not Problem.BAD_RESPONSE:
             raise
