@@ -2,7 +2,7 @@
 
 from copy import copy
 from typing import Any
-from urllib.parse import quote_plus
+from urllib.parse import quote, quote_plus
 from uuid import uuid4
 
 from django.contrib.admin import ModelAdmin
@@ -32,6 +32,7 @@ from clusters.presenters.current_state import load_states_once
 
 FILTERS = frozenset({"q", "tag", "node", "priority", "volume", "edit"})
 """Besides those with the name of a field."""
+MAX_HEADER_LENGTH = 1500  # reverse proxies refuse responses with long headers
 MAX_HIDDEN_BYTES = 2 * 1024**2
 """With a longer text, the confirmation would exceed the size limit of a request."""
 
@@ -86,12 +87,23 @@ def upload(kind: str, request: HttpRequest) -> HttpResponse:
                     batch=batch, list_query=frame.filters_of(request),
                 )  # fmt: skip
                 edits.replace_preview(request.user, plan, read.selection)
-                return pages.confirm(request, key) if _is_agreed(request) else pages.page(request, key, hidden)
+                shown = pages.confirm(request, key) if _is_agreed(request) else pages.page(request, key, hidden)
+                return _with_ignored_columns(shown, read.ignored_columns)
             remarks = read.remarks
     content = {"form": form, "remarks": remarks, "hidden": hidden}
     response = frame.render(request, kind, "import", _("Import settings"), content, frame.filters_of(request))
     if request.path.endswith("/import/"):
         give_ticket(response, request.path, MAX_BYTES)
+    return response
+
+
+def _with_ignored_columns(response: HttpResponse, names: list[str]) -> HttpResponse:
+    """Name the columns in a header, because a script may not follow the redirect to the result."""
+    text = ", ".join(quote(name, safe=" ()") for name in names)
+    if len(text) > MAX_HEADER_LENGTH:
+        text = text[:MAX_HEADER_LENGTH].rpartition(", ")[0] + ", ..."
+    if text:
+        response["Ignored-Columns"] = text
     return response
 
 

@@ -1,6 +1,7 @@
 """The last cell of each exported line. With it, an import tells the edited cells from what others have changed."""
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from hashlib import blake2s
 
@@ -8,6 +9,14 @@ from clusters.domain.observing.identities import identity_of
 from vms.domain.shared_settings import SHARED, PresentValues
 
 PATTERN = re.compile(r"([\dT:-]{16}Z)/(\w{1,8})/(\d{1,18})/(\w{1,20})", re.ASCII)
+SETTINGS_OF_1_5 = tuple(
+    "memory_mb memory_min_mb memory_max_mb cpus processor_compatibility dvd boot_order protected_network "
+    "monitor_heartbeat monitor_applications monitored_services offline_action start_action start_delay_s stop_action "
+    "secure_boot tags notes switch vlan priority preferred_owners possible_owners anti_affinity apart_always "
+    "failover_threshold failover_period_h retry_period_s failback failback_from_h failback_to_h".split()
+)
+RELEASED_DIGESTS = (SETTINGS_OF_1_5,)
+"""The settings in the digests of released versions. Add those of each release that has a new setting."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,8 +44,17 @@ def parse_export_id(cell: str) -> ExportId | None:
 
 def digest_of(values: PresentValues, role: str) -> str:
     """Return the digest of the role and its settings. The page Roles exports the memory that a role uses."""
+    return _digest(values, role, SHARED)
+
+
+def accepted_digests(values: PresentValues, role: str) -> set[str]:
+    """Return that digest, and those that released versions would have exported."""
+    return {_digest(values, role, names) for names in {tuple(SHARED), *RELEASED_DIGESTS}}
+
+
+def _digest(values: PresentValues, role: str, names: Iterable[str]) -> str:
     found = values.role(role)
-    settings = (values.of(setting, role) for setting in SHARED)
+    settings = (values.of(setting, role) for setting in names)
     known = [value if isinstance(value, str) else None for value in settings]
     content = (role, identity_of(values.state, role), found and found.memory_mb, known)
     return blake2s(ascii(content).encode(), digest_size=5).hexdigest()

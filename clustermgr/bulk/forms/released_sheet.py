@@ -23,6 +23,12 @@ class ReleasedSheet(SettingsSheet):
     def _known_headings(self) -> Mapping[str, str]:
         return _headings()
 
+    def _column_remarks(self) -> Iterator[str]:
+        known = super()._known_headings()
+        has_settings = any(compared(name) in known for name in self.ignored_columns)
+        advice = _("A script must send confirm=1 to import all settings.") if has_settings else ""
+        return (f"{remark} {advice}".strip() for remark in super()._column_remarks())
+
     def _kinds(self) -> Kinds:
         return (VirtualMachine,)
 

@@ -64,7 +64,8 @@ class SettingsSheet:
         self._is_protected = self.has_export_ids or bool(destination.others)  # programs for 1.4.0 mean an apostrophe
         self.selection = defaultdict[Cluster, list[Selected]](list)
         self.notices = defaultdict[Cluster, set[Message]](set)
-        self.remarks = list(_ignored(table, self._columns))
+        self.ignored_columns = _ignored_columns(table, self._columns)
+        self.remarks = [*_ignored_titles(table), *self._column_remarks()]
         for number, cells in (row for row in table.rows if not only or str(row[0]) in only):
             try:
                 self._read(number, cells)
@@ -81,6 +82,10 @@ class SettingsSheet:
 
     def _known_headings(self) -> Mapping[str, str]:
         return _headings()
+
+    def _column_remarks(self) -> Iterator[str]:
+        if self.ignored_columns:
+            yield _("These columns are ignored: %(names)s.") % {"names": ", ".join(self.ignored_columns)}
 
     def _kinds(self) -> Kinds:
         return (Role, VirtualMachine) if self._is_list_of_roles else (VirtualMachine, Role)
@@ -254,14 +259,15 @@ def _columns(known: Mapping[str, str], table: Table) -> list[str]:
     return columns
 
 
-def _ignored(table: Table, columns: Sequence[str]) -> Iterator[str]:
+def _ignored_titles(table: Table) -> Iterator[str]:
     for number, cells in table.titles:
         if not cells[0].startswith(POWERSHELL_TITLE):
             yield _("Line %(number)s is ignored, because it is above the headings.") % {"number": number}
-    names = [
+
+
+def _ignored_columns(table: Table, columns: Sequence[str]) -> list[str]:
+    return [
         short(heading) or _("column %(number)s") % {"number": place + 1}
         for place, (heading, column) in enumerate(zip(table.headings, columns, strict=False))
         if not column and (heading or any(any(cells[place : place + 1]) for _number, cells in table.rows))
     ]
-    if names:
-        yield _("These columns are ignored: %(names)s.") % {"names": ", ".join(names)}

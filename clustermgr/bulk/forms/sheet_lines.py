@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
-from clustermgr.bulk.domain.export_ids import ExportId, digest_of, parse_export_id
+from clustermgr.bulk.domain.export_ids import ExportId, accepted_digests, parse_export_id
 from clustermgr.bulk.forms.damaged_cells import as_ascii
 from clustermgr.bulk.forms.typed_values import compared
 from clustermgr.bulk.presenters.parts import short
@@ -77,14 +77,14 @@ class NamedRoles:
     @cached_property
     def names_by_digest(self) -> dict[str, str]:
         names = {one.role: one.name for by_name in self._by_kind for same in by_name.values() for one in same}
-        return {digest_of(self.cells.values, role): name for role, name in names.items()}
+        return {digest: name for role, name in names.items() for digest in accepted_digests(self.cells.values, role)}
 
     def named(self, name: str) -> list[Found]:
         return next((by_name[name] for by_name in self._by_kind if name in by_name), [])
 
     def exported(self, name: str, digest: str) -> Found | None:
         named = (found for by_name in self._by_kind for found in by_name.get(name, ()))
-        return next((found for found in named if digest_of(self.cells.values, found.role) == digest), None)
+        return next((found for found in named if digest in accepted_digests(self.cells.values, found.role)), None)
 
 
 class LineFinder:

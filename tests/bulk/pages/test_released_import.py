@@ -115,3 +115,10 @@ def test_the_cluster_of_an_upload_is_kept(office):
 def test_the_import_of_roles_reads_all_columns(office):
     office.client.post(f"{ROLES}import/", post_text(office, "Name,Preferred owners\nVM-0001,A-HV02"))
     assert dict(commands()[0]["values"]) == {"preferred_owners": "A-HV02"}
+
+
+def test_response_and_result_name_the_ignored_columns(office):
+    response = office.client.post(IMPORT, post_text(office, 'Name,Notes,VLAN,"Größe, neu"\nVM-0001,x,120,3'))
+    assert (response.status_code, response["Ignored-Columns"]) == (302, "VLAN, Gr%C3%B6%C3%9Fe%2C neu")
+    remark = "These columns are ignored: VLAN, Größe, neu. A script must send confirm=1 to import all settings."
+    assert remark in text_of(office.client.get(response.url))
