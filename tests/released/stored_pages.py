@@ -16,7 +16,10 @@ from tests.support.responses import text
 
 GAP = " … "
 """In an expected text, this stands for up to 200 characters."""
-STORED_AT = {"6792e27e": datetime(2026, 12, 31, 15, 48, tzinfo=UTC)}
+STORED_AT = {
+    "6792e27e": datetime(2026, 12, 31, 15, 48, tzinfo=UTC),
+    "a9e6d7ab": datetime(2027, 1, 2, 7, 15, 12, tzinfo=UTC),
+}
 """Readings and previews expire, so these pages are opened with the clock set to that time."""
 
 

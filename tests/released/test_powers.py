@@ -8,6 +8,7 @@ from contextlib import closing
 import pytest
 
 from tests.released.record_powers import add_right, powers_in, recorded_file, released_console
+from tests.released.test_folders import NEWEST, OLDER
 
 STEPS_OF_PATCHING = ("start-storage-maintenance", "end-storage-maintenance")
 """Everybody who could patch a node needs them since version 1.3, also with an unchanged playbook."""
@@ -25,8 +26,8 @@ def lines_of(powers):
 @pytest.mark.parametrize(
     "commit",
     [
-        *(pytest.param(old, marks=pytest.mark.thorough) for old in ("f341888", "e4b3dc7e", "a0be2a18", "80b4ba48")),
-        "6792e27e",
+        *(pytest.param(old, marks=pytest.mark.thorough) for old in ("f341888", *OLDER)),
+        NEWEST,
     ],
 )
 def test_an_upgrade_changes_no_powers(commit, tmp_path):

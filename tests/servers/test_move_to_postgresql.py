@@ -20,7 +20,7 @@ from tests.support.source_code import ROOT
 pytestmark = pytest.mark.servers
 
 # CI runs the first. Its permissions have other numbers than in a new database.
-COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e")
+COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab")
 
 
 @pytest.mark.thorough_variants

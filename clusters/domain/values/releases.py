@@ -10,6 +10,7 @@ class Release(IntEnum):
     V1_3 = 103
     V1_4 = 104
     V1_5 = 105
+    V1_6 = 106
 
     @property
     def number(self) -> str:
