@@ -6,13 +6,13 @@ Moves are stored in the cluster's configuration (see `moving`). Other commands c
 
 import asyncio
 import contextlib
-from collections.abc import AsyncIterator, Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
 from clustermgr.backends.pacemaker.acting import commands, drains, move_cancellation, move_results, settings
-from clustermgr.backends.pacemaker.acting.background import SingleTask, TaskSet
+from clustermgr.backends.pacemaker.acting.background import SingleTask
 from clustermgr.backends.pacemaker.acting.emptying import first_step, has_begun
 from clustermgr.backends.pacemaker.acting.migration_queue import (
     ANY,
@@ -26,12 +26,12 @@ from clustermgr.backends.pacemaker.acting.patch_commands import PatchCommands
 from clustermgr.backends.pacemaker.acting.waiting import is_anything_migrating
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.draining import Draining
-from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
-from clustermgr.backends.pacemaker.moving import MovingCluster
+from clustermgr.backends.pacemaker.forecasting.node_choice import is_stopped
 from clustermgr.backends.pacemaker.observing.event_reader import EventReader
 from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
-from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS, EXISTS
+from clustermgr.backends.pacemaker.observing.queries import EXISTS
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
+from clustermgr.backends.pacemaker.starting import StartingCluster
 from clustermgr.backends.pacemaker.state import overrides
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, lease_end, parent_key, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Argv
@@ -39,6 +39,7 @@ from clusters.contract.backend import Observation, Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError, common_reason
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import (
+    BringOnline,
     CleanUp,
     Command,
     Failback,
@@ -50,6 +51,7 @@ from clusters.domain.commands import (
     ResumeNode,
     SetResource,
     SetRole,
+    StartRole,
     StopNode,
     StopRole,
 )
@@ -59,11 +61,12 @@ from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.operations import ENDINGS, RUNNING, Phase, Task
 from clusters.domain.values.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.values.migration_transport import MigrationTransport
+from clusters.domain.verdicts.steering import Arrival
 
 KEEP_ENDED_SECONDS = 3.0  # the constraint of an ended move stays that long, so that other consoles observe the end
 
 
-class Pacemaker(MovingCluster):
+class Pacemaker(StartingCluster):
     """Has one transport for each node. `name` is shown until the cluster reports its own. Keys of this console's
     operations begin with `own`; constraints of other consoles are observed but never removed."""
 
@@ -78,11 +81,9 @@ class Pacemaker(MovingCluster):
     ) -> None:
         super().__init__(transports, name, own, now)
         self._cleanup = SingleTask()
-        self._background = TaskSet()
         self._event_reader = EventReader()
         self._failure_output = FailureOutput()
         self._leftovers = overrides.UnusedOverrides()
-        self._checking = asyncio.Lock()
         self._trusted_at: datetime | None = None  # wall time of the last trusted view
         self.migration_transport = migration_transport
         self._patch_commands = PatchCommands(patch_command, self.transports)
@@ -134,6 +135,8 @@ class Pacemaker(MovingCluster):
         self._end_overdue_work(chosen.view)
         self.harm_checks.confirmations.forget_old({*self._queue.queued, *self._queue.submitting})
         self._supervisor.observe(chosen.view)
+        # Before this observation ends more operations: the state shows the effects of those only afterwards.
+        self._node_choice.release(self._operations.ended)
         ended = [move.id for move in read_moves(chosen.view.cib) if self._is_removable(move, chosen.view, at)]
         self._operations.update(chosen.view)
         leftovers = self._leftovers.find(chosen.view, self._operations.open_keys, self._operations.is_own)
@@ -206,10 +209,16 @@ class Pacemaker(MovingCluster):
         if key in self._operations or key in self._queue.queued:
             return
         view = self._trusted_view(type(command))
-        if isinstance(command, MoveRole | MoveDisk):
-            role = command.role if isinstance(command, MoveRole) else settings.role_of(command.disk, view)
-            await self.move_role(key, role, command.target, MoveKind.MOVE)
-            return
+        if isinstance(command, MoveRole):
+            await self.move_role(key, command.role, command.fixed_node, MoveKind.MOVE, shown=command.shown_node)
+        elif isinstance(command, MoveDisk):
+            await self.move_role(key, settings.role_of(command.disk, view), command.target, MoveKind.MOVE)
+        elif isinstance(command, StartRole | BringOnline) and is_stopped(command.subject.id, view):
+            await self.start_role(key, Arrival(command.subject.id))
+        else:
+            await self._submit_other(key, command, view)
+
+    async def _submit_other(self, key: str, command: Command, view: View) -> None:
         if isinstance(command, SetRole | SetResource):
             command = settings.changed(command, self._state)
             role = settings.role_of(command.subject.id, view)
@@ -226,21 +235,6 @@ class Pacemaker(MovingCluster):
             return
         if not self._has_to_wait(queued_request(key, command, view, partial(self.submit, key, command)), view):
             await self._send(key, command, view)
-
-    @contextlib.asynccontextmanager
-    async def _without_harm(self, key: str, command: Command, view: View) -> AsyncIterator[None]:
-        """Raise Refused if the command would stop a machine as a side effect. One command at a time is checked and
-        sent, because two that are harmless alone can leave a machine without a node."""
-        is_new = not has_begun(key, command, view)
-        if is_new:
-            self.harm_checks.confirmations.require(key)
-        if not is_new or not can_have_side_effects(command, view):
-            yield
-            return
-        async with self._checking:
-            if reason := await self.harm_checks.command_refusal(command, view, self._cluster_time(view), key=key):
-                raise Refused(reason)
-            yield
 
     async def _send(self, key: str, command: Command, view: View) -> None:
         """Run the programs of a command that need not wait."""
@@ -296,20 +290,6 @@ class Pacemaker(MovingCluster):
             resumed = partial(goal, key, command, self._operations.ended)
             skipped = drains.not_migratable(command, view)
             self._operations.goals[key] = partial(drains.with_staying_roles, resumed, command.node, refused, skipped)
-
-    async def start_operation(
-        self, key: str, programs: Iterable[Argv], goal: Goal, on_node: str = "", deadline_s: float = DEADLINE_SECONDS
-    ) -> None:
-        """Run programs that may be repeated. Observations then follow the operation until `goal` reports its end."""
-        if key in self._operations:
-            return
-        work = partial(self._executor.change_all, programs, on_node, deadline_s)
-        if deadline_s > DEADLINE_SECONDS:  # takes longer than a request may take
-            self._background.begin(work, lambda refusal: self._operations.refuse({key: refusal}))
-        else:
-            with self._operations.starting(key):
-                await work()
-        self._operations.goals[key] = goal
 
     async def stop_role(self, key: str, role: str, stopping: Mapping[str, str]) -> None:
         """Take a role offline, with other parameters for the stop of its virtual machines than usual."""

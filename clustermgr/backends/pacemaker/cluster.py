@@ -9,6 +9,7 @@ from datetime import UTC, datetime, timedelta
 from clustermgr.backends.pacemaker.acting.executor import Executor
 from clustermgr.backends.pacemaker.forecasting.forecasting import forecast
 from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
+from clustermgr.backends.pacemaker.forecasting.node_choice import NodeChoice
 from clustermgr.backends.pacemaker.forecasting.refusals import expected_refusals
 from clustermgr.backends.pacemaker.observing.notifications import (
     FOLLOW_LOG,
@@ -47,6 +48,7 @@ class ObservedCluster:
         self.chosen: ChosenView | None = None
         self.observation_trigger = ObservationTrigger()
         self.harm_checks = HarmChecks(self.transports, now)
+        self._node_choice = NodeChoice(self.transports, self.harm_checks)
         self._answers: dict[str, View] = {}
         self._name = name
         self._now = now
@@ -122,11 +124,13 @@ class ObservedCluster:
             view = self._trusted_view()
             transport = self.transports[self._executor.trusted_node]
             assert self.chosen is not None
-            commands = (question.command, *question.also)
+            chosen = self.chosen
             at = self._cluster_time(view)
+            commands, preferences = await self._node_choice.for_forecast((question.command, *question.also), view, at)
             targets = self.harm_checks.hypervisor.drain_targets(commands)
             down = self.harm_checks.hypervisor.down_nodes()
-            answer = await forecast(commands, transport, self.chosen, self._answers, self._state, at, targets, down)
+            planned = [*commands, *preferences]
+            answer = await forecast(planned, transport, chosen, self._answers, self._state, at, targets, down)
             if answer.state is None:
                 return answer
             refusals = await expected_refusals(commands, self.harm_checks, view, at)

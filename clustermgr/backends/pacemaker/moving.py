@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import partial
 from types import MappingProxyType
 
-from clustermgr.backends.pacemaker.acting import commands, move_cancellation, move_results, targets
+from clustermgr.backends.pacemaker.acting import commands, move_cancellation, move_results, steering, targets
 from clustermgr.backends.pacemaker.acting.migration_queue import ANY, MigrationQueue, PlannedMove, QueuedRequest
 from clustermgr.backends.pacemaker.acting.operation_tracker import OperationTracker
 from clustermgr.backends.pacemaker.cluster import ObservedCluster
@@ -22,6 +22,10 @@ from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
+from clusters.domain.placement.needs import ArrivalMethod
+from clusters.domain.verdicts.steering import Arrival
+
+WAYS = {MoveKind.LIVE: ArrivalMethod.LIVE, MoveKind.QUICK: ArrivalMethod.SAVED, MoveKind.MOVE: ArrivalMethod.STARTS}
 
 
 class MovingCluster(ObservedCluster):
@@ -45,26 +49,33 @@ class MovingCluster(ObservedCluster):
         return self.why_untrusted() or commands.move_refusal(role, self._trusted_view(), live)
 
     async def move_role(
-        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str] = MappingProxyType({})
+        self,
+        key: str,
+        role: str,
+        target: str,
+        kind: MoveKind,
+        stopping: Mapping[str, str] = MappingProxyType({}),
+        *,
+        shown: str = "",
     ) -> None:
-        """Move a role to a node, or with "" to the node that Pacemaker chooses. Continues a move that is in progress.
+        """Move a role to a node, or with "" to the `shown` or the best one. Continues a move that is in progress.
         `stopping` are parameters for the stop of its virtual machines, instead of the usual ones."""
         if key in self._operations or key in self._queue.queued:
             return
-        plan = partial(self._plan_move, key, role, target, kind, stopping)
+        plan = partial(self._plan_move, key, role, target, kind, stopping, shown)
         wanted = plan()
         if wanted and not self._has_to_wait(QueuedRequest(key, ANY, move=wanted[0], plan=plan), self._trusted_view()):
             await self._write_moves([wanted])
 
     def _plan_move(
-        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str]
+        self, key: str, role: str, target: str, kind: MoveKind, stopping: Mapping[str, str], shown: str = ""
     ) -> PlannedMove | None:
         """Return the move to write; None if it is written already or the role is there."""
         view = self._trusted_view()
         if any(move.key == key for move in read_moves(view.cib)):
             return None
         unit = move_results.find_unit(view, role)
-        target_node = find_node(target, view)
+        target_node = find_node(target or shown, view)
         if unit and target_node and move_results.has_arrived(unit, target_node.name, away=False, view=view):
             message = say("already-on-node", node=target_node.name)
             self._operations.end(key, Task(Phase.SUCCEEDED, progress=1.0, message=message))
@@ -75,15 +86,35 @@ class MovingCluster(ObservedCluster):
         if reason := targets.target_refusal(unit, target, self._operations.ended_keys(), view):
             raise Refused(reason)
         self.harm_checks.confirmations.require(key)
-        return targets.plan_move(key, unit, target, kind, view, self._cluster_time(view)), stopping
+        move = targets.plan_move(key, unit, target, kind, view, self._cluster_time(view))
+        return replace(move, shown=shown), stopping
+
+    async def _with_targets(self, planned: Sequence[MoveConstraint], view: View) -> list[MoveConstraint]:
+        """Return the moves. Those to the best node get a target if the console has to choose it."""
+        at = self._cluster_time(view)
+        ids = {node.name: node.id for node in view.monitor.nodes}
+        arrivals = {}
+        for move in planned:
+            node = move.shown if move.away else ids.get(move.node, "")
+            arrivals[move.key] = Arrival(move.role, WAYS[move.kind], node, is_fixed=not move.away)
+        chosen = await self._node_choice.book(arrivals, view, at)
+        return [targets.with_target(move, chosen.get(move.role, ""), view, at) for move in planned]
 
     async def _write_moves(self, planned_moves: Sequence[PlannedMove]) -> None:
         """Write moves in one change. Moves that Pacemaker would not carry out fail."""
+        with self._node_choice.released_on_error({move.key for move, _ in planned_moves}):
+            await self._check_and_write(planned_moves)
+
+    async def _check_and_write(self, planned_moves: Sequence[PlannedMove]) -> None:
         view = self._trusted_view()
         planned = [move for move, _ in planned_moves]
         ended = self._operations.ended_keys()
         self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
-        planned = await self.harm_checks.with_targets(planned, ended, view, self._cluster_time(view))
+        # The preference of a start that has just ended would keep its role from moving.
+        for label in overrides.ended_steering(view.cib, ended) if planned else ():
+            await self._executor.change_or_raise(overrides.delete(label))
+        to_best = {move.key for move in planned if move.away}
+        planned = await self._with_targets(planned, view)
         planned_moves = [(move, stopping) for move, (_, stopping) in zip(planned, planned_moves, strict=True)]
         self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
         refusals = await self.harm_checks.moves_refusal(planned, ended, view, self._cluster_time(view))
@@ -93,6 +124,8 @@ class MovingCluster(ObservedCluster):
             self._queue.record_sent(move.key, move.role)
             await self._clear_ended((move.role,), view)
             unit = move_results.find_unit(view, move.role)
+            for argv in steering.keep_in_place(move.role, view) if move.key in to_best and not move.away else ():
+                await self._executor.change_or_raise(argv)
             changes.append((move, overrides.of_move(move, unit, view.cib, stopping) if unit else ()))
         if changes:
             await self._supervisor.protect(view, self._cluster_time(view))

@@ -45,6 +45,7 @@ class Line:
     changes: tuple[Change, ...] = ()
     refusal: Message = NOTHING
     is_unchanged: bool = False
+    shown_node: str = ""  # of a move to the best possible node
 
     @property
     def is_sent(self) -> bool:
@@ -54,11 +55,19 @@ class Line:
 # Lists instead of the codec's objects, because a page reads 8,000 lines.
 def line_json(line: Line) -> list[Any]:
     changes = [list(change) for change in line.changes]
-    return [line.role, line.name, line.identity, changes, message_json(line.refusal), line.is_unchanged]
+    return [
+        line.role,
+        line.name,
+        line.identity,
+        changes,
+        message_json(line.refusal),
+        line.is_unchanged,
+        line.shown_node,
+    ]
 
 
 def read_line(stored: list[Any]) -> Line:
-    role, name, identity, changes, refusal, is_unchanged = stored
+    role, name, identity, changes, refusal, is_unchanged, *later = stored  # version 1.5.0 has stored no node
     return Line(
         role,
         name,
@@ -66,6 +75,7 @@ def read_line(stored: list[Any]) -> Line:
         changes=tuple(map(Change._make, changes)),
         refusal=read_message(refusal),
         is_unchanged=is_unchanged,
+        shown_node=later[0] if later else "",
     )
 
 

@@ -12,9 +12,11 @@ from clusters.access.permissions import Audience
 from clusters.domain.actions import answer_checks, registry
 from clusters.domain.actions.definition import Action, Tier
 from clusters.domain.commands import Command
+from clusters.domain.commands.definition import WithNode
 from clusters.domain.items import GroupSet
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.requests.dialog_commands import joint_move
 from clusters.domain.requests.power_order import PowerOrder
 from clusters.domain.state import State
 from clusters.models import Cluster
@@ -39,7 +41,10 @@ class Checks:
     def commands(self, line: Line) -> tuple[Command, ...]:
         """Return the simplest commands that the user may request; if there are none, the simplest of all."""
         if self._action:
-            return (registry.command(self._action, Key("role", line.role), self._answers),)
+            command = registry.command(self._action, Key("role", line.role), self._answers)
+            if line.shown_node and isinstance(command, WithNode):
+                command = replace(command, shown_node=line.shown_node)
+            return (command,)
         if self._may_operate:
             return next(ways(line, self.values))
         possible = list(ways(line, self.values))
@@ -63,9 +68,16 @@ class Checks:
             lines = self._lines_of_action(self._action, selection)
             order = PowerOrder(self._state.all(GroupSet))  # the lines are sent a few at a time
             lines.sort(key=lambda line: order.position(self.commands(line)[0]))
+            if self._action.sends.moves_role and not self._answers.get("target"):
+                lines = self._with_best_nodes(self._action, lines)
         else:
             lines = [planning.line_of_settings(self.values, selected) for selected in selection]
         return self.checked(lines)
+
+    def _with_best_nodes(self, action: Action, lines: Sequence[Line]) -> list[Line]:
+        keys = [Key("role", line.role) for line in lines if line.is_sent]
+        nodes = joint_move(action, self._state, keys).to_best_nodes({}).nodes
+        return [replace(line, shown_node=nodes.get(line.role, "")) for line in lines]
 
     def checked(self, lines: Iterable[Line]) -> list[Line]:
         """Return the lines, and refuse those that are not possible now."""

@@ -161,6 +161,22 @@ class WithTarget(Command):
     target: str = ""
 
 
+@dataclass(frozen=True)
+class WithNode(WithTarget):
+    """A command that moves a role. `shown_node` is the node that a page has shown as the best possible one.
+
+    The role goes there while that node can take it, and otherwise to the best one, whatever `target` says.
+    """
+
+    __slots__ = ()
+    shown_node: str = ""
+
+    @property
+    def fixed_node(self) -> str:
+        """The node that the user has chosen, or ""."""
+        return "" if self.shown_node else self.target
+
+
 def commands_in(names: Mapping[str, object]) -> tuple[type, ...]:
     """Return the commands among the names of a module."""
     return tuple(kind for kind in names.values() if isinstance(kind, type) and "replay" in vars(kind))

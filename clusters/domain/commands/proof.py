@@ -5,7 +5,7 @@ They take a node out of service only after fresh answers about its backups and t
 
 from dataclasses import replace
 
-from clusters.domain.commands.definition import Command
+from clusters.domain.commands.definition import Command, WithNode
 from clusters.domain.commands.nodes import EvictNode, PauseNode, ShutDownNode, StopNode
 from clusters.domain.commands.upkeep import PatchNode
 
@@ -21,11 +21,13 @@ def needs_proof(command: Command) -> bool:
 
 
 def without_conditions(command: Command) -> Command:
-    """Return the command without the fields that only decide whether it may start."""
+    """Return the command without the fields that no action asks for, such as whether it may start."""
     if isinstance(command, PauseNode):
         command = replace(command, before_updates=False, not_after=None)
     elif isinstance(command, ShutDownNode):
         command = replace(command, not_after=None, stops_cluster=False)
     elif isinstance(command, StopNode):
         command = replace(command, stops_cluster=False)
+    elif isinstance(command, WithNode):
+        command = replace(command, shown_node="")
     return needing_proof(command, is_needed=False)

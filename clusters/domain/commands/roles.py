@@ -1,13 +1,13 @@
 """Commands for roles of every kind."""
 
-from clusters.domain.commands.definition import Command, OfRole, Replay, WithTarget, WithValues, as_command
+from clusters.domain.commands.definition import Command, OfRole, Replay, WithNode, WithValues, as_command
 from clusters.domain.commands.values import present_values
 from clusters.domain.items import Role
 from clusters.domain.state import State
 
 
 @as_command("move-role", Replay.ADOPT, scenario="move <object>... [to=<node>]", time_limit_h=6)
-class MoveRole(WithTarget, OfRole):
+class MoveRole(WithNode, OfRole):
     """Take the role offline (a virtual machine with its offline action), change its owner, and bring it online again
     (F10-F13)."""
 

@@ -94,6 +94,11 @@ def best(
     return chosen.id if chosen else ""
 
 
+def still_fitting(role: Role, shown: str, capacity: Capacity, way: ArrivalMethod = ArrivalMethod.STARTS) -> str:
+    """Return the node that was shown for the role while the role can still go there, or else ""."""
+    return shown if shown not in ("", role.owner) and not refusal(role, shown, capacity, way) else ""
+
+
 def _is_chosen_by_memory(role: Role, capacity: Capacity, exclude: Collection[str]) -> bool:
     """Return whether only preferred owners and free memory decide the order of the nodes that may run the role."""
     if role.anti_affinity or role.apart_always or role.id in capacity.affinity:

@@ -8,7 +8,8 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.node_stops import requested_together
-from clusters.domain.commands import Command, WithTarget
+from clusters.domain.commands import Command
+from clusters.domain.commands.definition import WithNode
 from clusters.domain.impacts.of_roles import by_side_effects
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -58,7 +59,7 @@ def already_there(action: Action, state: State, wanted: Sequence[tuple[Key, Comm
 
 
 def _with_target(command: Command, node: str) -> Command:
-    return replace(command, target=node) if isinstance(command, WithTarget) else command
+    return replace(command, target=node, shown_node=node) if isinstance(command, WithNode) else command
 
 
 def depends_on_answers(action: Action) -> bool:

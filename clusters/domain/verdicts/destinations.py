@@ -89,7 +89,7 @@ class JointMove:
         return node
 
     def _accepts(self, role: Role, node: str, capacity: Capacity) -> bool:
-        return node not in ("", role.owner) and not choice.refusal(role, node, capacity, self._way(role))
+        return bool(choice.still_fitting(role, node, capacity, self._way(role)))
 
     def _place(self, role: Role, node: str, capacity: Capacity, found: Destinations) -> None:
         if refusal := choice.refusal(role, node, capacity, self._way(role)):

@@ -6,6 +6,7 @@ from itertools import groupby
 from clusters.domain import commands
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
+from clusters.domain.commands.definition import WithNode
 from clusters.domain.faults import FaultType
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import say
@@ -24,6 +25,7 @@ from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
+from clusters.domain.verdicts.overfilling import node_that_draws
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
 MOVES = {"move-role": ArrivalMethod.STARTS, "quick-migrate": ArrivalMethod.SAVED, "live-migrate": ArrivalMethod.LIVE}
@@ -124,6 +126,7 @@ def _start(command: Command, state: State, failover: Failover) -> Verdict:
     failover.book_providers(role)
     capacity = failover.capacity
     target = choice.best(role, capacity) if choice.refusal(role, role.owner, capacity) else role.owner
+    target = node_that_draws(role, capacity) or target
     if not target:
         why = choice.why_nowhere(role, capacity)
         return no(limit_of(why), why, [role.id])
@@ -136,7 +139,9 @@ def booked_move(command: Command, state: State, capacity: Capacity) -> tuple[str
     if role is None or role.state in INACTIVE:
         return commands.target_in(command), YES
     way = way_of_move(state, role) if isinstance(command, commands.MoveRole) else MOVES[command.name]
-    target = commands.target_in(command) or choice.best(role, capacity, {role.owner}, way)
+    assert isinstance(command, WithNode)
+    target = command.fixed_node or choice.still_fitting(role, command.shown_node, capacity, way)
+    target = target or choice.best(role, capacity, {role.owner}, way)
     if not target:
         why = choice.why_nowhere(role, capacity, {role.owner}, way)
         return "", no(limit_of(why), why, [role.id])

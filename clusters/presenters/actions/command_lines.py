@@ -49,7 +49,7 @@ def _field_lines(command: Command, state: State, names: Names) -> Iterator[Line]
     before = present_settings(state) if isinstance(command, commands.SetWitness) else command.undo(state)
     former = fields_in(before) if before and type(before) is type(command) else {}
     for field, value in fields_in(command).items():
-        if _is_in_title(command, field):
+        if _is_in_title(command, field) or field == "shown_node":
             continue
         if field == "values":
             yield from (_setting_line(command, name, text, rows, state, names) for name, text in values_in(command))

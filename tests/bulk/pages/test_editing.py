@@ -324,3 +324,12 @@ def test_memory_must_fit_the_maximum_that_waits_for_the_next_start(office):
 
 def test_an_action_that_needs_a_reason_needs_it_for_one_machine_too(office):
     assert "Enter a reason." in text_of(office.confirm(office.choose("stop-machine", "VM-0001"), reason=""))
+
+
+def test_a_move_keeps_the_node_of_its_preview_although_another_has_become_better(office):
+    fields = {**hidden_fields(office.choose("move", "VM-0001")), "preview": "1", "way": "live-migrate"}
+    preview = office.client.post(MACHINES, fields, follow=True)
+    assert "A-HV01 → A-HV02 VM-0001" in text_of(preview)
+    office.apply(office.choose("save", "VM-0003"))
+    office.apply(preview)
+    assert office.machine("VM-0001").owner == "A-HV02"

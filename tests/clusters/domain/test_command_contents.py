@@ -21,7 +21,7 @@ def test_a_shared_field_comes_from_its_base_class(field, bases):
 
 
 def test_the_object_comes_before_the_shared_field():
-    assert fields_in(commands.MoveRole("web", "node2")) == {"role": "web", "target": "node2"}
+    assert fields_in(commands.MoveRole("web", "node2")) == {"role": "web", "target": "node2", "shown_node": ""}
     assert values_in(commands.SetRole("web", (("priority", "1000"),))) == (("priority", "1000"),)
 
 

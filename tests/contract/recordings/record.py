@@ -19,7 +19,8 @@ from pathlib import Path
 from clustermgr.backends.pacemaker.acting import commands, targets
 from clustermgr.backends.pacemaker.acting.executor import with_input
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
-from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, MoveLive, draft_commands
+from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, draft_commands
+from clustermgr.backends.pacemaker.forecasting.own_commands import MoveLive
 from clustermgr.backends.pacemaker.libvirt import definitions
 from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR, STAMP, STATUS
 from clustermgr.backends.pacemaker.parsing.node_views import View

@@ -1,13 +1,14 @@
 """Commands that move virtual machines to other nodes."""
 
-from clusters.domain.commands import Command, OfRole, Replay, WithTarget, as_command
+from clusters.domain.commands import Command, OfRole, Replay, as_command
+from clusters.domain.commands.definition import WithNode
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from vms.domain.items import VirtualMachine
 
 
 @as_command("live-migrate", Replay.ADOPT, scenario="live-migrate <object>... [to=<node>]", time_limit_h=12)
-class LiveMigrate(WithTarget, OfRole):
+class LiveMigrate(WithNode, OfRole):
     """Copy the memory first, then change the owner. Only for planned work (F01-F06)."""
 
     # Time limit: may wait in a long queue.
@@ -18,7 +19,7 @@ class LiveMigrate(WithTarget, OfRole):
 
 
 @as_command("quick-migrate", Replay.ADOPT, scenario="quick-migrate <object>... [to=<node>]", time_limit_h=6)
-class QuickMigrate(WithTarget, OfRole):
+class QuickMigrate(WithNode, OfRole):
     """Save the memory to storage and restore it on the target. Only for planned work (F07-F09)."""
 
 

@@ -25,7 +25,7 @@ def first_step(
     """Return the program that lets the roles leave, for commands that need an empty node. `targets` are by role."""
     if has_begun(key, command, view):
         return
-    steering = emptying.steering(key, targets, view, now + EXPIRES_AFTER)
+    steering = emptying.steering(key, emptying.usable_targets(targets, view), view, now + EXPIRES_AFTER)
     match command:
         case PauseNode(node=node):
             yield emptying.write(emptying.plan_ban(key, node, Purpose.PAUSE, view), steering)

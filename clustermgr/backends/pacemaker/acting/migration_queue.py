@@ -163,7 +163,7 @@ class MigrationQueue:
         ids = {name: identity for identity, name in view.cib.node_names.items()}
         queued = ((state.find(Role, move.role), move) for move in _queued_live_moves(self.queued))
         return state.with_changes(
-            (Key("role", role.id), replace(role, status=RoleStatus.QUEUED, target=ids.get(move.node, "")))
+            (Key("role", role.id), replace(role, status=RoleStatus.QUEUED, target=move.shown or ids.get(move.node, "")))
             for role, move in queued
             if role and role.state is RoleState.ONLINE
         )
@@ -212,7 +212,7 @@ def _plan_again(
 
 def _queued_live_moves(requests: Mapping[str, QueuedRequest]) -> Iterator[MoveConstraint]:
     moves = (request.move for request in requests.values())
-    return (move for move in moves if move and move.live and not move.away)
+    return (move for move in moves if move and move.live and (move.shown or not move.away))
 
 
 def _moving_roles(view: View, at: datetime, ended: Container[str]) -> Iterator[str]:

@@ -25,6 +25,13 @@ def plan_move(key: str, unit: Unit, target: str, kind: MoveKind, view: View, now
     )
 
 
+def with_target(move: MoveConstraint, target: str, view: View, now: datetime) -> MoveConstraint:
+    """Return a move to the best node as one to this target, if there is one."""
+    if not (move.away and target):
+        return move
+    return plan_move(move.key, view.monitor.by_id[move.role], target, move.kind, view, now)
+
+
 def target_refusal(unit: Unit, target: str, ended: Container[str], view: View) -> Message:
     """Return why the role cannot move there, or NOTHING. `ended` are keys of ended moves."""
     if conflict := _other_moves_refusal(unit, ended, view):

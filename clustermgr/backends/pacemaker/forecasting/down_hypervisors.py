@@ -1,7 +1,6 @@
 """Keeps virtual machines away from the nodes whose hypervisor is `down` (by id), which Pacemaker would choose. Pure."""
 
 from collections.abc import Iterable, Iterator, Mapping, Set
-from dataclasses import replace
 from xml.etree.ElementTree import SubElement, tostring
 
 from clustermgr.backends.pacemaker.forecasting.drafts import ID_PREFIX
@@ -28,12 +27,6 @@ def with_bans(cib: str, down: Set[str], view: View) -> str:
                 ban = {"rsc": unit.id, "node": node_name(node, view), "score": "-INFINITY"}
                 SubElement(constraints, "rsc_location", ban, id=f"{ID_PREFIX}-down-{node}-{unit.id}")
     return tostring(top, encoding="unicode")
-
-
-def with_planned_target(move: MoveConstraint, plan: Plan, view: View) -> MoveConstraint:
-    """Return a move to the best node as one to the node of the plan, if that has one."""
-    nodes = [node_name(node, view) for unit in plan.units if unit.id == move.role for node in unit.nodes]
-    return replace(move, node=nodes[0], away=False) if move.away and nodes and move.node not in nodes else move
 
 
 def move_refusal(move: MoveConstraint, down: Set[str], view: View) -> Message:

@@ -20,6 +20,7 @@ from clustermgr.backends.pacemaker.acting import (
     targets,
 )
 from clustermgr.backends.pacemaker.forecasting import probed_history
+from clustermgr.backends.pacemaker.forecasting.own_commands import Forget, MoveLive, Prefer
 from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOutput, parse_xml
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
@@ -45,7 +46,6 @@ from clusters.domain.commands import (
     OfRole,
     PauseNode,
     RemoveAffinityRule,
-    Replay,
     ResumeNode,
     SetAffinityRule,
     SetResource,
@@ -55,7 +55,6 @@ from clusters.domain.commands import (
     StopNode,
     StopRole,
     TakeOffline,
-    as_command,
 )
 from clusters.domain.faults import FaultType
 from clusters.domain.messages import Message, say
@@ -63,18 +62,6 @@ from clusters.domain.messages import Message, say
 PROGRAM = ("crm_simulate", "--xml-pipe", "--simulate", "--output-as=xml")
 ID_PREFIX = "console-forecast"  # of added elements
 DELETED_TAGS = frozenset({"primitive", "rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket", "lrm_resource"})
-
-
-@as_command("move-live", Replay.ADOPT)
-class MoveLive(OfRole):
-    """A live migration, for which the cluster has no command of its own."""
-
-    target: str
-
-
-@as_command("forget", Replay.CONVERGE)
-class Forget(OfRole):
-    """The removal of a role from the cluster, which also has no command of its own."""
 
 
 class NotPredictable(Exception):
@@ -274,6 +261,11 @@ def _move(command: MoveRole | MoveLive, draft: Draft, kind: MoveKind) -> None:
     _add_move(move, (), draft)
 
 
+def _prefer(command: Prefer, draft: Draft) -> None:
+    key = f"{ID_PREFIX}-{command.role}"
+    _constraints(draft).extend(emptying.steering(key, {command.role: command.node}, draft.view, until=None))
+
+
 def _add_move(move: MoveConstraint, ended: Container[str], draft: Draft) -> None:
     unit = move_results.find_unit(draft.view, move.role)
     constraints = _constraints(draft)
@@ -370,6 +362,7 @@ CHANGES: dict[type, Callable[[Any, Draft], None]] = {
     PauseNode: _pause,
     ResumeNode: _resume,
     MoveRole: partial(_move, kind=MoveKind.MOVE),
+    Prefer: _prefer,
     MoveLive: partial(_move, kind=MoveKind.LIVE),
     StartRole: partial(_start_or_stop, start_stop.start),
     StopRole: partial(_start_or_stop, start_stop.stop),

@@ -38,7 +38,6 @@ from clusters.domain.requests import harm_gate
 from clusters.domain.requests.harm_gate import Proof
 
 JOB_CHECK_SECONDS = 120.0  # no request waits for a job, and large clusters need that long
-TARGET_SECONDS = MOVE_CHECK_SECONDS / 2  # the check of the moves follows
 Question = Callable[[Transport], Awaitable[frozenset[str] | None]]
 
 
@@ -53,7 +52,14 @@ class HarmChecks:
         self._now = now
 
     async def command_refusal(
-        self, command: Command, view: View, at: datetime, may_restart: bool = True, *, key: str = ""
+        self,
+        command: Command,
+        view: View,
+        at: datetime,
+        may_restart: bool = True,
+        *,
+        key: str = "",
+        also: Sequence[Command] = (),
     ) -> Message:
         """Check a command. The dialog of a drain lists the machines that restart, unless `may_restart` is False. That
         of a stop lists all that stops with it. A forecast that was confirmed for `key` limits both."""
@@ -70,7 +76,7 @@ class HarmChecks:
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
                 cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out
                 steered = drafts.steered(targets, view)
-                _, plan = await plan_commands(cib, [draining or command, *steered], transport, view, at)
+                _, plan = await plan_commands(cib, [draining or command, *steered, *also], transport, view, at)
                 if reason := move_checks.drain_refusal(leaving, plan, view):
                     return reason
                 if reason := down_hypervisors.plan_refusal(plan, down, view):
@@ -108,22 +114,6 @@ class HarmChecks:
         if effects.restarted:
             return say("would-restart-machines", machines=", ".join(sorted(effects.restarted)))
         return await self._refusal(effects)
-
-    async def with_targets(
-        self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
-    ) -> list[MoveConstraint]:
-        """Return the moves. While a hypervisor is down, those to the best node get the best of the other nodes."""
-        down = self.hypervisor.down_nodes()
-        if down and any(move.away for move in planned):
-            transport = self._transports[view.node]
-            with suppress(*NO_PLAN):  # `moves_refusal` then refuses those that would go there
-                async with asyncio.timeout(TARGET_SECONDS):
-                    cib = (await transport.run(CIB, TARGET_SECONDS)).out
-                    cib = await asyncio.to_thread(down_hypervisors.with_bans, cib, down, view)
-                    draft = await asyncio.to_thread(drafts.draft_moves, cib, planned, ended, view, at)
-                    plan = await run_scheduler(draft, transport, view, TARGET_SECONDS)
-                    return [down_hypervisors.with_planned_target(move, plan, view) for move in planned]
-        return list(planned)
 
     async def moves_refusal(
         self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime

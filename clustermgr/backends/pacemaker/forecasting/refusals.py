@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.acting import move_results, targets
-from clustermgr.backends.pacemaker.forecasting.drafts import ID_PREFIX, MoveLive
+from clustermgr.backends.pacemaker.forecasting.drafts import ID_PREFIX
 from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
+from clustermgr.backends.pacemaker.forecasting.own_commands import MoveLive
 from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveKind, read_moves
@@ -38,5 +39,4 @@ async def _of_moves(commands: Sequence[Command], checks: HarmChecks, view: View,
         else:
             kind = MoveKind.LIVE if isinstance(command, MoveLive) else MoveKind.MOVE
             planned.append(targets.plan_move(f"{ID_PREFIX}-{unit.id}", unit, command.target, kind, view, at))
-    planned = await checks.with_targets(planned, earlier, view, at)
     return [*reasons, *(await checks.moves_refusal(planned, earlier, view, at)).values()]

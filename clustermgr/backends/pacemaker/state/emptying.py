@@ -52,9 +52,9 @@ def usable_targets(targets: Mapping[str, str], view: View) -> dict[str, str]:
     }
 
 
-def steering(key: str, targets: Mapping[str, str], view: View, until: datetime) -> Iterator[Element]:
+def steering(key: str, targets: Mapping[str, str], view: View, until: datetime | None) -> Iterator[Element]:
     """Yield the constraints that send roles to these nodes (by id)."""
-    for number, (role, node) in enumerate(sorted(usable_targets(targets, view).items())):
+    for number, (role, node) in enumerate(sorted(targets.items())):
         move = MoveConstraint(key, role, node_name(node, view), MoveKind.LIVE, until=until)
         yield move.constraint(f"{STEERING_PREFIX}{key}--to-{number}")
 

@@ -49,6 +49,7 @@ class MoveConstraint:
     withdrawn: bool = False
     cancelled: bool = False
     lease: datetime | None = None
+    shown: str = ""  # of a planned move with `away`: the id of the node that a page has shown as the best one
 
     @property
     def live(self) -> bool:

@@ -174,7 +174,7 @@ def unneeded_labels(cib: Cib, needed: Container[str], units: Iterable[Unit], is_
 
 
 def ended_steering(cib: Cib, ended: Container[str]) -> list[str]:
-    """Return the labels of the targets of ended drains. They would keep a role from its next move."""
+    """Return the labels of the targets of ended drains and starts. They would keep a role from its next move."""
     return [label for label, key in labels(cib).items() if key in ended and label.startswith(STEERING_PREFIX)]
 
 

@@ -7,6 +7,7 @@ from clustermgr.backends.pacemaker.acting.operation_tracker import OperationTrac
 from clustermgr.backends.pacemaker.observing.large_clusters import CLOCK
 from clustermgr.backends.pacemaker.observing.queries import DEADLINE_SECONDS
 from clustermgr.backends.pacemaker.parsing.document import parse_epoch
+from clustermgr.backends.pacemaker.parsing.node_bans import STEERING_PREFIX
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state import moves, overrides
 from clusters.contract.backend import Unreachable
@@ -14,7 +15,13 @@ from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 
 RENEWED_AT = 0.6  # the part of a lease that is left then; large clusters are observed only every two minutes
-JOB_PREFIXES = (overrides.STOP_PREFIX, overrides.KEEP_PREFIX, overrides.ADD_PREFIX, overrides.SHUTDOWN_PREFIX)
+JOB_PREFIXES = (
+    overrides.STOP_PREFIX,
+    overrides.KEEP_PREFIX,
+    overrides.ADD_PREFIX,
+    overrides.SHUTDOWN_PREFIX,
+    STEERING_PREFIX,
+)
 
 
 async def new_expiry(view: View, node: Transport) -> datetime:

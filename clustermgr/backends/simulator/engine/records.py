@@ -101,6 +101,7 @@ class Transfer:
     percent: int = 0
     mb_s: int = 0  # network speed for this migration
     behind: Message = NOTHING
+    is_to_best: bool = False  # it gets another target if its own stops accepting roles while it waits
 
 
 @dataclass

@@ -25,18 +25,21 @@ from vms.domain.setting_specs import READERS
 @handles(commands.LiveMigrate)
 def live_migrate(engine: Engine, key: str, command: commands.LiveMigrate) -> None:
     """Live migrate; at the limit, 2008 R2 refuses and later versions queue (F04, F05)."""
-    reason = not_a_machine(engine, command.role) or role_commands.move_refusal(engine, command.role, command.target)
+    reason = not_a_machine(engine, command.role) or role_commands.move_refusal(engine, command.role, command.fixed_node)
     role = None if reason else engine.facts.role(command.role)
     if role is None or reason:
         engine.finish(key, reason)
         return
     power = machine_of(engine, role.id).power
     if power in (Power.OFF, Power.SAVED):
-        role_commands.move(engine, key, MoveRole(role.id, command.target))  # only the owner changes (P25)
+        role_commands.move(
+            engine, key, MoveRole(role.id, command.target, command.shown_node)
+        )  # only the owner changes (P25)
         return
     capacity = free_capacity(engine)
     # If no node is fit for a live migration, Windows tries one, and reports why it fails.
-    target = command.target or placement.best(role, capacity, {role.owner}, ArrivalMethod.LIVE)
+    target = role_commands.wanted_node(engine, command, ArrivalMethod.LIVE)
+    target = target or placement.best(role, capacity, {role.owner}, ArrivalMethod.LIVE)
     target = target or placement.best(role, capacity, {role.owner})
     if power is not Power.RUNNING:
         reason = say("invalid-state", power=power)
@@ -52,16 +55,19 @@ def live_migrate(engine: Engine, key: str, command: commands.LiveMigrate) -> Non
         engine.finish(key, reason)
         return
     moves.move(engine, role, target, by_user(key), MoveMethod.LIVE, task=key)
+    if transfer := engine.transfers.get(role.id):
+        transfer.is_to_best = not command.fixed_node
 
 
 @handles(commands.QuickMigrate)
 def quick_migrate(engine: Engine, key: str, command: commands.QuickMigrate) -> None:
     """Save, move and restore the machine, without a limit (F07-F09, F15)."""
-    reason = not_a_machine(engine, command.role) or role_commands.move_refusal(engine, command.role, command.target)
+    reason = not_a_machine(engine, command.role) or role_commands.move_refusal(engine, command.role, command.fixed_node)
     if not reason:
         role = engine.facts.role(command.role)
         why = by_user(key)
-        reason = moves.move_away(engine, role, why, MoveMethod.QUICK, target=command.target, task=key)
+        target = role_commands.wanted_node(engine, command)
+        reason = moves.move_away(engine, role, why, MoveMethod.QUICK, target=target, task=key)
     if reason:
         engine.finish(key, reason)
 

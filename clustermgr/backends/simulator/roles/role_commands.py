@@ -9,12 +9,14 @@ from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext, Check
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import BringOnline, MoveRole, SimulateFailure, StartRole, StopRole, TakeOffline
+from clusters.domain.commands.definition import WithNode
 from clusters.domain.editing import dependencies
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
+from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.placement.start_order import is_starting
 from clusters.domain.states import NodeState, ResourceState, RoleState
@@ -110,14 +112,24 @@ def take_role_offline(engine: Engine, role: Role, why: ChangeReason, key: str = 
 def move(engine: Engine, key: str, command: MoveRole) -> None:
     """Take the role offline with its offline action, change its owner and bring it online again. An offline role only
     changes its owner (F10-F13)."""
-    reason = _unknown_role(engine, command.role) or move_refusal(engine, command.role, command.target)
+    reason = _unknown_role(engine, command.role) or move_refusal(engine, command.role, command.fixed_node)
     if reason:
         engine.finish(key, reason)
         return
     role = engine.facts.role(command.role)
-    reason = moves.move_away(engine, role, by_user(key), MoveMethod.MOVE, target=command.target, task=key)
+    target = wanted_node(engine, command)
+    reason = moves.move_away(engine, role, by_user(key), MoveMethod.MOVE, target=target, task=key)
     if reason:
         engine.finish(key, reason)
+
+
+def wanted_node(engine: Engine, command: WithNode, way: ArrivalMethod = ArrivalMethod.STARTS) -> str:
+    """Return the node that the user has chosen, or the shown one while it fits. "" is the best node."""
+    if not command.shown_node:
+        return command.target
+    return placement.still_fitting(
+        engine.facts.role(command.subject.id), command.shown_node, free_capacity(engine), way
+    )
 
 
 def move_refusal(engine: Engine, role_id: str, target: str) -> Message:

@@ -11,12 +11,14 @@ from clustermgr.backends.simulator.engine.readings import Copying
 from clustermgr.backends.simulator.engine.records import Transfer
 from clustermgr.backends.simulator.quorum import services
 from clustermgr.backends.simulator.roles import migration_network, role_changes, status
+from clustermgr.backends.simulator.roles.free_memory import free_capacity
 from clusters.domain.items import ActiveFault, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase
-from clusters.domain.placement import migration_slots
+from clusters.domain.placement import choice, migration_slots
 from clusters.domain.placement.capacity import node_refusal
+from clusters.domain.placement.needs import ArrivalMethod
 
 TICK_MS = 1_000
 
@@ -53,6 +55,8 @@ def start_waiting(engine: Engine) -> None:
     # Thousands can wait for the same few nodes. The answers hold until a migration starts.
     limit_of = cache(lambda node: limit_reached(engine, node, node))
     for transfer in sorted(waiting, key=lambda transfer: (-engine.facts.role(transfer.role).priority, transfer.order)):
+        if transfer.is_to_best and not limit_of(transfer.source):
+            _choose_again(engine, transfer)
         behind = limit_of(transfer.source) or limit_of(transfer.target)
         if behind:
             # Only a change is reported: with hundreds of waiting migrations, each end would otherwise write hundreds of
@@ -65,6 +69,17 @@ def start_waiting(engine: Engine) -> None:
             _start(engine, transfer)
             limit_of.cache_clear()
     adjust_speed(engine)
+
+
+def _choose_again(engine: Engine, transfer: Transfer) -> None:
+    """Give a waiting migration the best node, if its target accepts no roles any more."""
+    if not node_refusal(engine.facts.node(transfer.target)):
+        return
+    role = engine.facts.role(transfer.role)
+    if target := choice.best(role, free_capacity(engine), {transfer.source}, ArrivalMethod.LIVE):
+        transfer.target = target
+        with engine.caused_by(transfer.why):
+            status.refresh(engine, role.id)
 
 
 def adjust_speed(engine: Engine) -> None:

@@ -23,6 +23,7 @@ from clustermgr.backends.windows.state.targets import GroupMove
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions.definition import ActionContext, first
 from clusters.domain.commands import MoveCore, MoveRole
+from clusters.domain.commands.definition import WithNode
 from clusters.domain.editing import cluster_changes
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
@@ -54,7 +55,9 @@ class MovePlan(NamedTuple):
 @handles(MoveRole)
 async def move_role(run: Run, command: MoveRole) -> None:
     async with without_node_failure(run, command.role):
-        plan = await plan_move(run, command.role, lambda role: choose_target(run, role, command.target))
+        plan = await plan_move(
+            run, command.role, lambda role: choose_target(run, role, wanted_node(run, role, command))
+        )
         await move_group(run, plan.before, plan.target)
 
 
@@ -83,6 +86,12 @@ async def plan_move(run: Run, group: str, choose: Callable[[Role], str], name: s
         return role, choose(role), view.answers[0].began
 
     return MovePlan(*await run.step(f"{name}: plan", plan))
+
+
+def wanted_node(run: Run, role: Role, command: WithNode, way: ArrivalMethod = ArrivalMethod.STARTS) -> str:
+    """Return the node that the user has chosen, or the shown one while it fits. "" is the best node."""
+    capacity = run.own_moves.capacity(run.state)
+    return command.fixed_node or placement.still_fitting(role, command.shown_node, capacity, way)
 
 
 def choose_target(run: Run, role: Role, wanted: str, way: ArrivalMethod = ArrivalMethod.STARTS) -> str:

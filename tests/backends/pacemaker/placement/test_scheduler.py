@@ -7,7 +7,8 @@ from datetime import UTC, datetime
 import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
-from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, Draft, MoveLive, draft_commands
+from clustermgr.backends.pacemaker.forecasting.drafts import PROGRAM, Draft, draft_commands
+from clustermgr.backends.pacemaker.forecasting.own_commands import MoveLive
 from clustermgr.backends.pacemaker.forecasting.scheduler import read_plan
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml

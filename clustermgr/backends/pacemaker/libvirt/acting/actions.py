@@ -8,7 +8,7 @@ from contextlib import suppress
 from functools import partial
 
 from clustermgr.backends.pacemaker.acting import start_stop
-from clustermgr.backends.pacemaker.forecasting.drafts import Forget, MoveLive
+from clustermgr.backends.pacemaker.forecasting.own_commands import Forget, MoveLive
 from clustermgr.backends.pacemaker.libvirt import offline
 from clustermgr.backends.pacemaker.libvirt.acting import membership
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import is_going_off
@@ -72,7 +72,7 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
     """Carry out a command. Raises Refused or Unreachable."""
     role = command.subject.id
     if isinstance(command, commands.LiveMigrate):  # also adopts a migration that is in progress
-        await cluster.move_role(key, role, command.target, MoveKind.LIVE)
+        await cluster.move_role(key, role, command.fixed_node, MoveKind.LIVE, shown=command.shown_node)
         return
     if isinstance(command, commands.CancelMigration):
         await cluster.cancel_move(key, role)
@@ -84,7 +84,7 @@ async def submit(key: str, command: Command, cluster: PacemakerPort) -> None:
     if isinstance(command, commands.QuickMigrate):
         require(_agents_refusal(role, cluster, OfflineAction.SAVE))
         stopping = offline.stop_attributes(definition, OfflineAction.SAVE)
-        await cluster.move_role(key, role, command.target, MoveKind.QUICK, stopping)
+        await cluster.move_role(key, role, command.fixed_node, MoveKind.QUICK, stopping, shown=command.shown_node)
     elif type(command) in STOPS:
         action = STOPS[type(command)]
         require(_agents_refusal(role, cluster, action))
@@ -111,9 +111,9 @@ async def abort_migrations(subjects: Iterable[Subject], hosts: Mapping[str, Host
 def as_cluster_command(command: Command) -> Command:
     """Return the command in the form that Pacemaker's scheduler can forecast."""
     if isinstance(command, commands.LiveMigrate):
-        return MoveLive(command.role, command.target)
+        return MoveLive(command.role, command.target, command.shown_node)
     if isinstance(command, commands.QuickMigrate):
-        return MoveRole(command.role, command.target)
+        return MoveRole(command.role, command.target, command.shown_node)
     if isinstance(command, commands.RemoveMachine):
         return Forget(command.role)
     return StopRole(command.subject.id) if type(command) in (*STOPS, commands.ShutDownMachine) else command

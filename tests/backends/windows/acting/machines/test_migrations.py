@@ -229,3 +229,14 @@ async def test_an_offline_action_that_does_not_return_is_reported():
         task = await console.end(key)
         assert task.phase is Phase.FAILED
         assert codes(task.message)[1:3] == ["hyperv-quick-migrated", "hyperv-offline-action-not-restored"]
+
+
+async def test_a_queued_migration_to_the_best_node_chooses_again_if_that_is_paused():
+    async with controlled(lab_with("", THIRD)) as console:
+        await migrating(console)
+        key = await console.begin(LiveMigrate(console.id(Role, "web03"), shown_node=console.id(Node, "N3")))
+        await console.until(lambda: console.find(Role, "web03").status == "queued" and console.tasks[key][-1].message)
+        assert console.lab.engine.transfers["web03"].target == "N3"
+        console.lab.run("pause N3")
+        task = await console.end(key)
+        assert (task.phase, console.owner("web03")) == (Phase.SUCCEEDED, "N2"), task

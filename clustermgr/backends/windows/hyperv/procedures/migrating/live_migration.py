@@ -20,10 +20,11 @@ from clustermgr.backends.windows.procedures.role_moves import (
     move_group,
     moving,
     plan_move,
+    wanted_node,
 )
 from clustermgr.backends.windows.procedures.role_progress import Standstill, lost_node, shows_attempt
 from clustermgr.backends.windows.reads import Part, Read
-from clusters.domain.items import Role
+from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.migration_networks import migration_refusal
 from clusters.domain.placement.needs import ArrivalMethod
@@ -43,7 +44,15 @@ OVERDUE = "overdue"
 
 @handles(LiveMigrate)
 async def live_migrate(run: Run, command: LiveMigrate) -> Message:
-    plan = await plan_move(run, command.role, lambda role: _choose(run, role, command.target))
+    """A migration to the best node begins again if that node was paused while it waited."""
+    while (result := await _migrate(run, command)) is None:
+        run.forget("move: plan", "logs", "migrate", "end")
+    return result
+
+
+async def _migrate(run: Run, command: LiveMigrate) -> Message | None:
+    """Return a remark on the success, or None if the machine needs another target."""
+    plan = await plan_move(run, command.role, lambda role: _choose(run, role, command))
     machine = run.original(VirtualMachine, command.role)
     if machine.power in OWNER_ONLY:  # P25
         await move_group(run, plan.before, plan.target)
@@ -55,10 +64,17 @@ async def live_migrate(run: Run, command: LiveMigrate) -> Message:
         async with run.cancellable(migration.cancel):
             end = await run.step("end", lambda: migration.follow(logs))
         is_cancelled = run.is_cancel_requested or machine.id in run.own_moves.cancelled
+    if end == LEFT_THE_QUEUE and not (is_cancelled or command.fixed_node) and _has_lost_target(run.state, plan):
+        return None
     if end != ARRIVED_THERE:
         raise await why_it_stayed(run, plan, logs, is_cancelled=is_cancelled, was_only_queued=end == LEFT_THE_QUEUE)
     await confirm_no_restart(run, plan, logs)
     return migration.not_cancelled if run.is_cancel_requested else NOTHING
+
+
+def _has_lost_target(state: State, plan: MovePlan) -> bool:
+    has_stayed = existing(state, Role, plan.before.id).owner == plan.before.owner
+    return has_stayed and existing(state, Node, plan.target).paused
 
 
 class Migration:
@@ -163,12 +179,12 @@ def _stage(machine: VirtualMachine, target: str) -> Message:
     return say("hyperv-migration-copying", target=target)
 
 
-def _choose(run: Run, role: Role, wanted: str) -> str:
+def _choose(run: Run, role: Role, command: LiveMigrate) -> str:
     machine = run.original(VirtualMachine, role.id)
     if machine.power in OWNER_ONLY:
-        return choose_target(run, role, wanted)
+        return choose_target(run, role, wanted_node(run, role, command))
     if machine.power is not Power.RUNNING:
         refuse(say("state-unknown") if machine.power is Power.UNKNOWN else say("invalid-state", power=machine.power))
-    target = choose_target(run, role, wanted, ArrivalMethod.LIVE)
+    target = choose_target(run, role, wanted_node(run, role, command, ArrivalMethod.LIVE), ArrivalMethod.LIVE)
     refuse(migration_refusal(run.state, role.owner, target))
     return target

@@ -28,6 +28,7 @@ from clustermgr.backends.windows.procedures.role_moves import (
     plan_move,
     send_move,
     wait_for_arrival,
+    wanted_node,
 )
 from clustermgr.backends.windows.procedures.role_progress import lost_node
 from clusters.domain.actions.definition import ActionContext
@@ -46,7 +47,7 @@ ENDINGS: dict[str, type[Ended]] = {ending.phase: ending for ending in (Failed, C
 async def quick_migrate(run: Run, command: QuickMigrate) -> None:
     def choose(role: Role) -> str:
         refuse(can_quick_migrate(ActionContext(run.state), Key(Role.kind, role.id)))
-        return choose_target(run, role, command.target)
+        return choose_target(run, role, wanted_node(run, role, command))
 
     plan = await plan_move(run, command.role, choose)
     machine = run.original(VirtualMachine, command.role)
