@@ -65,7 +65,7 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
     if first.harm is not Harm.PLANNED:
         problem = first.title.strip("[]")  # the browser adds brackets of its own
         where = first.where if len(clusters) > 1 else ""
-    why = f"{_why(first, where)} {disabled}".strip()
+    why = _why(first, where, disabled)
     return Answer(first.look, words, why, facts, upcoming, down, first.cause, unknown, problem)
 
 
@@ -84,13 +84,13 @@ def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster
     return headline(first.harm, down, unknown, nodes)
 
 
-def _why(finding: Finding, cluster: str) -> str:
-    """Return the title, and then as much as fits of its detail and the name of the cluster."""
+def _why(finding: Finding, cluster: str, ending: str) -> str:
+    """Return the title, as much as fits of its detail and the name of the cluster, and the ending."""
     text = f"{finding.title}."
     for part in filter(None, (finding.detail, f"({cluster})" if cluster else "")):
-        if len(text) + len(part) < MAX_WHY:
+        if len(text) + len(part) + len(ending) < MAX_WHY:
             text = f"{text} {part}"
-    return text
+    return f"{text} {ending}".strip()
 
 
 def _totals(summaries: Sequence[ClusterSummary]) -> str:

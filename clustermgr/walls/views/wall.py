@@ -12,6 +12,7 @@ from clustermgr.walls.services.access import find_wall
 from clusters.access import permissions, selectors
 from clusters.ledger import positions
 from clusters.live.regions import View
+from clusters.live.updates import position_element
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_states_once
 from clusters.views.frame import render_position
@@ -57,8 +58,10 @@ def _show_to_user(request: HttpRequest, slug: str) -> HttpResponse:
 
 def _show(request: HttpRequest, view: View) -> HttpResponse:
     at = positions.now(view.clusters)  # first, so that the websocket sends again what changes meanwhile
+    # A wall without clusters is live too, because nobody reloads it when it gets one.
+    position = render_position(at) or position_element(at, "")
     with translation.override(view.language):
-        context = {**context_of_wall(view, _clusters_of(view)), "at": render_position(at)}
+        context = {**context_of_wall(view, _clusters_of(view)), "at": position}
         return render(request, "walls/display/wall.html", context)
 
 

@@ -25,7 +25,7 @@
       most = Math.ceil(Math.max(...values, now ?? 0, 20) / 10) * 10,
       width = view.width - SCALE.width - 8,
       /* The mean of the last quarter is stored a moment after its end. That is no gap. */
-      all = [...(values.at(-1) === null ? values.slice(0, -1) : values), view.isLost ? null : now],
+      all = [...(values.at(-1) === null ? values.slice(0, -1) : values), view.isLost || view.silent.size ? null : now],
       xOf = (at) => SCALE.width + ((at - dayEnds) / QUARTER / values.length + 1) * width,
       pointOf = (value, place) => [
         SCALE.width + ((place === all.length - 1 ? values.length : place) * width) / values.length,

@@ -30,7 +30,12 @@
       zone = document.documentElement.dataset.zone.split('/').at(-1).replaceAll('_', ' '),
       isUrgent = isLost() || silent.size > 0 || find('wall-answer').matches('.down, .critical, .unknown');
     setText(find('wall-minutes'), time);
-    setText(label, isLost() ? label.dataset.lost : label.dataset.live.replace('{zone}', zone));
+    setText(
+      label,
+      isLost() || (silent.size && !window.clusterConsole.readsAnyCluster())
+        ? label.dataset.lost
+        : label.dataset.live.replace('{zone}', zone),
+    );
     if (body.dataset.shift !== shift) body.dataset.shift = shift;
     body.classList.toggle('night', isNight(time, settings()) && !isUrgent);
   };
