@@ -29,17 +29,19 @@ def changed_sources(
 ) -> list[Source]:
     """Return the unsaved sources whose errors or intervals have changed, and write the times of all others.
 
-    If `clock_jumped`, the main source counts as changed, so that pages receive the new time.
+    If `clock_jumped`, or after a time without observations, the main source counts as changed. Pages and incidents
+    then get the new time.
     """
     stored = {row.name: row for row in query_internals.rows(Source, "cluster", cluster_id)}
     changed = []
     for source in observed or (base.Source(MAIN, now),):
         row = stored.get(source.name) or Source(cluster_id=cluster_id, name=source.name)
         error = codec.encode(source.error) if source.error else {}
-        if source.name == MAIN and row.seen_at and not row.failing_since and _was_neglected(row, now):
+        was_neglected = source.name == MAIN and not row.failing_since and _was_neglected(row, now)
+        if was_neglected and row.seen_at:
             outages.record_unobserved(row, row.seen_at, now)
         has_changed = row.error != error or (row.every_s, row.pushed) != (source.every_s, source.pushed)
-        if row.pk is None or has_changed or (clock_jumped and source.name == MAIN):
+        if row.pk is None or has_changed or was_neglected or (clock_jumped and source.name == MAIN):
             changed.append(_updated(row, source, error, now))
         elif source.seen_at and (row.seen_at is None or pauses.is_over(MIN_INTERVAL, row.seen_at, source.seen_at)):
             Source.objects.filter(pk=row.pk).update(seen_at=source.seen_at)

@@ -24,7 +24,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Cluster {{ $labels.cluster }} does not respond
-          description: The console does not know the state of the cluster.
+          description: The console does not know the state of the cluster. If this fires for all clusters, check Health.
 
       - alert: ClusterWithoutQuorum
         expr: clustermgr_quorum == 0

@@ -107,7 +107,7 @@ def _button(survey: Survey, action: str, sides: Sequence[Side], audience: Audien
     for side in sides:
         cluster, key = survey.clusters[side.cluster], Key(Role.kind, side.role.id)
         if side.cluster not in survey.current:
-            refusals.append(_("%(cluster)s does not respond") % {"cluster": cluster.name})
+            refusals.append(_("No current data of %(cluster)s") % {"cluster": cluster.name})
         elif refusal := links.refusal_text(action, state_of(cluster), key, audience.rights(cluster.pk)):
             refusals.append(refusal)
         else:

@@ -88,7 +88,7 @@ def _information(survey: Survey, line: Replicated) -> Iterator[str]:
         yield _("The replica is too old")
     for side in line.pair.sides:
         if side.cluster not in survey.current:
-            yield _("%(cluster)s does not respond") % {"cluster": survey.clusters[side.cluster].name}
+            yield _("No current data of %(cluster)s") % {"cluster": survey.clusters[side.cluster].name}
         elif side.replication.state not in (ReplicationState.REPLICATING, ReplicationState.UNKNOWN):
             yield word(STATES, side.replication.state)
     if not line.freshness.is_read:

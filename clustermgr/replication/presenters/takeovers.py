@@ -77,7 +77,7 @@ def present_takeover(survey: Survey, takeover: Takeover) -> ShownTakeover:
         causes.append(_("The details of each replica have further causes."))
     primary, replica = survey.clusters.get(takeover.primary), survey.clusters.get(takeover.replica)
     if primary and primary.slug not in survey.current:
-        text = _("%(cluster)s does not respond. Its last known machines and start order are used.")
+        text = _("The data of %(cluster)s is old. Its last known machines and start order are used.")
         causes.insert(0, text % {"cluster": primary.name})
     return ShownTakeover(
         takeover.primary, takeover.replica, replica.name if replica else "", mark(MARKS, verdict.answer),

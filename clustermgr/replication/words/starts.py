@@ -8,7 +8,7 @@ from clusters.presenters.words.sentences import Sentences
 
 TEXTS = {
     "replica-not-seen": lazy("The replica was not found in the clusters that you can see in this console."),
-    "replica-cluster-outdated": lazy("The cluster of the replica does not respond."),
+    "replica-cluster-outdated": lazy("The console has no current data of the replica's cluster."),
     "replica-disks-in-doubt": lazy("A resynchronization or an update of the replica's disks has not finished."),
     "replica-test-must-stop": lazy("Stop the test failover first."),
     "replica-not-connected": lazy("A network connection is missing. Connect the replica to a virtual switch."),

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from clusters.ledger.ages import Age, read_ages
-from clusters.ledger.sources import MAIN
+from clusters.ledger.sources import MAIN, changed_sources
 from clusters.models import Source
 from tests.fixtures.ledger import NOON
 
@@ -23,3 +23,9 @@ def test_a_cluster_that_does_not_respond_is_no_fault_of_the_console(cluster):
     Source.objects.create(cluster=cluster, name=MAIN, seen_at=NOON, failing_since=NOON)
     Source.objects.create(cluster=cluster, name="libvirt", seen_at=NOON)
     assert read_ages([cluster.pk], NOON + timedelta(hours=1)) == {}
+
+
+def test_the_first_observation_after_a_long_stop_is_stored_with_its_time(cluster):
+    Source.objects.create(cluster=cluster, name=MAIN, seen_at=NOON)
+    assert not changed_sources(cluster.pk, (), NOON + timedelta(seconds=8))
+    assert changed_sources(cluster.pk, (), NOON + timedelta(days=31))

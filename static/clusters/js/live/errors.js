@@ -6,7 +6,9 @@
     failed = band.querySelector('[data-band="failed"]');
   const isOwn = (target, answer) =>
     Boolean(target.closest('#dialog, .forecast-panel')) && /^\s*<(form|div|p)\b/.test(answer);
-  const showError = (status, element) => {
+  const showError = (status, element, answer) => {
+    const reason = new DOMParser().parseFromString(answer, 'text/html').getElementById('outage-reason');
+    failed.querySelector('[data-band-reason]').textContent = reason?.textContent ?? '';
     failed.querySelector('[data-band-status]').textContent = status;
     if (dialog.open && dialog.contains(element)) {
       const note = document.createElement('p');
@@ -31,6 +33,6 @@
     if (xhr.status < 400 || isOwn(target, serverResponse)) return;
     event.detail.shouldSwap = false;
     event.stopImmediatePropagation();
-    showError(xhr.status, requestConfig.elt);
+    showError(xhr.status, requestConfig.elt, serverResponse);
   });
 })();

@@ -3,7 +3,7 @@
 (() => {
   const { unreadClusters, readsAnyCluster, setText, writeTimes, announce, everySecond } = window.clusterConsole;
   let hasMarks = false;
-  let wasAnnounced = false;
+  let announced = 0;
 
   const writeNotice = (notice, times) => {
     const text = notice.querySelector('[data-one]');
@@ -27,8 +27,8 @@
     notice.closest('.strip').classList.toggle('is-unread', isUnread);
     notice.closest('.strip').classList.toggle('is-old', isWholePage);
     if (isUnread) writeNotice(notice, times);
-    if (isUnread && !wasAnnounced) announce(notice.querySelector('b').textContent);
-    wasAnnounced = isUnread;
+    if (times.length !== announced) announce(isUnread ? notice.querySelector('b').textContent : notice.dataset.over);
+    announced = times.length;
   };
 
   const showUnread = () => {
