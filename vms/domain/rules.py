@@ -15,7 +15,7 @@ from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
 from vms.domain.needs import live, machines
 from vms.domain.replicas import guards
-from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volume_of
+from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volumes_of_role
 
 WITHOUT_EFFECT = (
     "heartbeat migration migration_progress migration_round migration_left_mb blackout_ms migration_failure started_at "
@@ -26,7 +26,7 @@ WITHOUT_EFFECT = (
 RULES = (
     features.COMMAND_RULES.register(versions.RULES),
     definition.GUARDS.register(guards.refusal),
-    interruptions.VOLUMES.register(volume_of),
+    interruptions.VOLUMES.register(volumes_of_role),
     role_needs.NEEDED_VOLUMES.register(needed_volumes),
     role_needs.UNREAD_VOLUMES.register(unread_running_machines),
     role_needs.MOVES_LIVE.register(machine_losses.moves_live),

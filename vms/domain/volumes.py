@@ -8,10 +8,10 @@ from clusters.domain.values.traits import Trait
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 
-def volume_of(state: State, role: str) -> str:
-    """Return the disk or shared volume with the files of the role's machine, or ""."""
+def volumes_of_role(state: State, role: str) -> Collection[str]:
+    """Return the volumes that contain a disk of the role's machine."""
     machine = state.find(VirtualMachine, role)
-    return machine.disk if machine else ""
+    return volumes_of(machine) if machine else ()
 
 
 def volumes_of(machine: VirtualMachine) -> set[str]:
@@ -22,13 +22,33 @@ def volumes_of(machine: VirtualMachine) -> set[str]:
     return volumes
 
 
+def cluster_disks(state: State, machine: VirtualMachine) -> list[Disk]:
+    """Return those of `volumes_of` that the cluster has, beginning with that of the machine's first disk."""
+    found = (disk for volume in volumes_of(machine) if (disk := state.find(Disk, volume)))
+    return sorted(found, key=lambda disk: (disk.id != machine.disk, disk.name))
+
+
+def working_volumes(state: State, machine: VirtualMachine) -> set[str]:
+    """Return the volumes with the machine's disks, their parents, and its other files apart from the DVD."""
+    volumes = volumes_of(machine)
+    if machine.files or machine.parent_disks:
+        volumes.update(_places(state, (*machine.files, *machine.parent_disks)))
+    return volumes
+
+
+def used_mb_on(machine: VirtualMachine, volume: str) -> int | None:
+    """Return the space that the machine's disks take on a volume, or None if it is unknown or no disk is there."""
+    sizes = [disk.used_mb for disk in machine.disks if (disk.volume or machine.disk) == volume]
+    return sum(filter(None, sizes)) if sizes and None not in sizes else None
+
+
 def needed_volumes(state: State, role: str) -> Collection[str]:
     """Return the volumes without which the role's machine cannot run. On libvirt, `unmet_needs` covers the DVD."""
     machine = state.find(VirtualMachine, role)
     if machine is None:
         return ()
-    paths = machine.files if Trait.MACHINE_FILES in state.cluster.traits else (*machine.files, machine.dvd)
-    return volumes_of(machine) | set(_places(state, (*paths, *machine.parent_disks)))
+    media = () if Trait.MACHINE_FILES in state.cluster.traits else (machine.dvd,)
+    return working_volumes(state, machine).union(_places(state, media))
 
 
 def machines_on(state: State, volume: str) -> tuple[VirtualMachine, ...]:

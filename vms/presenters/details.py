@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
 from clusters.domain.actions import registry
-from clusters.domain.items import Disk, Role
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.states import DiskUse, RoleType
@@ -25,6 +25,7 @@ from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import drift_text, sentence
 from vms.domain.items import GuestService, Heartbeat, Power, VirtualMachine
+from vms.domain.volumes import cluster_disks, used_mb_on, working_volumes
 from vms.domain.windows.windows_paths import unmerged_disks
 from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
@@ -100,20 +101,19 @@ def _offline_action(vm: VirtualMachine) -> Fact:
 
 
 def _hardware(subject: TabSubject, vm: VirtualMachine) -> tuple[Fact, ...]:
-    disk = subject.state.find(Disk, vm.disk)
-    shared = disk is not None and disk.use == DiskUse.SHARED_VOLUME
+    disks = cluster_disks(subject.state, vm)
     processors = _("unknown") if vm.cpus is None else _("%(count)s virtual") % {"count": vm.cpus}
     facts = [
         Fact(_("Memory"), values.memory(vm.memory_mb), setting="memory"),
         Fact(_("Processors"), processors, setting="cpus"),
     ]
-    if disk is not None:
+    for disk in disks:
         free = _("%(free)s free") % {"free": values.size(disk.space.free_mb)} if disk.space else ""
+        facts.append(Fact(_("Volume"), disk.name, selected("storage", subject.slug, disk.id), hint=free))
+    if disks:
+        shared = all(disk.use == DiskUse.SHARED_VOLUME for disk in disks)
         ownership = _("keeps its owner node") if shared else _("moves with the virtual machine")
-        facts += [
-            Fact(_("Volume"), disk.name, selected("storage", subject.slug, disk.id), hint=free),
-            Fact(_("Disk in a migration"), ownership),
-        ]
+        facts.append(Fact(_("Disk in a migration"), ownership))
     facts += hardware_facts(vm)
     if vm.blackout_ms is not None:
         facts.append(Fact(_("Last pause"), duration(vm.blackout_ms / 1000), hint=_("(live migration)")))
@@ -196,20 +196,22 @@ def _name(subject: TabSubject, role: str) -> str:
 
 
 def machines_on(subject: TabSubject) -> FactTable:
-    """Return the virtual machines whose files are on the disk."""
-    machines = sorted((vm for vm in subject.state.all(VirtualMachine) if vm.disk == subject.id), key=lambda vm: vm.name)
+    """Return the virtual machines with files on the disk, beginning with those that take most space there."""
+    machines = [vm for vm in subject.state.all(VirtualMachine) if subject.id in working_volumes(subject.state, vm)]
+    machines.sort(key=lambda vm: (-(used_mb_on(vm, subject.id) or 0), vm.name))
     rows = []
     for vm in machines[:200]:
         role = subject.state.find(Role, vm.role)
         state = states.role_mark(role) if role else states.mark(states.ROLE, vm.power)
+        used_mb = used_mb_on(vm, subject.id)
         cells = (
             Cell(vm.name, "name"),
             Cell(mark=state),
             Cell(subject.names.get(vm.owner, vm.owner)),
-            Cell(values.memory(vm.memory_mb), "num"),
+            Cell("–" if used_mb is None else values.size(used_mb), "num"),
         )
         rows.append(TableRow(cells, reverse("role", args=[subject.slug, vm.role])))
-    heads = (_("Name"), _("Status"), _("Owner Node"), _("Memory"))
+    heads = (_("Name"), _("Status"), _("Owner Node"), _("Disk space here"))
     return FactTable(_("Virtual machines"), heads, tuple(rows), _("No machine's files lie here."))
 
 

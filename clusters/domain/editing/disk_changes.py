@@ -25,7 +25,7 @@ USERS: ListRegistry[Callable[[State, str], Iterable[Item]]] = ListRegistry()
 def stopping_roles(state: State, disk: str) -> tuple[Role, ...]:
     """Return the running roles that go offline with this disk, by name."""
     running = (role for role in state.all(Role) if role.state not in INACTIVE)
-    stopping = (role for role in running if any(find(state, role.id) == disk for find in VOLUMES))
+    stopping = (role for role in running if any(disk in find(state, role.id) for find in VOLUMES))
     return tuple(sorted(stopping, key=lambda role: role.name))
 
 

@@ -40,7 +40,7 @@ def resource_failed(command: commands.SimulateFailure, state: State) -> Iterator
 
 
 def disk_stopped(command: commands.TakeDiskOffline | commands.SetDisk, state: State) -> Iterator[RoleInterruption]:
-    """The cluster takes a role offline with its main disk. One that has only further files there just loses them."""
+    """The cluster takes a role offline with each of its disks. One that has only other files there loses them."""
     disk = state.find(Disk, command.disk)
     if disk is None:
         return

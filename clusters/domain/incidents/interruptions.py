@@ -1,6 +1,6 @@
 """Finds the roles that changed, and what can have interrupted them."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
 
 from clusters.domain.incidents import outcomes
@@ -18,8 +18,8 @@ from clusters.domain.values.registries import ListRegistry
 
 QUORUM: Identity = (RuleCode.QUORUM.value, Key("cluster", "self"))
 
-VOLUMES: ListRegistry[Callable[[State, str], str]] = ListRegistry()
-"""Functions that return the volume with the files of a role, or "". Other apps add theirs."""
+VOLUMES: ListRegistry[Callable[[State, str], Collection[str]]] = ListRegistry()
+"""Functions that return the volumes with the disks of a role. Other apps add theirs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,7 @@ def possible_causes(change: RoleChange, state: State) -> Iterator[Identity]:
         yield family(RuleCode.NODE_DOWN), Key(Node.kind, role.owner)
         failed_disks = (disk for disk in state.all(Disk) if disk.state is DiskState.FAILED)
         for disk in failed_disks:
-            if disk.role == role.id or any(find(state, role.id) == disk.id for find in VOLUMES):
+            if disk.role == role.id or any(disk.id in find(state, role.id) for find in VOLUMES):
                 yield RuleCode.VOLUME_FAILED.value, Key(Disk.kind, disk.id)
 
 

@@ -19,6 +19,7 @@ from clusters.domain.messages import NOTHING, say
 from clusters.domain.values.replication import ReplicationMode, ReplicationState
 from vms.domain.items import Heartbeat, MigrationState, OfflineAction, Power, VirtualMachine
 from vms.domain.offline import EFFECTS
+from vms.domain.volumes import volumes_of
 
 CONFIGURATION = "virtual-machine-configuration"
 STORAGE_MB_S = 800  # for saving and restoring memory
@@ -59,7 +60,7 @@ class MachineResource:
     def start(self, engine: Engine, resource: Resource, node: str) -> ResourceOutcome:
         """Boot the machine, or restore its saved memory."""
         vm = machine_of(engine, resource.role)
-        held_ms = volumes.takeover_delay_ms(engine, vm.disk)
+        held_ms = max((volumes.takeover_delay_ms(engine, disk) for disk in volumes_of(vm)), default=0)
         if unusable_volumes(engine, vm, node):
             return ResourceOutcome(5_000, say("storage-unreachable"))
         if not _may_start(engine.facts.role(vm.role)):

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import MigrationStage
 from clustermgr.backends.simulator.machines.lookup import last_offline_action, machine_of, resource_of, unusable_volumes
-from clusters.domain.items import Disk, Role
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import backups
@@ -17,6 +17,7 @@ from vms.domain import migration
 from vms.domain.items import Heartbeat, MigrationState, Power
 from vms.domain.needs.machines import NEEDED_ON_TARGET
 from vms.domain.offline import move_step
+from vms.domain.volumes import cluster_disks
 
 SETUP_MS = round(migration.SETUP_SECONDS * 1000)
 STATES = {"setup": MigrationState.SETUP, "transfer": MigrationState.TRANSFER, "move": MigrationState.MOVE}
@@ -55,8 +56,7 @@ class MachineMigration:
     ) -> Sequence[MigrationStage]:
         """Return the preparation, one stage for each round of copying, and the final switch."""
         vm = machine_of(engine, role.id)
-        disk = engine.facts.find(Disk, vm.disk)
-        shared = disk is None or disk.use is DiskUse.SHARED_VOLUME
+        shared = all(disk.use is DiskUse.SHARED_VOLUME for disk in cluster_disks(engine.facts, vm))
         if at is None or at.name == "setup":
             plan = migration.plan(vm.known_memory_mb, vm.dirty_mb_s, mb_s, shared)
             setup = MigrationStage(

@@ -16,6 +16,7 @@ from clusters.domain.placement import choice as placement
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.states import AccessState, NetworkState, RoleState
 from vms.domain.items import Heartbeat, Power, VirtualMachine
+from vms.domain.volumes import volumes_of, working_volumes
 
 MAX_PAUSE_MS = 1_800_000  # AutomaticCriticalErrorActionTimeout: then the machine is turned off
 ALIVE = (Power.RUNNING, Power.PAUSED_CRITICAL)
@@ -27,10 +28,10 @@ OFFLINE = "offline"
 def access_changed(engine: Engine, disk: str, nodes: Sequence[str]) -> None:
     """Update the machines on these nodes that use the disk, because its access has changed."""
     # Found once for all nodes: a new coordinator changes the access of every node, but few machines use the disk.
-    users = {vm.id for vm in engine.facts.all(VirtualMachine) if vm.disk == disk}
+    users = {vm.id for vm in engine.facts.all(VirtualMachine) if disk in working_volumes(engine.facts, vm)}
     for node in nodes:
         for role in sorted(users & engine.facts.role_ids_on(node)):
-            _refresh(engine, machine_of(engine, role))
+            _refresh(engine, machine_of(engine, role), disk)
 
 
 def storage_lost(engine: Engine, role: str) -> None:
@@ -58,21 +59,31 @@ def link_changed(engine: Engine, node: str, network: str) -> None:
             moves.move(engine, role, target, why, MoveMethod.LIVE)
 
 
-def _refresh(engine: Engine, vm: VirtualMachine) -> None:
-    state = access(engine, vm.disk, vm.owner)
-    held = engine.facts.find(VolumeAccess, f"{vm.disk}@{vm.owner}")
-    if state is AccessState.MAINTENANCE or is_taken_offline(engine, vm.disk):
-        _stop_for_maintenance(engine, vm)
+def _refresh(engine: Engine, vm: VirtualMachine, changed: str) -> None:
+    """Let the machine follow the worst of its volumes."""
+    states = {disk: access(engine, disk, vm.owner) for disk in sorted(working_volumes(engine.facts, vm))}
+    closed = [
+        disk for disk in volumes_of(vm) if states[disk] is AccessState.MAINTENANCE or is_taken_offline(engine, disk)
+    ]
+    unusable = [disk for disk, state in states.items() if not usable(state)]
+    lost = {states[disk] for disk in unusable if not _is_held(engine, disk, vm.owner)}
+    if closed:
+        _stop_for_maintenance(engine, vm, min(closed))
     elif f"maintained:{vm.role}" in engine.memo:
-        _start_after_maintenance(engine, vm)
-    elif usable(state):
+        _start_after_maintenance(engine, vm, changed)
+    elif not unusable:
         _resume(engine, vm)
-    # While the coordinator changes, access pauses for seconds, which no guest notices.
-    elif vm.power in ALIVE and not (held and held.reason in ("CoordinatorChange", "NodeDown")):
-        _pause_or_fail(engine, vm, state)
+    elif vm.power in ALIVE and lost:
+        _pause_or_fail(engine, vm, lost)
 
 
-def _pause_or_fail(engine: Engine, vm: VirtualMachine, state: AccessState) -> None:
+def _is_held(engine: Engine, disk: str, node: str) -> bool:
+    """While the coordinator changes, access pauses for seconds, which no guest notices."""
+    held = engine.facts.find(VolumeAccess, f"{disk}@{node}")
+    return held is not None and held.reason in ("CoordinatorChange", "NodeDown")
+
+
+def _pause_or_fail(engine: Engine, vm: VirtualMachine, states: set[AccessState]) -> None:
     """Pause the machine (since 2016); in older versions it fails when data access ends."""
     if engine.profile.storage_resiliency:
         if vm.power is Power.RUNNING:
@@ -80,7 +91,7 @@ def _pause_or_fail(engine: Engine, vm: VirtualMachine, state: AccessState) -> No
                 engine.change(vm, power=Power.PAUSED_CRITICAL, heartbeat=Heartbeat.NO_CONTACT)
                 status.refresh(engine, vm.role)
             engine.after(MAX_PAUSE_MS, f"storage-given-up:{vm.role}", "storage-given-up", vm.role)
-    elif state is AccessState.UNAVAILABLE:
+    elif AccessState.UNAVAILABLE in states:
         failures.fail(engine, resource_of(engine, vm.role).id, say("storage-lost"))
 
 
@@ -92,27 +103,27 @@ def _resume(engine: Engine, vm: VirtualMachine) -> None:
             status.refresh(engine, vm.role)
 
 
-def _stop_for_maintenance(engine: Engine, vm: VirtualMachine) -> None:
+def _stop_for_maintenance(engine: Engine, vm: VirtualMachine, disk: str) -> None:
     """Take the machine offline, because its shared volume is in maintenance or goes offline (C04)."""
     role = engine.facts.role(vm.role)
     # A role that is changing is checked again when the change has ended.
     if role.state in (RoleState.ONLINE, RoleState.PARTIAL) and role.id not in {*engine.role_changes, *engine.transfers}:
-        reason = OFFLINE if is_taken_offline(engine, vm.disk) else MAINTAINED
+        reason = OFFLINE if is_taken_offline(engine, disk) else MAINTAINED
         engine.memo[f"maintained:{vm.role}"] = reason
-        why = ChangeReason(Cause.USER, _evidence(engine, vm, reason), engine.why.operation)
+        why = ChangeReason(Cause.USER, _evidence(engine, disk, reason), engine.why.operation)
         role_commands.take_role_offline(engine, role, why)
 
 
-def _start_after_maintenance(engine: Engine, vm: VirtualMachine) -> None:
+def _start_after_maintenance(engine: Engine, vm: VirtualMachine, disk: str) -> None:
     reason = engine.memo.pop(f"maintained:{vm.role}")
-    why = ChangeReason(Cause.USER, _evidence(engine, vm, reason))
+    why = ChangeReason(Cause.USER, _evidence(engine, disk, reason))
     placing.place(engine, placing.StartRequest((engine.facts.role(vm.role),), why, keep_owner=True))
 
 
-def _evidence(engine: Engine, vm: VirtualMachine, reason: Scalar) -> Message:
+def _evidence(engine: Engine, volume: str, reason: Scalar) -> Message:
     """Return why the machine is or was offline. Earlier versions stored True as the reason."""
-    disk = engine.facts.find(Disk, vm.disk)
-    name = disk.name if disk else vm.disk
+    disk = engine.facts.find(Disk, volume)
+    name = disk.name if disk else volume
     return say("volume-offline" if reason == OFFLINE else "volume-maintained", disk=name)
 
 

@@ -23,6 +23,7 @@ from vms.domain import storage_plans
 from vms.domain.commands import MoveStorage
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import VirtualMachine
+from vms.domain.volumes import volumes_of
 
 COPY_MB_S = 400
 TICK_MS = 2_000
@@ -66,7 +67,7 @@ def advance(engine: Engine, role: str) -> None:
     """Timer: some time has passed, or everything is copied."""
     job = engine.jobs[f"role/{role}"]
     machine = machine_of(engine, role)
-    access = {volumes.access(engine, volume, machine.owner) for volume in (job.volume, machine.disk)}
+    access = {volumes.access(engine, volume, machine.owner) for volume in (job.volume, *volumes_of(machine))}
     if machine.owner != job.node or machine.power not in vm.AT_REST:
         end(engine, role, say("storage-move-interrupted"))
     elif AccessState.PAUSED in access or machine.owner not in engine.world.powered:  # until the cluster decides

@@ -16,6 +16,7 @@ from clusters.domain.states import ResourceState, RoleType
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.item_copies import updated
 from vms.domain.items import OfflineAction, Power, StopAction, VirtualMachine
+from vms.domain.volumes import volumes_of
 
 POWERS = {
     ResourceState.ONLINE: (Power.RUNNING, Power.PAUSED, Power.PAUSED_CRITICAL),
@@ -87,8 +88,9 @@ def assumptions(comparison: Prediction) -> Iterator[Message]:
 
 def _resume_pause(engine: Engine, machine: VirtualMachine) -> None:
     """Let a machine without storage wait for the rest of its time. Only a simulated fault says when that began."""
-    fault = engine.facts.find(ActiveFault, fault_id(Fault(FaultType.VOLUME, machine.disk)))
-    passed_ms = int((engine.moment() - fault.since).total_seconds() * 1000) if fault and fault.since else 0
+    faults = (engine.facts.find(ActiveFault, fault_id(Fault(FaultType.VOLUME, disk))) for disk in volumes_of(machine))
+    since = min((fault.since for fault in faults if fault and fault.since), default=engine.moment())
+    passed_ms = int((engine.moment() - since).total_seconds() * 1000)
     engine.after(MAX_PAUSE_MS - passed_ms, f"storage-given-up:{machine.role}", "storage-given-up", machine.role)
 
 

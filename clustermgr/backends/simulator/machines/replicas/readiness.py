@@ -10,6 +10,7 @@ from clusters.domain.states import DiskState, DiskUse, RoleType
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.replication import ReplicationMode
 from vms.domain.items import VirtualMachine
+from vms.domain.volumes import volumes_of
 
 CUT_LINK = fault_id(Fault(FaultType.REPLICATION_LINK))
 
@@ -31,6 +32,6 @@ class Readiness:
 
     def __call__(self, role: Role) -> bool:
         machine = self._state.find(VirtualMachine, role.id)
-        if machine is None or machine.disk in self._lost or role.owner not in self._nodes:
+        if machine is None or volumes_of(machine) & self._lost or role.owner not in self._nodes:
             return False
         return role.replication_mode is ReplicationMode.PRIMARY or self._receives
