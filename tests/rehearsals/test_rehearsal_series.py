@@ -13,7 +13,7 @@ from clustermgr.rehearsals.domain.results import Obstacle, RehearsalVerdict, Sug
 from clusters.domain import codec
 from clusters.domain.affinity import AffinityRule, Strength
 from clusters.domain.items import Disk, Node, Resource, Role, key_of
-from clusters.domain.states import Priority
+from clusters.domain.states import Priority, RoleState
 
 AT = datetime(2026, 12, 1, tzinfo=UTC)
 
@@ -145,3 +145,11 @@ def test_unknown_memory_gives_no_result_where_it_decides():
 
 def test_rehearsals_without_time_have_no_result():
     assert {outcome.reason.code for outcome in run(cluster(), max_seconds=0).outcomes} == {"drill-takes-too-long"}
+
+
+@pytest.mark.parametrize("has_node", [False, True])
+def test_large_machine_that_is_off_does_not_block_patching(has_node):
+    state = cluster() if has_node else pinned(cluster())
+    role = replace(state.find(Role, "VM-0001"), state=RoleState.OFFLINE, status="off", persistent_online=False)
+    role = replace(role, memory_mb=10**8, owner=role.owner if has_node else "")
+    assert by_key(run(changed(state, [role])).outcomes)["patching:"].verdict is RehearsalVerdict.SURVIVES

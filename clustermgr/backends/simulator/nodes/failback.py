@@ -1,8 +1,11 @@
 """Failback: roles return to their preferred owner, or to the node from which a drain moved them."""
 
+from dataclasses import replace
+
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.roles import moves, transfers
 from clustermgr.backends.simulator.roles.free_memory import free_capacity
+from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Role
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
@@ -101,7 +104,8 @@ def _return(engine: Engine, role: Role, node: str, evidence: Message, operation:
         return
     busy = {*engine.role_changes, *engine.awaiting_providers, *engine.transfers, *engine.waiting}
     up = engine.facts.node(node).state is NodeState.UP
-    if role.owner == node or role.id in busy or not up or placement.refusal(role, node, free_capacity(engine)):
+    placed = role if role.state not in INACTIVE or role.persistent_online else replace(role, memory_mb=0)
+    if role.owner == node or role.id in busy or not up or placement.refusal(placed, node, free_capacity(engine)):
         return
     migration = engine.migration_of(role)
     method = migration.method(engine, role) if migration and role.state is RoleState.ONLINE else MoveMethod.MOVE

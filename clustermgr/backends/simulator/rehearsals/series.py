@@ -20,10 +20,11 @@ from clustermgr.rehearsals.domain.judged import Plans, plan_of, verdict_on_case
 from clustermgr.rehearsals.domain.results import Outcome, RehearsalVerdict, Report, badness
 from clusters.domain.items import Role
 from clusters.domain.messages import say
+from clusters.domain.observing.identities import parts_of
 from clusters.domain.placement.backups import without_backups
 from clusters.domain.placement.balancing import Mode
 from clusters.domain.state import State
-from clusters.domain.states import WitnessKind
+from clusters.domain.states import RoleState, WitnessKind
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.versions.windows_versions import windows_version
@@ -81,12 +82,19 @@ def run_all(
 
 def _copy(state: State, at: datetime, zone: tzinfo, machines: Machines) -> Engine:
     """Return a copy in which the changes in progress have ended, and no others begin by themselves."""
-    engine = engine_from_state(state, at, machines.tables, zone)
+    engine = engine_from_state(_without_unplaced(state), at, machines.tables, zone)
     # The balancer moves other machines each time, so that the same cluster would get different results.
     set_property(engine, "AutoBalancerMode", str(int(Mode.NEVER)))
     engine.timeline.stop("balance")
     rest.settle(engine, MAX_CHANGE_MS, MAX_TIMERS)
     return engine
+
+
+def _without_unplaced(state: State) -> State:
+    """Leave out the stopped roles that have no node, as on Pacemaker. The copy would give them one, and drain them."""
+    stopped = (role for role in state.all(Role) if role.state is RoleState.OFFLINE and not role.persistent_online)
+    unplaced = (role for role in stopped if role.is_workload and not role.owner)
+    return state.with_changes((key, None) for role in unplaced for key in parts_of(role.id, state) if key in state)
 
 
 def _rehearse(start: Engine, case: Case, subjects: Subjects, may_continue: Callable[[float], bool]) -> Trial:
