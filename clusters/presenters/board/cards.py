@@ -14,6 +14,7 @@ from clusters.domain.keys import Key, dom_id
 from clusters.domain.placement.failover_load import FailoverLoad
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.presenters.board.board_facts import BoardFacts, Look
 from clusters.presenters.board.drawing import Drawing, TileSize, draw
 from clusters.presenters.board.gauges import Gauge, memory_gauge
@@ -21,6 +22,7 @@ from clusters.presenters.board.machines import MachineTile, present_machines
 from clusters.presenters.board.notes import card_notes
 from clusters.presenters.board.tiles import Tiles
 from clusters.presenters.lists.facts import Note
+from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
 
@@ -98,7 +100,9 @@ def _without_roles(
 
 def present_homeless(board: BoardFacts, owners: Sequence[str]) -> NodeCard:
     """Return a card for the roles without a node, and for those of nodes that are gone."""
-    count = sum(len(board.tiles.roles[owner]) for owner in owners)
+    roles = [role for owner in owners for role in board.tiles.roles[owner].values()]
+    # On Pacemaker, a role that somebody has stopped has no node.
+    are_stopped = not any(role.persistent_online or role.severity >= NEEDS_ATTENTION for role in roles)
     card = NodeCard(
         dom_id=dom_id(Key("node", ""), "card"),
         id="",
@@ -106,8 +110,8 @@ def present_homeless(board: BoardFacts, owners: Sequence[str]) -> NodeCard:
         label=_("Without a node"),
         href="",
         menu="",
-        mark=states.mark(states.CLUSTER, 2),
-        facts=(counts.count_text("roles", count),),
+        mark=states.mark(states.ROLE, RoleStatus.STOPPED) if are_stopped else states.mark(states.CLUSTER, 2),
+        facts=(counts.count_text("roles", len(roles)),),
         look=board.look,
     )
     return _with_roles(card, board, owners)

@@ -89,15 +89,15 @@ def down_roles(cluster: Cluster) -> tuple[Role, ...]:
     """
     of_causes = (role for cause in open_causes(cluster) for role in cause.down)
     by_state = filter(is_down, role_counts(cluster).with_issues.values())
-    return tuple(by_priority({role.id: role for role in (*of_causes, *by_state)}.values()))
+    return tuple(by_priority({role.id: role for role in (*of_causes, *by_state) if role.is_workload}.values()))
 
 
 def count_unknown_roles(cluster: Cluster, is_old: bool) -> int:
     """Return how many roles are not known to run, nor counted as down. In an old state, that is all that should run."""
-    unknown = {role.id for role in role_counts(cluster).with_issues.values() if is_unknown(role)}
+    unknown = {role.id for role in role_counts(cluster).with_issues.values() if is_unknown(role) and role.is_workload}
     if is_old:
         roles = state_of(cluster).all(Role)
-        unknown.update(role.id for role in roles if role.persistent_online and role.type not in INTERNAL_ROLES)
+        unknown.update(role.id for role in roles if role.persistent_online and role.is_workload)
     return len(unknown.difference(role.id for role in down_roles(cluster)))
 
 
@@ -140,7 +140,7 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     waited_for = _waited_for(incidents)
     found = (state.find(Role, role) for role in waited_for)
     interrupted = [role for role in found if role and role.type not in INTERNAL_ROLES]
-    still_down = (role for role in interrupted if is_still_down(role, waited_for[role.id]))
+    still_down = (role for role in interrupted if role.is_workload and is_still_down(role, waited_for[role.id]))
     down = tuple(by_priority((*still_down, *preempted)))
     restarted = [state.find(Role, role["id"]) for role in first.roles if role["state"] == IncidentOutcome.RESTARTED]
     nodes = lost_paths(first.rule, summary_of(first))

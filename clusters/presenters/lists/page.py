@@ -15,6 +15,7 @@ from clusters.presenters.lists import listing, specification
 from clusters.presenters.lists.definition import Column
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.query_form import QueryForm, present_form
+from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.rows import Row, present_row
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.lists.summary import ContactSummary, contact_of
@@ -55,6 +56,7 @@ class Edge:
     last: int
     before: str
     after: str
+    count: int  # beside the title
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,6 +73,7 @@ class ListPage:
     chips: tuple[ChipLink, ...]
     rows: tuple[Row, ...]
     total: int
+    count: int
     matching: int
     first: int
     last: int
@@ -126,6 +129,7 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
         chips=around.chips,
         rows=shown,
         total=listing.total(cluster, spec.kind),
+        count=around.count,
         matching=found.matching,
         first=around.first,
         last=around.last,
@@ -165,7 +169,15 @@ def edge(cluster: Cluster, spec: ListSpec, matching: int, shown: int) -> Edge:
         last,
         path + spec.url(offset=max(0, offset - spec.limit)) if offset else "",
         path + spec.url(offset=last) if last < matching else "",
+        _count(cluster, spec.kind, matching),
     )
+
+
+def _count(cluster: Cluster, kind: str, matching: int) -> int:
+    """The whole list of roles counts as the tree does: without the volumes, which Pacemaker runs like roles."""
+    if kind == "role" and matching == (roles := role_counts(cluster)).listed:
+        return roles.total
+    return matching
 
 
 def chips(cluster: Cluster, spec: ListSpec) -> tuple[ChipLink, ...]:

@@ -42,6 +42,7 @@ def test_the_picture_is_shown_and_keys_arrive(sign_in, vnc):
     picture = page.locator("#screen canvas")
     expect(page.locator("#size")).to_have_text(f" · {WIDTH} × {HEIGHT}")
     page.wait_for_function(f"() => ({COLOUR})(document.querySelector('#screen canvas'))[0] === 0xc0")
+    assert page.locator(".screen-page").bounding_box()["height"] > 0.85 * page.viewport_size["height"]
     picture.click()
     page.keyboard.press("a")
     page.wait_for_function(f"() => ({COLOUR})(document.querySelector('#screen canvas'))[1] === 0xc0")

@@ -237,3 +237,10 @@ def test_nodes_are_sorted_by_the_numbers_in_their_names(cluster, bob, view):
     main = next(found for found in page_of(bob, f"{NODES}?view={view}").walk() if found.tag == "main")
     shown = [found.attrs.get("data-name") for found in main.walk()]
     assert [name for name in shown if name in names] == names
+
+
+@pytest.mark.parametrize(("should_run", "tone"), [(False, "calm"), (True, "warn")])
+def test_a_role_without_a_node_is_a_warning_only_if_it_should_run(cluster: Cluster, should_run, tone) -> None:
+    role = sample_cluster.machine("OFF-01", "", status="off")[0]
+    sample_cluster.store(cluster, instead=(replace(role, persistent_online=should_run),))
+    assert present_board(cluster).cards[-1].mark.tone == tone
