@@ -16,6 +16,7 @@ from clusters.presenters.actions.links import action_url, command_url
 from clusters.presenters.words.sentences import sentence
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
+from vms.domain import libvirt_rules
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import DeleteCheckpoint
 from vms.domain.hardware import Checkpoint
@@ -40,6 +41,8 @@ class CheckpointDialog:
     warnings: tuple[str, ...]
     later_warnings: tuple[str, ...]  # about the checkpoints that continue this one
     keep_as: str
+    keep_refusal: str
+    restores_settings: bool
     has_later: bool
     name_to_type: str
     needs_password: bool
@@ -81,6 +84,8 @@ def dialog(request: UserRequest, access: ClusterAccess, name: str, key: str) -> 
         warnings=() if refusal else tuple(map(sentence, warnings)),
         later_warnings=tuple(sentence(warning) for warning in later if warning not in warnings and not refusal),
         keep_as=_("Before applying %(checkpoint)s") % {"checkpoint": checkpoint.name},
+        keep_refusal=sentence(libvirt_rules.checkpoint_refusal(access.state, key)),
+        restores_settings=checkpoint_rules.restores_settings(access.state, checkpoint),
         has_later=any(later.parent == checkpoint.id for later in vm.checkpoints),
         name_to_type=confirming_text(access.cluster, access.state, keys) if name == "delete" else "",
         needs_password=name == "delete" and signin.is_password_entry_old(request),

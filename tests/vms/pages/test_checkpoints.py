@@ -11,12 +11,15 @@ from django.urls import reverse
 
 from clusters.domain.items import Role
 from clusters.domain.values.backups import Backup
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
 from tests.support.sample_cluster import NOON
+from vms.domain.actions import checkpoint_rules
+from vms.domain.commands import ApplyCheckpoint
 from vms.domain.hardware import Checkpoint, CheckpointType
-from vms.domain.items import VirtualMachine
+from vms.domain.items import Power, VirtualMachine
 from vms.presenters.checkpoints import NOW, tree
 
 
@@ -128,3 +131,18 @@ def test_a_machine_says_that_it_is_being_backed_up(alice: Client, cluster: Clust
     store_types(cluster, Backup.REPORTED)
     assert "Backing up" in alice.get(reverse("roles", args=["ams"])).text
     assert "wait for the backup" in alice.get(reverse("role", args=["ams", "dc-02"])).text
+
+
+@pytest.mark.parametrize(
+    ("power", "wanted", "can_keep", "has_settings"), [(Power.SAVED, "c", False, True), (Power.OFF, "a", True, False)]
+)
+def test_applying_on_libvirt_says_what_is_lost(alice, with_checkpoints, power, wanted, can_keep, has_settings) -> None:
+    state = state_of(with_checkpoints)
+    vm = replace(state.find(VirtualMachine, "dc-02"), power=power)
+    sample_cluster.store(with_checkpoints, instead=(vm, replace(state.cluster, traits=(Trait.MACHINE_FILES,))))
+    dialog = alice.get(reverse("checkpoint", args=["ams", "apply", "dc-02"]), {"checkpoint": wanted}).content.decode()
+    assert ('name="keep_as"' in dialog, "cannot be kept" in dialog) == (can_keep, not can_keep)
+    assert ("The settings return too" in dialog) is has_settings
+    state = state_of(Cluster.objects.get())
+    assert bool(checkpoint_rules.refusal(state, ApplyCheckpoint("dc-02", wanted, "kept"))) is not can_keep
+    assert not checkpoint_rules.refusal(state, ApplyCheckpoint("dc-02", wanted))

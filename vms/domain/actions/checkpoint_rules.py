@@ -7,6 +7,8 @@ from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import backups
 from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
+from vms.domain import libvirt_rules
 from vms.domain.actions.writes import space_warnings
 from vms.domain.commands import ApplyCheckpoint, CreateCheckpoint, DeleteCheckpoint, DeleteMachine, RenameCheckpoint
 from vms.domain.hardware import Checkpoint, CheckpointType
@@ -38,16 +40,25 @@ def affected(state: State, command: Command) -> list[Checkpoint]:
 
 
 def refusal(state: State, command: Command) -> Message:
-    """Return why a backup or the type of a checkpoint forbids the command, or NOTHING."""
+    """Return why a backup, the hypervisor or the type of a checkpoint forbids the command, or NOTHING."""
     for checkpoint in affected(state, command):
         if checkpoint.type is CheckpointType.REPLICA:
             return say("checkpoint-of-replica", checkpoint=checkpoint.name)
         if checkpoint.type in OF_PROGRAMS and not isinstance(command, DeleteCheckpoint):
             return say("checkpoint-of-program", checkpoint=checkpoint.name)
+    keeps_state = isinstance(command, ApplyCheckpoint) and command.keep_as
+    if keeps_state and (reason := libvirt_rules.checkpoint_refusal(state, command.subject.id)):
+        return reason
     # Each of these changes the chain of files that the backup reads.
     if isinstance(command, ApplyCheckpoint | CreateCheckpoint | DeleteCheckpoint | DeleteMachine):
         return backups.refusal(backups.of_role(state, command.role))
     return NOTHING
+
+
+def restores_settings(state: State, checkpoint: Checkpoint) -> bool:
+    """Return whether the checkpoint contains the machine's settings. libvirt stores them only with the memory."""
+    traits = state.cluster.traits
+    return Trait.WINDOWS in traits or (Trait.MACHINE_FILES in traits and bool(checkpoint.has_memory))
 
 
 def warnings(state: State, command: Command) -> tuple[Message, ...]:
