@@ -108,6 +108,7 @@ class HostOffer(Observed):
     has_tpm = models.BooleanField(default=False)
     tpm_certificates = models.JSONField(default=list, null=True)
     local_switches = models.JSONField(default=list)
+    vlan_switches = models.JSONField(default=list)
     shared_folders = models.JSONField(default=list)
 
 

@@ -14,6 +14,7 @@ from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import FileType, Power, StoredFile, VirtualMachine
 from vms.domain.setting_specs import MACHINE_SETTINGS
+from vms.domain.vlans import new_vlan_refusal
 from vms.domain.windows import windows_machines
 
 SOURCES = {DiskSource.TEMPLATE: (FileType.TEMPLATE,), DiskSource.EXISTING: (FileType.DISK,)}
@@ -69,6 +70,7 @@ def _refusals(state: State, command: CreateMachine) -> Iterator[Message]:
         yield values_refusal(MACHINE_SETTINGS, [(name, str(number))])
     yield from settings.memory_refusals(command.memory_mb, command.memory_min_mb, command.memory_max_mb)
     yield from settings.switch_refusals(state, command.switch)
+    yield new_vlan_refusal(state, command)
     if command.source in SOURCES:
         yield from settings.file_refusals(state, command.image, *SOURCES[command.source])
     if command.dvd:

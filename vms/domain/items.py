@@ -251,9 +251,10 @@ class HostOffer(Named):
     # Tested connections for live migrations: the other node, and why it is not reached, or "".
     connections: tuple[tuple[str, str], ...] = ()
     has_tpm: bool = False  # for new machines, with keys that all nodes have
-    local_switches: tuple[str, ...] = ()  # those of `switches` that do not leave the node: internal and private ones
+    local_switches: tuple[str, ...] = ()  # those of `switches` that are separate on each node: internal, private, NAT
     shared_folders: tuple[str, ...] = ()  # where it has mounted file systems such as NFS, with or without the cluster
     tpm_certificates: tuple[str, ...] | None = ()  # thumbprints of those with a private key; None: not read
+    vlan_switches: tuple[str, ...] = ()  # the networks of libvirt that use Open vSwitch
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,8 +3,8 @@
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
-from vms.domain.commands import SetMachine
-from vms.domain.hardware import Firmware
+from vms.domain.commands import CreateMachine, DiskSource, SetMachine
+from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import Power, VirtualMachine
 from vms.domain.setting_specs import SPECS, Known
 
@@ -35,6 +35,12 @@ def unsupported_setting_refusal(state: State, command: SetMachine) -> Message:
     """Return that machines on Pacemaker lack one of the settings, or NOTHING."""
     names = [name for name, _text in command.values if name in NOT_IN_LIBVIRT and not has_monitoring(state)]
     return say("setting-not-with-pacemaker", name=names[0]) if names else NOTHING
+
+
+def new_firmware(command: CreateMachine, *, has_uefi: bool) -> Firmware:
+    """Return the chosen firmware. By default, new installations of Windows get UEFI, which Windows 11 needs."""
+    is_new_windows = command.system is GuestSystem.WINDOWS and command.source is DiskSource.EMPTY
+    return command.firmware or (Firmware.UEFI if is_new_windows and has_uefi else Firmware.BIOS)
 
 
 def has_monitoring(state: State) -> bool:

@@ -79,7 +79,7 @@ def _secure_boot_refusal(profile: Profile, template: str) -> Message:
 
 
 def secure_boot_of(profile: Profile, machine: VirtualMachine) -> SecureBoot:
-    """Return how a new machine starts: with Secure Boot if the version can start its operating system so."""
+    """Return how a sample machine starts: with Secure Boot if the version can start its operating system so."""
     if machine.firmware is not Firmware.UEFI:
         return SecureBoot.OFF
     if "windows" in machine.guest_os.lower():

@@ -25,9 +25,11 @@ from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import HostOffer, OfflineAction, StoredFile
+from vms.domain.libvirt_rules import new_firmware
 from vms.domain.sizing import Fit
+from vms.domain.switches import switch_warnings
 from vms.domain.windows.windows_machines import firmware_of, secure_boot_for
-from vms.forms.new_machine import DEFAULT_DISK_MB, GENERATIONS, IMAGE_FIELDS, NewMachineForm, defaults
+from vms.forms.new_machine import DEFAULT_DISK_MB, GENERATIONS, IMAGE_FIELDS, LIBVIRT_FIRMWARE, NewMachineForm, defaults
 from vms.presenters.new_machine_call import new_machine_call
 from vms.words.actions import OFFLINE_ACTIONS
 from vms.words.answer_files import SETUP_LABELS
@@ -39,7 +41,7 @@ LABELS: Mapping[str, Promise] = {
     "ssh_key": lazy("SSH public key"), "password": lazy("Password"), "medium": lazy("Installation medium"),
     "file": lazy("Disk file"),
     "size": lazy("Size"), "volume": lazy("Volume"), "switch": lazy("Virtual switch"), "node": lazy("Node"),
-    "firmware": lazy("Generation"), **SETUP_LABELS,
+    "firmware": lazy("Generation"), "vlan": lazy("VLAN"), **SETUP_LABELS,
 }  # fmt: skip
 """Names of fields as on the page, for the list of fields to correct."""
 
@@ -110,12 +112,16 @@ def _draft(entered: Mapping[str, object]) -> CreateMachine:
     memory = entered.get("memory")
     cpus = entered.get("cpus")
     size = entered.get("size")
+    vlan = entered.get("vlan")
     source = DiskSource(str(entered.get("source") or DiskSource.EMPTY))
+    size_mb = size if isinstance(size, int) else DEFAULT_DISK_MB
     return CreateMachine(
         machine=str(entered.get("name") or ""),
         memory_mb=memory if isinstance(memory, int) else 4096,
         cpus=cpus if isinstance(cpus, int) else 2,
-        size_mb=size if isinstance(size, int) else DEFAULT_DISK_MB,
+        source=source,
+        vlan=vlan if isinstance(vlan, int) else 0,
+        size_mb=0 if source is DiskSource.EXISTING else size_mb,
         volume=str(entered.get("volume") or ""),
         switch=str(entered.get("switch") or ""),
         system=GuestSystem(str(entered.get("system") or "")),
@@ -134,19 +140,30 @@ def _facts(state: State, command: CreateMachine, fit: Fit, names: Mapping[str, s
     yield _("Name"), command.machine or "–"
     yield _("Memory"), values.exact_memory(command.memory_mb)
     yield _("Processors"), str(command.cpus)
-    if Trait.WINDOWS in state.cluster.traits:
-        yield _("Generation"), str(GENERATIONS[firmware_of(command)])
-        yield _("Secure Boot"), str(SECURE_BOOT[secure_boot_for(state, command)])
-    elif command.system is GuestSystem.WINDOWS:
-        yield _("Operating system"), _windows(state)
+    yield from _system_facts(state, command)
     yield _("Disk"), _disk(command, image)
     yield _("Volume"), volume
     if command.windows:
         yield from ((str(SETUP_LABELS[name]), text) for name, text in command.windows.texts().items())
     yield _("Network"), command.switch or _("Not connected")
+    if command.vlan:
+        yield _("VLAN"), str(command.vlan)
+    yield from ((_("Warning"), sentence(warning)) for warning in switch_warnings(state, [command.switch]))
     yield _("Node"), node if command.node or not fit.node else _("%(node)s, best possible node") % {"node": node}
     yield _("Priority"), values.word(values.PRIORITIES, command.priority)
     yield _("Offline action"), str(OFFLINE_ACTIONS[command.offline_action])
+
+
+def _system_facts(state: State, command: CreateMachine) -> Iterator[tuple[str, str]]:
+    if Trait.WINDOWS in state.cluster.traits:
+        yield _("Generation"), str(GENERATIONS[firmware_of(command)])
+    elif command.system is GuestSystem.WINDOWS:
+        yield _("Operating system"), _windows(state)
+    if Trait.MACHINE_FILES in state.cluster.traits:
+        has_uefi = all(Firmware.UEFI in offer.firmware for offer in state.all(HostOffer))
+        yield _("Firmware"), str(LIBVIRT_FIRMWARE[new_firmware(command, has_uefi=has_uefi)])
+    else:
+        yield _("Secure Boot"), str(SECURE_BOOT[secure_boot_for(state, command)])
 
 
 def _windows(state: State) -> str:
@@ -244,6 +261,7 @@ def command_line(slug: str, command: CreateMachine, switch: str) -> str:
         "offline-action": str(int(command.offline_action)) if command.offline_action != OfflineAction.SAVE else "",
         "firmware": command.firmware.value,
         "medium": command.dvd,
+        "vlan": str(command.vlan or ""),
         "user": command.user,
         "ssh-key": command.ssh_key,
         "password": command.password_hash,

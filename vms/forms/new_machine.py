@@ -24,9 +24,12 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
+from vms.domain.guest_systems import likely_system
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
 from vms.domain.setting_specs import MAX_CPUS, MAX_MEMORY_GB, MIN_MEMORY_MB
+from vms.domain.switches import preferred_switch
+from vms.domain.vlans import MAX_VLAN, new_vlan_refusal
 from vms.domain.windows import windows_machines, windows_paths
 from vms.forms.fields import GigabytesField
 from vms.forms.windows_setup import PASSWORD, SETUP_TEXTS, WindowsSetupForm
@@ -37,11 +40,13 @@ ACCOUNT = re.compile(r"[a-z_][a-z0-9_-]{0,31}")
 MAX_DISK_GB = 64 * 1024
 DEFAULT_DISK_MB = 80 * GB
 IMAGE_FIELDS = {DiskSource.TEMPLATE: "template", DiskSource.EXISTING: "file"}
+FILE_FIELDS = {**IMAGE_FIELDS, DiskSource.EMPTY: "medium"}
 Choices = list[tuple[str, str]]
 CLASSES = {"name": "input wide", "ssh_key": "input mono", "dynamic": "", "start": "", "answer_file": "",
-           **dict.fromkeys(("memory", "minimum", "maximum", "cpus", "size"), "input number")}  # fmt: skip
+           **dict.fromkeys(("memory", "minimum", "maximum", "cpus", "size", "vlan"), "input number")}  # fmt: skip
 """Style classes of the fields; all others are "input"."""
 GENERATIONS = {Firmware.UEFI: lazy("Generation 2 (UEFI)"), Firmware.BIOS: lazy("Generation 1 (BIOS)")}
+LIBVIRT_FIRMWARE = {**FIRMWARE, Firmware.UEFI: lazy("UEFI with Secure Boot")}
 FIELDS_OF_REFUSALS = {"generation-2-needs-vhdx": "firmware", "memory-must-be-even": "memory"}
 
 PASSWORD_HASH = re.compile(r"\$(2[aby]|5|6|7|y)\$[./A-Za-z0-9$=,]{20,200}")
@@ -50,14 +55,16 @@ MAX_PASSWORD_BYTES = 72  # bcrypt ignores or refuses the rest
 BCRYPT_ROUNDS = 10
 
 
-class TemplateSelect(forms.Select):
-    """Marks the cloud images, so that the page asks for an account only while one of them is selected."""
+class FileSelect(forms.Select):
+    """A list of files that tells the page their operating system, and which are cloud images and need an account."""
 
-    cloud_images: frozenset[str] = frozenset()
+    state: State
 
     def create_option(self, name: str, value: Any, *arguments: Any, **keywords: Any) -> dict[str, Any]:
         option = super().create_option(name, value, *arguments, **keywords)
-        option["attrs"]["data-cloud-image"] = value in self.cloud_images
+        file = self.state.find(StoredFile, value)
+        option["attrs"]["data-cloud-image"] = file is not None and file.cloud_init
+        option["attrs"]["data-system"] = likely_system(self.state, file).value
         return option
 
 
@@ -72,14 +79,15 @@ class NewMachineForm(WindowsSetupForm):
     cpus = forms.IntegerField(min_value=1, max_value=MAX_CPUS)
     system = forms.ChoiceField(required=False, choices=list(SYSTEMS.items()))
     source = forms.ChoiceField(choices=[(source.value, source.value) for source in DiskSource])
-    template = forms.ChoiceField(required=False, widget=TemplateSelect)
+    template = forms.ChoiceField(required=False, widget=FileSelect)
     user = forms.CharField(max_length=32, required=False)
     ssh_key = forms.CharField(max_length=20_000, required=False, widget=forms.Textarea({"rows": 2}))
     password = forms.CharField(max_length=200, required=False, strip=False, widget=PASSWORD)
-    medium = forms.ChoiceField(required=False)
-    file = forms.ChoiceField(required=False)
+    medium = forms.ChoiceField(required=False, widget=FileSelect)
+    file = forms.ChoiceField(required=False, widget=FileSelect)
     size = GigabytesField(least_mb=1, most_gb=MAX_DISK_GB, required=False)
     volume = forms.ChoiceField(required=False)
+    vlan = forms.IntegerField(min_value=0, max_value=MAX_VLAN, required=False)
     switch = forms.ChoiceField(required=False)
     node = forms.ChoiceField(required=False)
     priority = forms.TypedChoiceField(coerce=int, choices=list(values.PRIORITIES.items()))
@@ -90,14 +98,16 @@ class NewMachineForm(WindowsSetupForm):
     def __init__(self, state: State, data: Mapping[str, Any] | None = None) -> None:
         self.state = state
         self.is_windows = Trait.WINDOWS in state.cluster.traits
-        super().__init__(data, initial=defaults(state))
+        self.is_libvirt = Trait.MACHINE_FILES in state.cluster.traits
+        super().__init__(data, initial=preselected(state))
         for name, choices in choices_of(state).items():
             field = self.fields[name]
             assert isinstance(field, forms.ChoiceField)
             field.choices = choices
         for name, field in self.fields.items():
             field.widget.attrs["class"] = CLASSES.get(name, "input")
-        self.fields["template"].widget.cloud_images = frozenset(f.id for f in state.all(StoredFile) if f.cloud_init)
+        for name in FILE_FIELDS.values():
+            self.fields[name].widget.state = state
 
     def clean_name(self) -> str:
         """Raises ValidationError for invisible characters, and for a name that is in use or that no folder can have."""
@@ -151,6 +161,8 @@ class NewMachineForm(WindowsSetupForm):
         if self.is_windows and not self.errors:
             for refusal in filter(None, windows_machines.refusals(self.command())):
                 self.add_error(FIELDS_OF_REFUSALS.get(refusal.code), sentence(refusal))
+        if not self.errors and (refusal := new_vlan_refusal(self.state, self.command())):
+            self.add_error("vlan", sentence(refusal))
         if not self.errors:
             self._check_room(self.command())
         return cleaned
@@ -185,6 +197,8 @@ class NewMachineForm(WindowsSetupForm):
             password_hash=_hashed(entered["password"]) if has_user else "",
             system=GuestSystem.WINDOWS if windows else GuestSystem(entered["system"]),
             windows=windows,
+            vlan=entered["vlan"] or 0,
+            unplugged=self.is_libvirt and self.data.get("switch") == "" and bool(_switches(self.state)),
         )
 
     def _has_answer_file(self, cleaned: Mapping[str, Any]) -> bool:
@@ -244,8 +258,15 @@ class NewMachineForm(WindowsSetupForm):
             self.add_error("volume", sentence(refusal, names))
 
 
+def preselected(state: State) -> dict[str, Any]:
+    """Return the initial values of the page: everything but the name, so that typing a name is enough."""
+    usual = defaults(state)
+    file = state.find(StoredFile, usual[FILE_FIELDS[usual["source"]]])
+    return usual | {"system": likely_system(state, file).value, "switch": preferred_switch(state)}
+
+
 def defaults(state: State) -> dict[str, Any]:
-    """Return the initial values: everything but the name, so that typing a name is enough."""
+    """Return the values for what programs leave out. Released scripts rely on them."""
     files = {kind: next((file.id for file in files_of(state, kind)), "") for kind in FileType}
     return {
         "memory": "4", "cpus": 2, "minimum": "2", "maximum": "8",
@@ -258,6 +279,14 @@ def defaults(state: State) -> dict[str, Any]:
     }  # fmt: skip
 
 
+def file_lists(state: State) -> list[str]:
+    """Return the lists of files as HTML, from which an open page renews its choices."""
+    fields = NewMachineForm(state).fields
+    return [
+        fields[name].widget.render(f"new-{name}", None, {"data-for": f"id_{name}"}) for name in FILE_FIELDS.values()
+    ]
+
+
 def files_of(state: State, kind: FileType) -> tuple[StoredFile, ...]:
     """Return the files of one type by name."""
     return tuple(sorted((file for file in state.all(StoredFile) if file.type is kind), key=lambda file: file.name))
@@ -267,6 +296,8 @@ def choices_of(state: State) -> dict[str, Choices]:
     """Return the choices that depend on the cluster, by field."""
     firmware = {firmware for offer in state.all(HostOffer) for firmware in offer.firmware}
     labels = GENERATIONS if Trait.WINDOWS in state.cluster.traits else FIRMWARE
+    if Trait.MACHINE_FILES in state.cluster.traits:
+        labels = LIBVIRT_FIRMWARE
     return {
         "template": _files(state, FileType.TEMPLATE),
         "medium": [*_files(state, FileType.ISO), ("", _("None"))],

@@ -27,6 +27,7 @@ def new_machine_call(state: State, command: CreateMachine) -> Call:
         "offline_action": "" if command.offline_action is OfflineAction.SAVE else offline_action,
         "firmware": command.firmware.value,
         "system": command.system.value,
+        "vlan": command.vlan,
         "ssh_key": command.ssh_key,
     }
     fields: dict[str, Value] = {name: value for name, value in chosen.items() if value}

@@ -114,6 +114,10 @@ CONSEQUENCES = {
         "The saved memory is deleted. The virtual machine is then off, and starts as after a power failure. Unsaved "
         "work is lost."
     ),
+    "switch-is-local": lazy(
+        "The network %(switch)s is separate on each node, as with NAT. Other computers usually cannot reach the "
+        "virtual machine there, and its connections break when it moves to another node."
+    ),
     "machine-is-created": lazy("The virtual machine gets its own disk and becomes a role of the cluster."),
     "leftovers-are-deleted": lazy(
         "The new disk and the settings that an incomplete creation left are deleted. Existing disk files stay."

@@ -41,6 +41,8 @@ def properties(request: UserRequest, access: ClusterAccess) -> HttpResponse:
         return HttpResponse(status=204) if edit.own and edit.own.is_unread else _show(request, access, edit)
     if edit.own and Trait.WINDOWS in access.state.cluster.traits:
         notify.role_opened(access.cluster.pk, edit.keys[0].id)
+    elif edit.own and Trait.MACHINE_FILES in access.state.cluster.traits:
+        notify.role_opened(access.cluster.pk, "")  # for the DVD drive
     return _show(request, access, edit)
 
 

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.lab.administrator import MAX_WAIT_MS, Administrator
+from tests.lab.cluster import medium
 from tests.lab.lab_cluster import Lab
 from tests.lab.machines.test_life_of_a_machine import files, screen
 from tests.support.console_process import Console
@@ -54,7 +55,7 @@ def creates(admin: Administrator) -> None:
     for field, text in entries.items():
         admin.page.fill(f"#id_{field}", text)
     admin.page.get_by_role("button", name="Create virtual machine").click()
-    admin.page.wait_for_url("**/roles/**")
+    admin.page.wait_for_url(re.compile(r"\?operation=|/roles/web"))
 
 
 def signs_in(admin: Administrator, lab: Lab) -> None:
@@ -138,3 +139,14 @@ def test_an_administrator_creates_uses_and_deletes_a_machine(
     admin.opens("roles/")
     admin.sees_no_row("web")
     assert files(lab) == []
+
+
+@pytest.mark.timeout(500)
+def test_a_new_medium_is_offered_and_create_leads_to_the_machine(lab: Lab, places: None, admin: Administrator) -> None:
+    admin.opens("machines/new/")
+    chooses(admin, "#id_template", "lab-cloud")
+    lab.run("add-file", "first", medium.build())
+    admin.opens("machines/new/")
+    expect(admin.page.locator("#id_medium")).to_contain_text("medium.iso", timeout=60_000)
+    creates(admin)
+    admin.page.wait_for_url("**/roles/web", timeout=MAX_WAIT_MS)

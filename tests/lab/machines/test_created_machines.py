@@ -1,5 +1,6 @@
 """Machines that the console creates have the same hardware after each start, whatever happened to them before."""
 
+import re
 import time
 from collections.abc import Callable, Iterator, Sequence
 from xml.etree.ElementTree import Element
@@ -113,3 +114,18 @@ async def test_a_machine_for_windows_starts_its_installation_medium(lab: Lab, co
     assert "<target dev='sda' bus='sata'/>" in running
     assert "<model type='e1000e'/>" in running
     assert "<clock offset='localtime'" in running
+
+
+async def test_processors_are_cores_of_one_socket_and_the_guest_cannot_sleep(
+    lab: Lab, connect: Console, volume: str
+) -> None:
+    def arguments() -> str:
+        (node,) = lab.runs("web", *NODES)
+        return lab.run("exec", node, "virsh", "domxml-to-native", "qemu-argv", "--domain", "web")
+
+    await do(connect, CreateMachine("web", memory_mb=128, cpus=4, size_mb=20, volume=volume, switch=SWITCH), PATIENCE)
+    assert re.search(r"-smp 4,sockets=1,\S*cores=4,threads=1", arguments())
+    assert re.findall(r"disable_s([34])=1", arguments()) == ["3", "4"]
+    for command in (SetMachine("web", (("cpus", "3"),)), TurnOffMachine("web"), StartRole("web")):
+        await do(connect, command, PATIENCE)
+    assert re.search(r"-smp 3,sockets=1,\S*cores=3,threads=1", arguments())

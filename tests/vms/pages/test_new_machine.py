@@ -13,6 +13,7 @@ from django.urls import reverse
 
 from clusters.domain import codec
 from clusters.domain.items import Disk
+from clusters.domain.operations import Status
 from clusters.domain.state import State
 from clusters.models import Cluster, Operation
 from tests.support import sample_cluster
@@ -40,7 +41,7 @@ def test_a_name_is_enough(alice: Client) -> None:
     page = alice.get(PAGE).content.decode()
     assert "Enter a name." in page
     assert "Yes, on 5 nodes." in page
-    assert alice.post(PAGE, ENTERED).url == reverse("roles", args=["ams"])  # type: ignore[attr-defined]
+    assert alice.post(PAGE, ENTERED).url == f"{PAGE}?operation={Operation.objects.get().key}"
     assert requested() == CreateMachine(
         "WEB-77", memory_mb=8192, cpus=4, source=DiskSource.EMPTY, size_mb=40960, start=True
     )
@@ -174,3 +175,13 @@ def test_windows_is_chosen_on_the_page_and_in_the_command(alice: Client) -> None
     assert "--system windows" in shown
     alice.post(PAGE, ENTERED | {"system": "windows"})
     assert requested().system is GuestSystem.WINDOWS
+
+
+def test_create_leads_to_the_machine_or_to_the_failure(alice: Client) -> None:
+    url = alice.post(PAGE, ENTERED).url
+    assert "WEB-77 is being created" in alice.get(url).content.decode()
+    Operation.objects.update(status=Status.FAILED)
+    assert alice.get(url).url == f"/clusters/ams/operations/?sel={Operation.objects.get().key}"
+    Operation.objects.update(status=Status.SUCCEEDED, command=codec.encode(CreateMachine("DC-01")))
+    assert alice.get(url).url == reverse("role", args=["ams", "dc-01"])
+    assert alice.get(f"{PAGE}?operation=%00").status_code == 404

@@ -25,6 +25,7 @@ from vms.api.tasks.choices import OFFLINE_ACTIONS, OfflineActionName, amount_tex
 from vms.domain import sizing
 from vms.domain.commands import CreateMachine, DiskSource
 from vms.domain.setting_specs import MAX_CPUS, MAX_MEMORY_GB
+from vms.domain.vlans import MAX_VLAN
 from vms.forms.machine_summary import present_new_machine
 from vms.forms.new_machine import MAX_DISK_GB, NewMachineForm, choices_of, defaults
 from vms.forms.windows_setup import SETUP_TEXTS
@@ -68,6 +69,7 @@ class NewMachine(Input):
     ip_address: str = Field("", max_length=100, description="For the answer file: 192.0.2.10/24. Without it: DHCP.")
     gateway: str = Field("", max_length=100, description="For the answer file: the default gateway.")
     dns_servers: list[str] = Field([], max_length=10, description="For the answer file: IP addresses.")
+    vlan: int = Field(0, ge=0, le=MAX_VLAN, description="Of the network adapter. 0: none.")
     start: bool = True
     reason: str = Field("", max_length=500)
     impact: SentImpact = ""
@@ -77,8 +79,9 @@ class NewMachine(Input):
 @sensitive_variables()
 def new_machine(request: ApiRequest, cluster: str, body: NewMachine, check: bool = False) -> HttpResponse:
     """Create a virtual machine, with all options."""
-    # Unused fields of the answer file are left out, so that a request of an older version is recognized.
-    content = body.model_dump(exclude={"password", *(name for name in SETUP_TEXTS if not getattr(body, name))})
+    # Newer fields that are unused are left out, so that a request of an older version is recognized.
+    unused = (name for name in (*SETUP_TEXTS, "vlan") if not getattr(body, name))
+    content = body.model_dump(exclude={"password", *unused})
     return request_form(request, cluster, content, body, check, partial(_wanted, request, cluster, body, check))
 
 
@@ -116,6 +119,7 @@ def _entered(state: State, body: NewMachine) -> dict[str, Any]:
     return {
         **body.model_dump(include={"name", "cpus", "priority", "user", "ssh_key", "password", "start", *SETUP_TEXTS}),
         "answer_file": bool(_first_given(body, *SETUP_TEXTS) or (body.password and body.system == "windows")),
+        "vlan": body.vlan,
         "admin_password": body.password,
         "dns_servers": ",".join(body.dns_servers),
         **{field: amount_text(getattr(body, name)) for field, name in FIELDS.items()},

@@ -46,6 +46,7 @@ from vms.domain.commands import (
     RemoveMachine,
 )
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
+from vms.domain.switches import default_switch_warnings
 from vms.domain.windows.answer_files import is_answer_medium
 
 NAME = Question("machine", AnswerKind.TEXT)
@@ -102,7 +103,7 @@ ACTIONS = (
             CreateMachine,
             side_effects=covered(
                 "machine memory_mb cpus source image size_mb volume switch node offline_action priority start "
-                "memory_min_mb memory_max_mb firmware dvd user ssh_key password_hash system windows",
+                "memory_min_mb memory_max_mb firmware dvd user ssh_key password_hash system windows vlan unplugged",
             ),
             interrupts=None,
             deletes=None,
@@ -110,7 +111,7 @@ ACTIONS = (
         ),
         make=create,
         check=when.has_quorum,
-        effects=lambda state, key: (say("machine-is-created"),),
+        effects=lambda state, key: (say("machine-is-created"), *default_switch_warnings(state)),
         questions=(
             NAME,
             *(Question(name, AnswerKind.NUMBER, optional=True, least=1) for name in ("memory_mb", "cpus")),

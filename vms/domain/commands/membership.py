@@ -81,6 +81,8 @@ class CreateMachine(Command):
     password_hash: str = ""
     system: GuestSystem = GuestSystem.OTHER
     windows: WindowsSetup | None = None
+    vlan: int = 0
+    unplugged: bool = False  # on Pacemaker, where a machine without `switch` is otherwise connected to the usual one
 
     @property
     def subject(self) -> Key:

@@ -1,12 +1,15 @@
-"""The generation and Secure Boot of a new machine on a real Windows cluster, and what Hyper-V would refuse."""
+"""The generation and Secure Boot of a new machine on Hyper-V, and what it would refuse."""
 
 from collections.abc import Iterator
 
+from clusters.domain.items import ClusterInfo
 from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.commands import CreateMachine
+from vms.domain.guest_systems import system_named
 from vms.domain.hardware import Firmware, GuestSystem, SecureBoot
+from vms.domain.items import StoredFile
 from vms.domain.windows import windows_paths as paths
 
 
@@ -19,10 +22,13 @@ def secure_boot_for(state: State, command: CreateMachine) -> SecureBoot:
     """Return how the machine starts. The name of its template or medium also shows that it is for Windows."""
     if firmware_of(command) is not Firmware.UEFI:
         return SecureBoot.OFF
-    names = " ".join(paths.name_of(path).lower() for path in (command.image, command.dvd))
-    if command.system is GuestSystem.WINDOWS or "windows" in names:
+    profile = windows_version(state.cluster) if state.find(ClusterInfo, "self") else None
+    if profile and not profile.generation_2:
+        return SecureBoot.OFF
+    image = state.find(StoredFile, command.image)
+    names = paths.name_of(command.image), paths.name_of(command.dvd), image.guest_os if image else ""
+    if GuestSystem.WINDOWS in (command.system, *map(system_named, names)):
         return SecureBoot.WINDOWS
-    profile = windows_version(state.cluster)
     return SecureBoot.UEFI_AUTHORITY if profile is None or profile.secure_boot_templates else SecureBoot.OFF
 
 

@@ -34,6 +34,7 @@ OPTIONS = {
     "computer_name": "for the answer file of a Windows template; the password is asked for, or read from a pipe",
     "time_zone": "of Windows: W. Europe Standard Time", "locale": "of Windows: en-US; skips region and license terms",
     "ip_address": "of Windows: 192.0.2.10/24", "gateway": "of Windows", "dns_servers": "of Windows, with commas",
+    "vlan": "VLAN of the network adapter",
 }  # fmt: skip
 
 

@@ -58,6 +58,7 @@ options:
   medium: {description: The installation medium of a new machine., type: str}
   volume: {description: The shared volume for the files of a new machine., type: str}
   switch: {description: The virtual switch of a new machine., type: str}
+  vlan: {description: The VLAN of a new machine., type: int}
   node: {description: The first owner node of a new machine., type: str}
   firmware: {description: "The firmware of a new machine: V(uefi) or V(bios).", type: str}
   system: {description: "The operating system of a new machine: V(other) or V(windows).", type: str}
@@ -129,7 +130,7 @@ ARGUMENTS = {
     "name": {"required": True},
     "state": {"choices": ["present", "running", "stopped", "absent"], "default": "present"},
     "force": {"type": "bool", "default": False},
-    **{name: {"type": "int"} for name in ("memory_mb", "memory_min_mb", "memory_max_mb", "cpus", "size_mb")},
+    **{name: {"type": "int"} for name in ("memory_mb", "memory_min_mb", "memory_max_mb", "cpus", "size_mb", "vlan")},
     "priority": {"choices": list(PRIORITIES)},
     "offline_action": {"choices": ["save", "shut-down", "shut-down-forced", "turn-off"]},
     "tags": {"type": "list", "elements": "str"},
@@ -185,7 +186,7 @@ def find(task: Task) -> Json | None:
 
 
 def create(task: Task) -> None:
-    body = values(task, (*SETTINGS, *ONLY_NEW, *OF_WINDOWS, "dns_servers", "size_mb", "ssh_key", "password"))
+    body = values(task, (*SETTINGS, *ONLY_NEW, *OF_WINDOWS, "dns_servers", "size_mb", "vlan", "ssh_key", "password"))
     if body.get("memory_max_mb") == 0:
         del body["memory_max_mb"]
     body.update(name=task.params["name"].strip(), start=task.params["state"] != "stopped")

@@ -145,8 +145,7 @@ class Libvirt:
         by_id = _by_id(hosts, ids)
         subjects, state = with_findings(subjects, by_id, observation.state)
         names = {identity: name for name, identity in ids.items()}
-        new_events = events(misplaced, self._misplaced, names, observation.at)
-        log = (*observation.log, *new_events)
+        log = (*observation.log, *events(misplaced, self._misplaced, names, observation.at))
         self._misplaced = misplaced
         self._answered_at |= {node: host.at for node, host in hosts.items()}
         members = [member for subject in subjects for member in subject.members]
@@ -366,7 +365,10 @@ class Libvirt:
             await self._cluster.cancel(key)
 
     async def ask(self, question: Question) -> Answer:
-        """Ask for unused files, or for a forecast. Pacemaker's scheduler knows only moves and stops."""
+        """Ask for new or unused files, or for a forecast. Pacemaker's scheduler knows only moves and stops."""
+        if question.kind == "details":
+            self._offers.expire()
+            return Answer()
         if question.kind == UNUSED_FILES:
             return await unused_files(question.files, self._managed)
         first = as_cluster_command(question.command) if question.command else None
@@ -374,12 +376,10 @@ class Libvirt:
         answer = await self._cluster.ask(replace(question, command=first, also=also))
         if answer.state is None:
             return answer
-        by_name = self._host_queries.sizes
-        sizes = {node.id: by_name[node.name] for node in answer.state.all(Node) if node.name in by_name}
+        sizes = {node.id: size for node in answer.state.all(Node) if (size := self._host_queries.sizes.get(node.name))}
         machines = forecast_machines(answer.state, self._machines)
-        return replace(
-            answer, state=with_machines(answer.state, machines, sizes, self._others_mb, self._host_shares.mb)
-        )
+        state = with_machines(answer.state, machines, sizes, self._others_mb, self._host_shares.mb)
+        return replace(answer, state=state)
 
     async def open_screen(self, role: str, state: State) -> Stream:
         return await screens.open_screen(role, state, self._cluster.transports)

@@ -19,6 +19,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, read
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_xml
 from vms.domain.hardware import Firmware
 from vms.domain.items import FileType
+from vms.domain.vlans import OPEN_VSWITCH
 from vms.domain.windows.windows_paths import ANSWER_MEDIUM
 
 IMAGE_ENDINGS = (".qcow2", ".img", ".raw")
@@ -36,6 +37,9 @@ FILES = ("-regextype", "posix-extended", *SKIP_SYSTEM_FOLDERS, "-type", "f",
          "-iregex", r".*(\.(qcow2|img|raw|iso|xml)|/\.console-incomplete)",
          "-printf", r"%s\t%b\t%T@\t%p\0")  # fmt: skip
 """Arguments of `find`, after the folder and the depth."""
+LOCAL_MODES = ("nat", "route", "open")
+"""libvirt gives networks that are forwarded like this a bridge and addresses of their own on each node."""
+CONTAINER_BRIDGE = re.compile(r"(docker|podman|cni-podman|cni|lxcbr|lxdbr|incusbr)[0-9]+|br-[0-9a-f]{12}")
 BLOCK_BYTES = 512
 MAX_NAME = 100
 MAX_TYPES = 16  # the newest
@@ -104,6 +108,24 @@ class Capabilities:
     processor: str = ""  # vendor and model
     all_machine_types: frozenset[str] = frozenset()
     processor_models: frozenset[str] = frozenset()  # that it can give to guests
+
+
+@dataclass(frozen=True, slots=True)
+class NetworkKind:
+    """How a network of libvirt is connected. The defaults are for one that has not been read."""
+
+    is_local: bool = True
+    is_open_vswitch: bool = False
+
+
+def read_network(text: str) -> NetworkKind:
+    """Read the output of `virsh net-dumpxml`. Raises UnreadableOutput."""
+    top = parse_xml(text, "network")
+    forward = top.find("forward")
+    return NetworkKind(
+        is_local=forward is None or forward.get("mode", "nat") in LOCAL_MODES,
+        is_open_vswitch=top.find(f".//virtualport[@type='{OPEN_VSWITCH}']") is not None,
+    )
 
 
 def levels_to_list(volume: str, disks: Iterable[str]) -> int:

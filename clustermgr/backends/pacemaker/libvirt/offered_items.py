@@ -182,6 +182,8 @@ def _host_offer(offers: Offers, name: str, nodes: Mapping[str, str], report: Nee
         supported.machine_types,
         connections,
         supported.has_tpm,
+        local_switches=offer.local_switches,
+        vlan_switches=offer.vlan_switches,
         shared_folders=tuple(sorted(one.folder for one in report.mounts.values() if one.is_shared)) if report else (),
     )
 

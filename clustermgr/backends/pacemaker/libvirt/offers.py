@@ -15,16 +15,19 @@ from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_format
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
+    CONTAINER_BRIDGE,
     FILES,
     Capabilities,
     FoundFile,
     Image,
+    NetworkKind,
     levels_to_list,
     named_format,
     read_bridges,
     read_capabilities,
     read_files,
     read_image,
+    read_network,
     read_space,
 )
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, read_pools
@@ -45,6 +48,7 @@ MAX_AGE_WITH_NEW_OBJECTS = timedelta(seconds=15)
 Formats = Mapping[str, str] | None
 """The formats of the disks of all roles by path, or None while a definition is unknown."""
 MAX_IMAGES = 5000  # that are read at once, one after the other
+MAX_CHANGED_IMAGES = 20  # of a volume at once. They take turns, because the disks of running machines always change
 MAX_MACHINES = 200
 
 
@@ -57,6 +61,16 @@ class NodeOffer:
     bridges: tuple[str, ...] = ()
     machines: Mapping[str, Domain] = field(default_factory=dict)
     pools: Pools = field(default_factory=dict)
+    network_kinds: Mapping[str, NetworkKind] = field(default_factory=dict)
+
+    @property
+    def local_switches(self) -> tuple[str, ...]:
+        networks = (name for name, kind in self.network_kinds.items() if kind.is_local)
+        return *networks, *filter(CONTAINER_BRIDGE.fullmatch, self.bridges)
+
+    @property
+    def vlan_switches(self) -> tuple[str, ...]:
+        return tuple(name for name, kind in self.network_kinds.items() if kind.is_open_vswitch)
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,6 +98,7 @@ class Offers:
         self.version = 0  # changes when the files may have changed
         self._formats: Formats = None
         self._changed: dict[str, str] = {}  # the last change of each definition file that was read
+        self._image_reads: dict[str, tuple[int, str]] = {}  # by path: `version`, and the last change of the file then
         self._known = frozenset[str]()  # the definition files of roles at the last reading
         self._outside: dict[str, set[str]] = {}  # by node: the names of its machines that are no roles
         self._responding: frozenset[str] | None = None
@@ -163,18 +178,29 @@ class Offers:
             domain = domain or await _output(host, (*VIRSH, "domcapabilities"))
             firmware = await _output(host, DESCRIPTIONS)
             tpm_folder = await _output(host, ("df", "--output=fstype", "--", TPM_FOLDER))
-            networks = await _output(host, (*VIRSH_READ, "net-list", "--name"))
+            networks = await self._read_networks(host)
             bridges = ""
             with contextlib.suppress(ProgramMissing):
                 bridges = await _output(host, ("ip", "-json", "link", "show", "type", "bridge"))
             machines = await self._read_machines(host)
             self.nodes[host.node] = NodeOffer(
                 read_capabilities(supported, domain, firmware, not SHARED_FILE_SYSTEMS.isdisjoint(tpm_folder.split())),
-                tuple(name for name in networks.split("\n") if name),
+                tuple(networks),
                 read_bridges(bridges),
                 machines,
                 await self._read_pools(host),
+                networks,
             )
+
+    async def _read_networks(self, host: Transport) -> dict[str, NetworkKind]:
+        """Return the active networks of libvirt. One that cannot be read keeps its last kind."""
+        before = self.nodes.get(host.node, NodeOffer()).network_kinds
+        listed = await _output(host, (*VIRSH_READ, "net-list", "--name"))
+        kinds = {name: before.get(name, NetworkKind()) for name in listed.split("\n") if name}
+        for name in kinds:
+            with contextlib.suppress(UnreadableOutput):
+                kinds[name] = read_network(await _output(host, (*VIRSH_READ, "net-dumpxml", "--network", name)))
+        return kinds
 
     async def _read_pools(self, host: Transport) -> Pools:
         try:
@@ -244,6 +270,7 @@ class Offers:
         described = [definition for volume in self.volumes.values() for definition in volume.definitions.values()]
         formats = {**configured_formats((*outside, *described)), **(self._formats or {})}
         due = []
+        changed = []
         for file in [file for file in files if file.type and file.type is not FileType.ISO]:
             # The content shows the format of a template: cloud images have all kinds of names.
             named = "" if file.type is FileType.TEMPLATE else named_format(file.path)
@@ -252,11 +279,17 @@ class Offers:
             if not kind and file.type is FileType.DISK and self._formats is None:
                 continue  # perhaps a machine uses it, and has written its content
             if former is None or kind not in ("", former.format):
-                due.append(info_command(file.path, kind))
-        for argv in due[:MAX_IMAGES]:
-            finished = await host.run(argv, DEADLINE_SECONDS)
-            if finished.code == 0 and (image := read_image(finished.out)):
-                self.images[argv[-1]] = image
+                due.append((file, kind))
+            elif self._image_reads[file.path][1] != file.changed:
+                # A guest can write the header of another format into a raw disk.
+                changed.append((file, kind if file.type is FileType.TEMPLATE else former.format))
+        changed.sort(key=lambda pair: (pair[0].type is not FileType.TEMPLATE, self._image_reads[pair[0].path]))
+        for file, kind in (*due[:MAX_IMAGES], *changed[:MAX_CHANGED_IMAGES]):
+            finished = await host.run(info_command(file.path, kind), DEADLINE_SECONDS)
+            image = read_image(finished.out) if finished.code == 0 else None
+            self._image_reads[file.path] = self.version, file.changed if image else ""
+            if image:
+                self.images[file.path] = image
 
 
 async def _is_mounted(host: Transport, folder: str) -> bool:

@@ -10,8 +10,10 @@ from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import common_files
 from clusters.contract.backend import Refused
 from clusters.domain.messages import say
-from vms.domain.commands import CreateMachine, DiskSource
+from vms.domain.commands import CreateMachine
 from vms.domain.hardware import Firmware, GuestSystem
+from vms.domain.libvirt_rules import new_firmware
+from vms.domain.switches import first_common_switch
 
 
 async def choose_platform(command: CreateMachine, cluster: ManagedCluster) -> Platform:
@@ -32,6 +34,7 @@ async def choose_platform(command: CreateMachine, cluster: ManagedCluster) -> Pl
         cpu=await common_processor(cluster, accelerated),
         switch=switch,
         is_bridge=is_bridge,
+        is_open_vswitch=all(switch in offer.vlan_switches for offer in offers.values()),
         firmware=firmware,
         uefi=common_files((node.uefi for node in nodes), machine_type) if firmware is Firmware.UEFI else None,
         video="virtio" if all("virtio" in node.video for node in nodes) else "vga",
@@ -50,12 +53,10 @@ def _machine_type(nodes: list[Capabilities]) -> str:
 
 
 def _firmware(command: CreateMachine, nodes: Collection[Capabilities]) -> Firmware:
-    """Return the chosen firmware. By default, new installations of Windows get UEFI, which Windows 11 needs."""
     has_uefi = all(Firmware.UEFI in node.firmware for node in nodes)
     if command.firmware is Firmware.UEFI and not has_uefi:
         raise Refused(say("no-uefi"))
-    is_new_windows = command.system is GuestSystem.WINDOWS and command.source is DiskSource.EMPTY
-    return command.firmware or (Firmware.UEFI if is_new_windows and has_uefi else Firmware.BIOS)
+    return new_firmware(command, has_uefi=has_uefi)
 
 
 def _switch(wanted: str, offers: dict[str, NodeOffer]) -> tuple[str, bool]:
@@ -64,6 +65,5 @@ def _switch(wanted: str, offers: dict[str, NodeOffer]) -> tuple[str, bool]:
     if without := sorted(node for node, names in switches.items() if wanted and wanted not in names):
         raise Refused(say("switch-not-everywhere", switch=wanted, nodes=", ".join(without)))
     first = next(iter(offers.values()))
-    common = set.intersection(*map(set, switches.values()))
-    switch = wanted or next((name for name in (*first.networks, *first.bridges) if name in common), "")
+    switch = wanted or first_common_switch(list(switches.values()))
     return switch, switch not in first.networks

@@ -6,7 +6,6 @@ the same name begins again, and `DiscardMachine` deletes what is left.
 
 import json
 from collections.abc import Callable
-from dataclasses import replace
 from typing import cast
 
 from clustermgr.backends.simulator.engine.engine import Engine
@@ -30,8 +29,8 @@ from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiscardMachine, DiskSource
 from vms.domain.hardware import Firmware, VirtualDisk
 from vms.domain.items import FileType, Power, StoredFile, UnclusteredMachine, VirtualMachine
-from vms.domain.versions import secure_boot_of
 from vms.domain.windows.simulated_details import DISK_FILE
+from vms.domain.windows.windows_machines import secure_boot_for
 
 COPY_MB_S = 400
 TICK_MS = 2_000
@@ -62,7 +61,8 @@ def create(engine: Engine, key: str, command: CreateMachine) -> None:
         engine.finish(key, reason or say("no-node-can-host"))
         return
     text = _encode(command)
-    if engine.memo.get(f"creation:{name}") != text:
+    former = engine.memo.get(f"creation:{name}")
+    if former is None or _decode(str(former)) != command:
         _delete_leftovers(engine, name)
         engine.memo[f"creation:{name}"] = text
         engine.memo.pop(f"created-steps:{name}", None)
@@ -209,12 +209,12 @@ def _define(engine: Engine, name: str, job: SimulatedJob) -> None:
         name, name, name, power=Power.OFF, owner=job.node, memory_mb=command.memory_mb, cpus=command.cpus,
         dirty_mb_s=10, disk=job.volume, offline_action=command.offline_action,
         monitor_applications=engine.profile.application_monitoring, guest_os=image.guest_os if image else "",
-        created_at=engine.moment(), disks=(_new_disk(engine, name, job),), adapters=files.one_adapter(command.switch),
+        created_at=engine.moment(), disks=(_new_disk(engine, name, job),),
+        adapters=files.one_adapter(command.switch, command.vlan), secure_boot=secure_boot_for(engine.facts, command),
         memory_min_mb=command.memory_min_mb, memory_max_mb=command.memory_max_mb,
         firmware=command.firmware or (Firmware.UEFI if engine.profile.generation_2 else Firmware.BIOS),
         dvd=answer_media.write(engine, command, job.volume) or command.dvd,
     )  # fmt: skip
-    machine = replace(machine, secure_boot=secure_boot_of(engine.profile, machine))
     engine.put(UnclusteredMachine(name, name, "", machine, job.node))
 
 
@@ -299,8 +299,7 @@ def _command_of(job: SimulatedJob) -> CreateMachine:
 
 
 def _encode(command: CreateMachine) -> str:
-    """Without an answer file, the text equals the one that older versions have stored."""
-    return json.dumps({name: value for name, value in codec.encode(command).items() if value is not None})
+    return json.dumps(codec.encode(command))
 
 
 def _decode(text: str) -> CreateMachine:

@@ -19,9 +19,9 @@ def one_disk(volume: str, size_mb: int, used_mb: int = 0) -> tuple[VirtualDisk, 
 
 
 @lru_cache(maxsize=100)
-def one_adapter(switch: str) -> tuple[NetworkAdapter, ...]:
+def one_adapter(switch: str, vlan: int = 0) -> tuple[NetworkAdapter, ...]:
     """Return the adapters of a machine with a single one."""
-    return (NetworkAdapter("adapter-1", switch),)
+    return (NetworkAdapter("adapter-1", switch, vlan=vlan),)
 
 
 def path_of(engine: Engine, machine: str, disk: VirtualDisk) -> str:

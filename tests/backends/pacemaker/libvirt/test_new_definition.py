@@ -1,22 +1,26 @@
 """The definition of a new machine leaves nothing to libvirt that would differ at the next start."""
 
 import json
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.needs.processors import V2
-from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import Capabilities, NetworkKind
 from clustermgr.backends.pacemaker.libvirt.offers import NodeOffer
 from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_definition
 from clustermgr.backends.pacemaker.libvirt.xml.definition_gaps import find_gaps
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform, adapter_element, new_definition
 from clustermgr.backends.pacemaker.libvirt.xml.pci_places import free_place, put_in_free_place, used_places
+from clustermgr.backends.pacemaker.libvirt.xml.processor_edits import set_processors
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, common_files, read_uefi_files
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.operations import Phase
 from tests.backends.pacemaker.libvirt.libvirt_simulation import LibvirtSimulation, read
+from tests.backends.pacemaker.libvirt.real_tools import RealTools, needs_tools
 from vms.domain.commands import CreateMachine, SetMachine
 from vms.domain.hardware import Firmware, GuestSystem
 
@@ -137,3 +141,28 @@ async def test_uefi_that_is_chosen_later_has_its_settings_beside_the_disk(simula
     assert find_gaps(top) == frozenset()
     assert (await simulation.do(SetMachine("db", (("firmware", "bios"),)), "op-2")).phase is Phase.SUCCEEDED
     assert "nvram" not in read(path)
+
+
+@pytest.mark.parametrize("cpu", ["", "<cpu><model>qemu64</model></cpu>"])
+def test_a_new_machine_has_cores_and_no_sleep_states(cpu: str) -> None:
+    top = read_definition(definition(GuestSystem.WINDOWS, PC_Q35, cpu=cpu))
+    assert [part.tag for part in top.iterfind("pm/*[@enabled='no']")] == ["suspend-to-mem", "suspend-to-disk"]
+    assert top.find("cpu/topology").attrib == {"sockets": "1", "cores": "2", "threads": "1"}
+    set_processors(top, 5)
+    assert top.find("cpu/topology").attrib == {"sockets": "1", "cores": "5", "threads": "1"}
+
+
+@needs_tools
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [({"switch": "trunk", "vlan": 20}, ("trunk", 20)), ({"unplugged": True}, ("", 0)), ({}, ("default", 0))],
+)
+async def test_libvirt_accepts_the_requested_adapter(tmp_path, fields, expected) -> None:
+    tools = RealTools(tmp_path)
+    offers = tools.cluster.offers
+    kinds = {"trunk": NetworkKind(is_local=False, is_open_vswitch=True)}
+    offers.nodes = {node: replace(offer, network_kinds=kinds) for node, offer in offers.nodes.items()}
+    task = await tools.do(CreateMachine("web", size_mb=8, volume="one", start=False, **fields))
+    assert task.phase is Phase.SUCCEEDED, task
+    (adapter,) = read_domain(read(tools.volumes["one"] / "web/web.xml")).hardware.adapters
+    assert (adapter.switch, adapter.vlan) == expected

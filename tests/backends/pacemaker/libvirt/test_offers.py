@@ -11,6 +11,7 @@ from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_image, read_space
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
+from clusters.contract.backend import Question
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Disk
 from clusters.domain.state import State
@@ -214,3 +215,41 @@ def test_a_size_that_is_no_real_number_is_not_read():
     assert read_space(f"{endless} 1") == (0, 0)
     assert not [*read_files(f"{endless}\t8\t1\t/srv/a.qcow2\0")]
     assert read_image('{"format": "raw", "virtual-size": 1e999}') is None
+
+
+@pytest.mark.parametrize(
+    ("content", "local", "with_vlans"),
+    [
+        ("<forward mode='nat'/>", ("default",), ()),
+        ("", ("default",), ()),
+        ("<damaged", ("default",), ()),
+        ("<forward mode='bridge'/>", (), ()),
+        ("<forward mode='bridge'/><virtualport type='openvswitch'/>", (), ("default",)),
+    ],
+)
+async def test_hosts_report_how_their_networks_are_connected(content, local, with_vlans) -> None:
+    def answer(argv, stdin):
+        return finished(f"<network>{content}</network>") if "net-dumpxml" in argv else storage(argv, stdin)
+
+    offer = (await observe(answer)).find(HostOffer, "1")
+    assert (offer.local_switches, offer.vlan_switches) == (local, with_vlans)
+
+
+async def test_an_opened_form_finds_new_files_and_new_sizes() -> None:
+    files = {"a.qcow2": 3}
+
+    def answer(argv, stdin):
+        if argv[:2] == ("find", VOLUME):
+            return finished("".join(f"1\t1\t{size}\t{VOLUME}/{name}\0" for name, size in files.items()))
+        if argv[:2] == ("qemu-img", "info"):
+            return finished(json.dumps({"format": "qcow2", "virtual-size": files["a.qcow2"] * 1024**2}))
+        return storage(argv, stdin)
+
+    backend = Libvirt(Pacemaker(fake_hosts(answer)))
+    for change in ({}, {"a.qcow2": 2, "new.iso": 1}):
+        files |= change
+        await backend.ask(Question("details"))
+        await backend.observe("")
+        await backend._offers.finish()
+        assert {file.name: file.size_mb for file in (await backend.observe("")).state.all(StoredFile)} == files
+    await backend.close()

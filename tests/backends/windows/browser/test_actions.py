@@ -174,6 +174,7 @@ def test_a_new_machine_is_created(admin, lab):
     shows(admin.page, "new-machine")
     admin.presses("Create virtual machine")
     wait_until(admin, lambda: lab.commands.count("Add-ClusterVirtualMachineRole"))
+    expect(admin.page.locator("#details h1")).to_have_text("shop01")
     wait_for_success(admin, "shop01")
     admin.begins_at(ROLES)
     expect(admin.row("shop01")).to_contain_text("Running")

@@ -83,7 +83,8 @@ def rows(lab, table, **values):
 def details(lab, machine, table):
     """Return a table that only the owner of the machine has."""
     identity = rows(lab, "hardware", Name=machine)[0]["Id"]
-    owner = rows(lab, "groups", Name=machine)[0]["OwnerNode"]
+    # A new machine has no group yet, and is on the node that receives the examples.
+    owner = next((group["OwnerNode"] for group in rows(lab, "groups", Name=machine)), "N1")
     return _read(lab, owner, table, "Get-WsfcMachine", Id=identity, Files=table == "files")
 
 

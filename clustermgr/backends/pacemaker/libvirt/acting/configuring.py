@@ -28,7 +28,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import update_ties
 from clustermgr.backends.pacemaker.libvirt.disk_formats import format_of_unused, info_command
 from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, share_with_qemu
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require
-from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image
+from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_image, read_network
 from clustermgr.backends.pacemaker.libvirt.xml import adapter_edits
 from clustermgr.backends.pacemaker.libvirt.xml import definition_edits as edits
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware, source_path
@@ -38,7 +38,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.new_definition import adapter_ele
 from clustermgr.backends.pacemaker.libvirt.xml.pci_places import keep_ports_free, put_in_free_place
 from clustermgr.backends.pacemaker.libvirt.xml.running_devices import take_macs, take_places
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import choose_files, files_of, set_uefi
-from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import SetRole
@@ -47,7 +47,6 @@ from vms.domain.commands import SetMachine, SetOfflineAction
 from vms.domain.hardware import Firmware, NetworkAdapter, NewDisk
 from vms.domain.libvirt_rules import IN_CLUSTER, settings_refusal
 from vms.domain.setting_specs import READERS
-from vms.domain.vlans import OPEN_VSWITCH
 
 LIVE = frozenset({"notes", "tags", "dvd", "memory_min_mb"})
 """Settings that need no restart. Dynamic memory does not either, within the maximum of the present run."""
@@ -354,7 +353,7 @@ class _Change:
         host = host if host.node in nodes else self._cluster.transports[nodes[0]]
         text = await hosts.output_of(host, (*hosts.VIRSH_READ, "net-dumpxml", "--network", network))
         try:
-            return parse_xml(text, "network").find(f".//virtualport[@type='{OPEN_VSWITCH}']") is not None
+            return read_network(text).is_open_vswitch
         except UnreadableOutput as unreadable:
             raise Refused(unreadable.message) from unreadable
 

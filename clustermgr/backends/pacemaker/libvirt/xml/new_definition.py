@@ -10,6 +10,7 @@ from datetime import datetime
 from pathlib import PurePosixPath
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
 
+from clustermgr.backends.pacemaker.libvirt.xml import adapter_edits
 from clustermgr.backends.pacemaker.libvirt.xml.guest_devices import (
     GuestDevices,
     add_clock,
@@ -24,6 +25,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, set_
 from clustermgr.backends.pacemaker.parsing.document import parse_xml
 from vms.domain.commands import CreateMachine
 from vms.domain.hardware import Firmware
+from vms.domain.vlans import OPEN_VSWITCH
 
 DISK_NAMES = {"virtio": "vd", "sata": "sd", "ide": "hd"}
 """How the names of disks begin, by bus."""
@@ -46,6 +48,7 @@ class Platform:
     uefi: UefiFiles | None = None
     video: str = "vga"
     has_tpm: bool = False
+    is_open_vswitch: bool = False
 
     @property
     def is_q35(self) -> bool:
@@ -66,14 +69,34 @@ def new_definition(
     SubElement(top, "currentMemory", {"unit": "MiB"}).text = str(command.memory_mb)
     _texts(top, vcpu=str(command.cpus))
     _add_system(top, command, disk[0], platform)
-    if platform.cpu:
-        top.append(parse_xml(platform.cpu, "cpu"))
+    top.append(_processor(platform.cpu, command.cpus))
     add_clock(top, command.system, platform.accelerated)
     _texts(top, **ON_EVENTS)
+    sleep_states = SubElement(top, "pm")  # the resource agent takes a sleeping guest for a failed one
+    for name in ("suspend-to-mem", "suspend-to-disk"):
+        SubElement(sleep_states, name, {"enabled": "no"})
     _add_devices(SubElement(top, "devices"), command, disk, seed, platform, fixed_mac(uuid, "net0"))
     place_devices(top)
     indent(top)
     return tostring(top, encoding="unicode") + "\n"
+
+
+def _processor(model: str, cores: int) -> Element:
+    """Return one socket with cores. libvirt would make each a socket, and desktop editions of Windows use only two."""
+    cpu = parse_xml(model or "<cpu/>", "cpu")
+    SubElement(cpu, "topology", {"sockets": "1", "cores": str(cores), "threads": "1"})
+    return cpu
+
+
+def _first_adapter(command: CreateMachine, platform: Platform, mac: str, model: str) -> Element:
+    """Raises Refused if the switch has no VLANs."""
+    interface = adapter_element("net0", platform.switch, platform.is_bridge, mac, model)
+    if platform.is_open_vswitch:
+        SubElement(interface, "virtualport", {"type": OPEN_VSWITCH})
+    adapter_edits.set_vlan(interface, command.vlan)
+    if command.unplugged:
+        adapter_edits.disconnect(interface)
+    return interface
 
 
 def _add_system(top: Element, command: CreateMachine, disk: str, platform: Platform) -> None:
@@ -101,7 +124,7 @@ def _add_devices(
         SubElement(medium, "readonly")
         devices.append(medium)
     if platform.switch:
-        devices.append(adapter_element("net0", platform.switch, platform.is_bridge, mac, models.adapter))
+        devices.append(_first_adapter(command, platform, mac, models.adapter))
     if platform.has_tpm:
         add_tpm(devices)
     _add_other_devices(devices, models)

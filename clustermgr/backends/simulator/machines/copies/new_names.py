@@ -68,5 +68,8 @@ RULES: Rules = {
         "state": kept,
     },
     StoredFile: {"id": _file_path, "name": _file_name, "volume": DISK},
-    HostOffer: {**like_id(NODE), "switches": SWITCH, "local_switches": SWITCH, "tpm_certificates": CERTIFICATE},
+    HostOffer: {
+        **like_id(NODE), "switches": SWITCH, "local_switches": SWITCH, "vlan_switches": SWITCH,
+        "tpm_certificates": CERTIFICATE,
+    },
 }  # fmt: skip

@@ -33,7 +33,8 @@ def _create(engine: Engine, command: commands.CreateMachine) -> list[str]:
     values = given(
         memory=command.memory_mb, cpus=command.cpus, size=command.size_mb or "", csv=command.volume,
         switch=command.switch, on=command.node, offline=OFFLINE_WORDS.get(command.offline_action, ""),
-        priority=command.priority, start=switch(command.start), dvd=command.dvd,
+        priority=command.priority, start=switch(command.start), dvd=command.dvd, vlan=command.vlan or "",
+        windows=switch(True) if command.system else "",
         dynamic=f"{command.memory_min_mb}-{command.memory_max_mb}" if command.memory_max_mb else "", **image,
     )  # fmt: skip
     return ["create", command.machine, *values]

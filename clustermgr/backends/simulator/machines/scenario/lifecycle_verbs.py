@@ -11,7 +11,7 @@ from clusters.domain.commands import Command
 from clusters.domain.values.priorities import priority
 from vms.domain import commands
 from vms.domain.commands import DiskSource
-from vms.domain.hardware import NetworkAdapter, NewDisk
+from vms.domain.hardware import GuestSystem, NetworkAdapter, NewDisk
 from vms.domain.items import FileType, OfflineAction, StoredFile, UnclusteredMachine, VirtualMachine
 
 OFFLINE_ACTIONS = {
@@ -65,6 +65,8 @@ def _create(engine: Engine, line: ScenarioLine) -> list[Command]:
             memory_min_mb=size_mb(least, line.number) if most else 0,
             memory_max_mb=size_mb(most, line.number) if most else 0,
             dvd=_path(engine, line, "dvd"),
+            vlan=line.count("vlan", 0),
+            system=GuestSystem.WINDOWS if line.switch("windows", False) else GuestSystem.OTHER,
         )
         for name in line.words
     ]
@@ -148,7 +150,7 @@ COMMANDS: Rows = {
     "create": (
         Form(
             ("on", "memory", "dynamic", "cpus", "template", "file", "size", "csv", "switch", "offline", "priority",
-             "start", "dvd"),
+             "start", "dvd", "vlan", "windows"),
             objects={"on": "node", **VOLUME},
         ),
         _create,

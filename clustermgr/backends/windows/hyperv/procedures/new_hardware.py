@@ -52,6 +52,8 @@ async def equip(
 ) -> None:
     for cmdlet, values in _settings(run.state, command, plan):
         await run.send(cmdlet, Call(pipeline(WsfcKind.MACHINE, uuid, cmdlet, **values, Confirm=False), node=plan.node))
+    if command.vlan:
+        await _set_vlan(run, plan.node, uuid, command.vlan)
     if command.source is not DiskSource.EMPTY and command.size_mb:
         await _enlarge(run, plan.node, uuid, disk, command.size_mb)
     for medium in media:
@@ -71,6 +73,18 @@ def _settings(state: State, command: CreateMachine, plan: CreationPlan) -> Itera
         yield "Set-VMMemory", {"DynamicMemoryEnabled": True, **sizes}
     if firmware_of(command) is Firmware.UEFI and (values := SECURE_BOOT.get(secure_boot_for(state, command))):
         yield "Set-VMFirmware", values
+
+
+async def _set_vlan(run: Run, node: str, uuid: str, vlan: int) -> None:
+    async def only_adapter() -> str:
+        rows = await _table(run, node, Part.MACHINE, uuid, "adapters")
+        if not rows:
+            raise Failed(say("machine-read-incomplete"))
+        return exact(rows[0], "Id")
+
+    adapter = await run.step("adapter", only_adapter)
+    steps = pipeline(WsfcKind.DEVICE, adapter, "Set-VMNetworkAdapterVlan", Access=True, VlanId=vlan, Confirm=False)
+    await run.send("VLAN", Call(steps, node=node))
 
 
 async def _enlarge(run: Run, node: str, uuid: str, disk: str, size_mb: int) -> None:

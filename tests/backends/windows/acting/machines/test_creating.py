@@ -178,3 +178,9 @@ def with_running_machine(lab):
     outside = lab.engine.facts.find(UnclusteredMachine, "shop")
     lab.engine.put(replace(outside, machine=replace(outside.machine, power=Power.RUNNING)))
     return lab
+
+
+async def test_the_adapter_gets_its_vlan():
+    async with controlled(lab_with()) as console:
+        task = await console.carry_out(creation(console, vlan=20))
+        assert (task.phase, console.find(VirtualMachine, "shop").adapters[0].vlan) == (Phase.SUCCEEDED, 20)

@@ -1,0 +1,45 @@
+"""The page "New virtual machine" in Chromium."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.console_process import Console
+
+pytestmark = pytest.mark.browser
+PAGE = "/clusters/amsterdam/machines/new/"
+
+
+@pytest.fixture(scope="module")
+def console(tmp_path_factory):
+    """An installation of its own, because other tests count the machines of the demo."""
+    own = Console(tmp_path_factory.mktemp("new"), DJANGO_SETTINGS_MODULE="tests.support.browser.settings")
+    with own.prepare().serve() as serving:
+        yield serving
+
+
+def choose_medium(page, name):
+    page.check("[name=source][value=empty]")
+    page.select_option("#id_medium", page.locator("#id_medium option", has_text=name).first.get_attribute("value"))
+
+
+def test_a_windows_medium_gets_its_secure_boot_and_create_leads_to_the_machine(sign_in):
+    page = sign_in()
+    page.goto(PAGE)
+    expect(page.locator("#summary")).to_contain_text("On, for Linux")
+    choose_medium(page, "windows-server")
+    expect(page.locator("#id_system")).to_have_value("windows")
+    expect(page.locator("#summary")).to_contain_text("On, for Microsoft Windows")
+    page.fill("#id_name", "NEW-01")
+    page.fill("#id_vlan", "20")
+    page.get_by_role("button", name="Create virtual machine").click()
+    page.wait_for_url("**/roles/NEW-01")
+    expect(page.locator("#details")).to_contain_text("VLAN 20")
+    expect(page.get_by_text("Connect…").first).to_be_visible()
+
+
+def test_a_chosen_system_stays(sign_in):
+    page = sign_in()
+    page.goto(PAGE)
+    page.select_option("#id_system", "windows")
+    choose_medium(page, "debian")
+    expect(page.locator("#id_system")).to_have_value("windows")
