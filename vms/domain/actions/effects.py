@@ -1,7 +1,7 @@
 """What the actions of virtual machines do to a machine, and what may be lost."""
 
 from clusters.domain.actions.definition import Effects, kinds
-from clusters.domain.items import Disk, Node, Role
+from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups, dependents
@@ -11,6 +11,8 @@ from clusters.domain.values.replication import ReplicationMode
 from clusters.domain.values.traits import Trait
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.offline import EFFECTS, LOCKED_GUEST, Occasion, effects
+from vms.domain.switches import switch_warnings
+from vms.domain.volumes import cluster_disks
 from vms.domain.windows.disks_on_shares import share_warnings
 from vms.domain.windows.windows_paths import without_checkpoint
 
@@ -45,13 +47,15 @@ def offline_effects(occasion: Occasion, *more: Message) -> Effects:
 
 
 def live_migration_effects(state: State, key: Key) -> tuple[Message, ...]:
-    """Return what a live migration does (F01-F03, F14): the effect depends on the disk, if that is known. Roles that
+    """Return what a live migration does (F01-F03, F14): the effect depends on its volumes and networks. Roles that
     depend on the machine may be interrupted."""
     machine = state.find(VirtualMachine, key.id)
-    disk = state.find(Disk, machine.disk) if machine else None
-    shared = disk is not None and disk.use is DiskUse.SHARED_VOLUME
-    of_disk = say("connections-stay-open" if shared else "disk-changes-owner")
-    hand_over = (of_disk,) if disk else ()
+    disks = cluster_disks(state, machine) if machine else []
+    hand_over = switch_warnings(state, (adapter.switch for adapter in machine.adapters)) if machine else ()
+    if any(disk.use is not DiskUse.SHARED_VOLUME for disk in disks):
+        hand_over += (say("disk-changes-owner"),)
+    elif disks and not hand_over:
+        hand_over = (say("connections-stay-open"),)
     consequences = (say("keeps-running"), *hand_over, *dependents.dependent_roles(state, key))
     return offline_effects(Occasion.LIVE_MIGRATION, *consequences)(state, key)
 
