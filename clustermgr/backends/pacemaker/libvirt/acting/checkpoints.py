@@ -99,6 +99,7 @@ async def apply(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> 
             await delete_saved_state(replace(machine, host=None), cluster)
         top = await read_definition(machine, cluster)
         await _change_images(await read_disks(top, cluster), "-a", checkpoint.id, cluster)
+    cluster.offers.expire(*(disk.path for disk in machine.vm.disks))  # they have their former sizes again
     edits.set_own(top, "applied-by", [mark])
     edits.set_checkpoints(top, read_hardware(top).checkpoints, checkpoint.id)
     await write_definition(machine, top, cluster)
