@@ -24,13 +24,13 @@ from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from vms.domain import admission, sizing
 from vms.domain.commands import CreateMachine, DiskSource
-from vms.domain.guest_systems import likely_system
 from vms.domain.hardware import Firmware, GuestSystem
 from vms.domain.items import FileType, HostOffer, OfflineAction, StoredFile
 from vms.domain.setting_specs import MAX_CPUS, MAX_MEMORY_GB, MIN_MEMORY_MB
 from vms.domain.switches import preferred_switch
 from vms.domain.vlans import MAX_VLAN, new_vlan_refusal
 from vms.domain.windows import windows_machines, windows_paths
+from vms.domain.windows.guest_systems import likely_system
 from vms.forms.fields import GigabytesField
 from vms.forms.windows_setup import PASSWORD, SETUP_TEXTS, WindowsSetupForm
 from vms.words.actions import OFFLINE_ACTIONS

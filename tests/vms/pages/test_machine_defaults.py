@@ -14,9 +14,9 @@ from clusters.domain.values.traits import Trait
 from tests.support import sample_cluster
 from tests.vms.pages.test_new_machine import ENTERED
 from vms.domain.actions.effects import live_migration_effects
-from vms.domain.guest_systems import system_named
 from vms.domain.hardware import Firmware, GuestSystem, NetworkAdapter
 from vms.domain.items import HostOffer, VirtualMachine
+from vms.domain.windows.guest_systems import system_named
 from vms.forms.machine_summary import present_new_machine
 from vms.forms.new_machine import NewMachineForm, defaults, preselected
 

@@ -7,10 +7,10 @@ from clusters.domain.messages import Message, say
 from clusters.domain.state import State
 from clusters.domain.versions.windows_versions import windows_version
 from vms.domain.commands import CreateMachine
-from vms.domain.guest_systems import system_named
 from vms.domain.hardware import Firmware, GuestSystem, SecureBoot
 from vms.domain.items import StoredFile
 from vms.domain.windows import windows_paths as paths
+from vms.domain.windows.guest_systems import system_named
 
 
 def firmware_of(command: CreateMachine) -> Firmware:
