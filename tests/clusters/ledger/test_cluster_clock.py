@@ -74,9 +74,9 @@ def test_an_open_page_gets_the_corrected_time(books: LedgerWriter) -> None:
 def test_an_expected_time_is_not_stored_again(books: LedgerWriter, speed: float) -> None:
     info = ClusterInfo("self", "Lab", speed=speed)
     books.see(info)
-    later = Observation(after(600 * speed), State.of([info]))
-    assert books.commit(later, now=after(600)) is None
-    assert shown(books, after(600), speed) == later.at
+    later = Observation(after(100 * speed), State.of([info]))
+    assert books.commit(later, now=after(100)) is None
+    assert shown(books, after(100), speed) == later.at
 
 
 def test_the_time_of_an_unreachable_cluster_continues(books: LedgerWriter) -> None:
