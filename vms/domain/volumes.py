@@ -8,10 +8,10 @@ from clusters.domain.values.traits import Trait
 from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 
 
-def volumes_of_role(state: State, role: str) -> Collection[str]:
-    """Return the volumes that contain a disk of the role's machine."""
+def volumes_of_role(state: State, role: str) -> list[str]:
+    """Return the volumes that contain a disk of the role's machine, beginning with that of its first disk."""
     machine = state.find(VirtualMachine, role)
-    return volumes_of(machine) if machine else ()
+    return sorted(volumes_of(machine), key=lambda volume: volume != machine.disk) if machine else []
 
 
 def volumes_of(machine: VirtualMachine) -> set[str]:

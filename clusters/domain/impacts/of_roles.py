@@ -5,12 +5,14 @@ from collections.abc import Iterator
 from clusters.domain import commands
 from clusters.domain.editing import disk_changes
 from clusters.domain.impacts.grades import Treatment, interrupted
+from clusters.domain.incidents.interruptions import VOLUMES
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.role_needs import needed_volumes
 from clusters.domain.state import State
 from clusters.domain.states import DiskUse, ResourceState
 from clusters.domain.values.impact import RoleInterruption
+from clusters.domain.values.traits import Trait
 
 
 def by_side_effects(command: commands.Command, state: State) -> tuple[RoleInterruption, ...]:
@@ -40,7 +42,7 @@ def resource_failed(command: commands.SimulateFailure, state: State) -> Iterator
 
 
 def disk_stopped(command: commands.TakeDiskOffline | commands.SetDisk, state: State) -> Iterator[RoleInterruption]:
-    """The cluster takes a role offline with each of its disks. One that has only other files there loses them."""
+    """The cluster takes a role offline with its main disk. One that has only further files there may lose them."""
     disk = state.find(Disk, command.disk)
     if disk is None:
         return
@@ -49,6 +51,8 @@ def disk_stopped(command: commands.TakeDiskOffline | commands.SetDisk, state: St
         if not goes_offline or disk.use is not DiskUse.SHARED_VOLUME:
             return
     stopping = {role.id for role in disk_changes.stopping_roles(state, disk.id)}
+    if Trait.SIMULATED not in state.cluster.traits:  # nothing shows that a real cluster waits for further disks
+        stopping = {role for role in stopping if any(disk.id in find(state, role)[:1] for find in VOLUMES)}
     if ("shared", "off") in commands.values_in(command):  # the folder disappears under the running machines
         stopping.clear()
     for role in state.all(Role):

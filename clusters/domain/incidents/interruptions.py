@@ -1,6 +1,6 @@
 """Finds the roles that changed, and what can have interrupted them."""
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
 from clusters.domain.incidents import outcomes
@@ -18,8 +18,8 @@ from clusters.domain.values.registries import ListRegistry
 
 QUORUM: Identity = (RuleCode.QUORUM.value, Key("cluster", "self"))
 
-VOLUMES: ListRegistry[Callable[[State, str], Collection[str]]] = ListRegistry()
-"""Functions that return the volumes with the disks of a role. Other apps add theirs."""
+VOLUMES: ListRegistry[Callable[[State, str], Sequence[str]]] = ListRegistry()
+"""Functions that return the volumes with the disks of a role, the main one first. Other apps add theirs."""
 
 
 @dataclass(frozen=True, slots=True)
