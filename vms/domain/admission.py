@@ -33,7 +33,7 @@ def fit(state: State, command: CreateMachine) -> sizing.Fit:
     machine = VirtualMachine(
         role.id, role.name, role.id, cpus=command.cpus, firmware=command.firmware, adapters=adapters
     )
-    return sizing.fit(state.with_changes([(key_of(machine), machine)]), role, command.node)
+    return sizing.fit(state.with_changes([(key_of(machine), machine)]), role, command.node, shown=command.shown_node)
 
 
 def volume_for(state: State, command: CreateMachine) -> Disk | None:

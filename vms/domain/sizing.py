@@ -54,7 +54,7 @@ class Fit:
         return sum(not room.refusal and not room.is_unknown and not room.doubts for room in self.rooms)
 
 
-def fit(state: State, role: Role, node: str = "", *, with_failures: bool = True) -> Fit:
+def fit(state: State, role: Role, node: str = "", *, shown: str = "", with_failures: bool = True) -> Fit:
     """Return where the role fits, with its memory in `memory_mb`. What it uses in the state now counts as free.
 
     Without `with_failures`, the slow question what happens after the loss of a node is not asked.
@@ -65,7 +65,7 @@ def fit(state: State, role: Role, node: str = "", *, with_failures: bool = True)
     capacity = Capacity(without)
     ranking = placement.rank(without, role.id, capacity=capacity)
     refusals = {refusal.node: refusal.reason for refusal in ranking.refusals}
-    target = node or ranking.best
+    target = node or placement.still_fitting(stopped, shown, capacity) or ranking.best
     refusal = refusals.get(target, NOTHING) if node else ranking.reason
     in_doubt = [missing.message for missing in at_present(state).missing]
     rooms = []

@@ -77,6 +77,7 @@ class NewMachine:
     lacks_only_name: bool
     fields: tuple[BoundField, ...]
     free_name: str = ""
+    shown_node: str = ""
 
 
 def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
@@ -104,6 +105,7 @@ def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
         lacks_only_name=not typed and [name for name, _label in faulty] == ["name"],
         fields=tuple(form[name] for name in LABELS if getattr(form.fields[name], "choices", True)),
         free_name="" if free == typed else free,
+        shown_node="" if command.node else fit.node,
     )
 
 

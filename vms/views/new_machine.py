@@ -1,5 +1,6 @@
 """The page "New virtual machine"."""
 
+from dataclasses import replace
 from urllib.parse import urlencode
 from uuid import uuid4
 
@@ -49,6 +50,8 @@ def page(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     if not form.is_valid():
         return _show(request, access, form, status=422)
     command = form.command()
+    if shown := access.state.find(Node, request.POST.get("shown_node", "")):
+        command = replace(command, shown_node=shown.id)
     token = form_token(request.POST.get("token", ""))[:40]
     try:
         if not access.cluster.operations.filter(token=token).exists():  # otherwise this is a second click

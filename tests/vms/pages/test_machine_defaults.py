@@ -6,14 +6,16 @@ import pytest
 
 from clusters.domain.actions import registry
 from clusters.domain.commands import CLUSTER
-from clusters.domain.items import key_of
+from clusters.domain.items import Node, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from tests.support import sample_cluster
 from tests.vms.pages.test_new_machine import ENTERED
+from vms.domain import admission
 from vms.domain.actions.effects import live_migration_effects
+from vms.domain.commands import CreateMachine
 from vms.domain.hardware import Firmware, GuestSystem, NetworkAdapter
 from vms.domain.items import HostOffer, VirtualMachine
 from vms.domain.windows.guest_systems import system_named
@@ -98,3 +100,13 @@ def test_a_live_migration_promises_no_connections_through_nat(second, expected):
     adapters = NetworkAdapter("a", "lan"), NetworkAdapter("b", second)
     state = having(LIBVIRT, replace(LIBVIRT.find(VirtualMachine, "dc-01"), adapters=adapters))
     assert {NAT, say("connections-stay-open")} & {*live_migration_effects(state, Key("role", "dc-01"))} == {expected}
+
+
+def test_a_new_machine_goes_to_the_shown_node_while_that_can_take_it():
+    best = admission.fit(SIMULATED, CreateMachine("new"))
+    other = next(room.node for room in best.rooms if room.node != best.node and not room.refusal)
+    command = CreateMachine("new", shown_node=other)
+    assert admission.fit(SIMULATED, command).node == other
+    assert (
+        admission.fit(having(SIMULATED, replace(SIMULATED.find(Node, other), paused=True)), command).node == best.node
+    )

@@ -103,7 +103,8 @@ ACTIONS = (
             CreateMachine,
             side_effects=covered(
                 "machine memory_mb cpus source image size_mb volume switch node offline_action priority start "
-                "memory_min_mb memory_max_mb firmware dvd user ssh_key password_hash system windows vlan unplugged",
+                "memory_min_mb memory_max_mb firmware dvd user ssh_key password_hash system windows vlan unplugged "
+                "shown_node",
             ),
             interrupts=None,
             deletes=None,

@@ -83,6 +83,7 @@ class CreateMachine(Command):
     windows: WindowsSetup | None = None
     vlan: int = 0
     unplugged: bool = False  # on Pacemaker, where a machine without `switch` is otherwise connected to the usual one
+    shown_node: str = ""  # without `node`: the one that the form has shown as the best. It counts while it fits
 
     @property
     def subject(self) -> Key:

@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, answer
 from clustermgr.backends.pacemaker.libvirt.acting.copying import clean_up, copy_image
 from clustermgr.backends.pacemaker.libvirt.acting.definition_check import require_accepted
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result
+from clustermgr.backends.pacemaker.libvirt.acting.first_start import start_new
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.machine_folder import MachineFolder, discard, open_folder
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
@@ -23,7 +24,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.hardware import source_path
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import new_definition
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
-from clusters.domain.commands import SetRole, StartRole, StopRole
+from clusters.domain.commands import SetRole, StopRole
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.states import Priority
 from vms.domain import commands
@@ -184,14 +185,8 @@ async def _make_role(
     if command.offline_action is not OfflineAction.SAVE:
         action = commands.SetOfflineAction(name, command.offline_action)
         await job.in_cluster("action", partial(actions.submit, command=action, cluster=pacemaker))
-    values = [("priority", str(int(command.priority)))] if command.priority != Priority.MEDIUM else []
-    if command.node and command.start:
-        values.append(("preferred_owners", command.node))
-    if values:
-        await job.in_cluster("settings", partial(pacemaker.submit, command=SetRole(name, tuple(values))))
+    if command.priority != Priority.MEDIUM:
+        priority = SetRole(name, (("priority", str(int(command.priority))),))
+        await job.in_cluster("settings", partial(pacemaker.submit, command=priority))
     if command.start:
-        job.report(say("starting-machine"))
-        await job.in_cluster("start", partial(pacemaker.submit, command=StartRole(name)))
-    if command.node and command.start:  # the node was chosen for the first start only
-        reset = SetRole(name, (("preferred_owners", ""),))
-        await job.in_cluster("anywhere", partial(pacemaker.submit, command=reset))
+        await start_new(name, cluster, job, node=command.node, shown=command.shown_node)
