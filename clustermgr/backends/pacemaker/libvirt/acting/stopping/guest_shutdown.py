@@ -13,6 +13,7 @@ from clustermgr.backends.pacemaker.acting import maintenance, start_stop
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
 from clustermgr.backends.pacemaker.libvirt import hosts
+from clustermgr.backends.pacemaker.libvirt.acting import actions
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import (
     IgnoredFailures,
@@ -26,7 +27,6 @@ from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, Manag
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.instances import is_unprobed
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
-from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.commands import CleanUp, Command, StopRole
 from clusters.domain.items import Role
@@ -88,9 +88,7 @@ async def _require_possible(key: str, command: ShutDownMachine, cluster: Managed
     if has_pause(key, view):
         return
     stop_role = StopRole(command.role)
-    require(cluster.pacemaker.refusal(StopRole, stop_role.subject))
-    if sum(is_virtual_machine(member.agent) for member in start_stop.members(command.role, view)) > 1:
-        raise Refused(say("role-has-several-machines", role=command.role))  # Pacemaker would stop the others
+    require(actions.refusal(ShutDownMachine, command.role, cluster.pacemaker))
     if can_have_side_effects(stop_role, view):
         now = cluster_time(view.monitor, wall_time())
         require(await cluster.pacemaker.harm_checks.command_refusal(stop_role, view, now, key=key))
