@@ -1,6 +1,7 @@
 """The files of a Hyper-V machine. The cluster reports its disks, and the path of a share names its server."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 
 from clusters.domain.items import Disk
@@ -26,6 +27,7 @@ class PathNeeds:
         self._root = _as_folder(dict(state.cluster.properties).get("SharedVolumesRoot") or "C:\\ClusterStorage")
         # Windows does not report the drive letter of a disk that is offline. It is never that of the system.
         self._lacks_letter = any(disk.use is DiskUse.ROLE and not disk.path for disk in disks)
+        self._of_roles = Counter(disk.role for disk in disks if disk.use in (DiskUse.ROLE, DiskUse.AVAILABLE))
         self._nodes = [node.id for node in state.nodes()]
         self._hosts = {"localhost", "?", "", *(node.name.casefold() for node in state.nodes())}
 
@@ -64,18 +66,25 @@ class PathNeeds:
         for folder, disk in self._disks.items():
             if path.startswith(folder):
                 return Provision(disk.name, disk.role in (machine.role, ""), (disk.owner,))
+        passed = [_as_folder(disk.path) for disk in machine.disks if not disk.volume and _is_pass_through(disk.path)]
+        if path in passed and len(passed) <= self._of_roles[machine.role]:  # Windows does not say which is which
+            return Provision(machine.name, is_tied=True)
         return None
 
     def _sightings(self, need: StartNeed, path: str) -> dict[str, Sighting]:
         share = ON_SHARE.match(path)
         is_on_drive = bool(ON_DRIVE.match(path))
         is_on_other_server = share is not None and share[1] not in self._hosts
-        is_pass_through = not is_on_drive and not path.startswith("\\")
-        if is_on_other_server or is_pass_through:
+        is_only_named = need.type is not NeedKind.DISK and _is_pass_through(path)  # as media are in scenarios
+        if is_on_other_server or is_only_named:
             return dict.fromkeys(self._nodes, Sighting(path))
         may_be_clustered = path.startswith(self._root) or (self._lacks_letter and path[0] != self._root[0])
         is_local = is_on_drive and not may_be_clustered and need.type in WRITTEN
         return {node: Sighting(node, is_local) for node in self._nodes}
+
+
+def _is_pass_through(path: str) -> bool:
+    return bool(path) and not ON_DRIVE.match(path) and not path.startswith(("\\", "/"))
 
 
 def _as_folder(path: str) -> str:

@@ -66,6 +66,11 @@ CASES = {
         cluster(with_disk("E:\\web.vhdx"), Disk("e", "e", use=DiskUse.ROLE, role="files", owner="N1", path="E:")),
         "no need-not-tied",
     ),
+    "a pass-through disk is no resource": (cluster(with_disk("Disk 2 Bus 0 Lun 1")), "unknown file-may-be-local"),
+    "a pass-through disk is a resource of the role": (
+        cluster(with_disk("Disk 2 Bus 0 Lun 1"), Disk("lun", "lun", use=DiskUse.ROLE, role="web", owner="N1")),
+        "yes",
+    ),
     "a DVD is on a local drive": (cluster(replace(MACHINE, dvd="C:\\setup.iso")), "unknown file-may-be-local"),
     "the hardware was not read": (
         cluster(replace(MACHINE, is_hardware_known=False)),

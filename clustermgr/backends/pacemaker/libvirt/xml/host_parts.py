@@ -61,6 +61,10 @@ PARTS = (
     Part("devices/tpm/backend[@type!='emulator']", "<tpm>", HostTie.DOUBTFUL, InClone.REFUSED),
     Part("devices/redirdev[@type!='spicevmc']", "<redirdev>", HostTie.DOUBTFUL, InClone.LEFT_OUT),
     Part("devices/smartcard[@type!='spicevmc']", "<smartcard>", HostTie.DOUBTFUL, InClone.LEFT_OUT),
+    *(
+        Part(f"devices/smartcard[@mode='{mode}']", "<smartcard>", HostTie.DOUBTFUL, InClone.LEFT_OUT)
+        for mode in ("host", "host-certificates")
+    ),
     Part("devices/input[source]", "<input><source>", HostTie.DOUBTFUL, InClone.LEFT_OUT),
     *(part for tag in PORTS for part in _of_types(tag, "dev pipe nmdm udp", HostTie.DOUBTFUL)),
     *(
