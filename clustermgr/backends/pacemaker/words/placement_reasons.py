@@ -136,9 +136,7 @@ NODES = {
     "node-health": lazy("Node health: %(health)s. The cluster may therefore move roles away from this node."),
     "node-not-fenceable": lazy("No fencing device can turn off %(node)s. If it fails, its roles start nowhere else."),
     "node-fencing-device-failed": lazy("The fencing device for %(node)s has failed, and may not work."),
-    "node-fencing-unknown": lazy(
-        "The configuration does not say whether a fencing device can turn off %(node)s. Set pcmk_host_list."
-    ),
+    "node-fencing-unknown": lazy("The configuration does not say whether a fencing device can turn off %(node)s."),
     "capacity-may-not-suffice": lazy("The capacity %(name)s of %(node)s may not suffice for the roles of other nodes."),
     "node-feature-set": lazy("Pacemaker feature set: %(version)s."),
     "node-attribute": lazy("Attribute %(name)s: %(value)s."),
