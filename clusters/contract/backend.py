@@ -100,6 +100,7 @@ class Question:
     subject: Key | None = None
     files: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
+    asks_guest: bool = False  # for "details": also those for which the node logs on to the guest
 
 
 @dataclass(frozen=True, slots=True)

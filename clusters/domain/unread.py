@@ -41,5 +41,5 @@ def has_unread_maintenance(state: State, disk: str) -> bool:
 
 
 def has_unread_services(state: State) -> bool:
-    """Return whether the monitored services of a virtual machine are read only when it is opened."""
+    """Return whether the monitored services of a virtual machine are read only when their tab is opened."""
     return Trait.WINDOWS in state.cluster.traits

@@ -67,10 +67,10 @@ def account_changed(account: Account) -> None:
     async_to_sync(_send)(WEB_PROCESSES, {"type": "account", "user": account})
 
 
-def role_opened(cluster_id: int, role: str) -> None:
+def role_opened(cluster_id: int, role: str, *, asks_guest: bool = False) -> None:
     """Make the controller read the details of this role; for "", the files for a new one. If this is lost, the next
     visitor causes it."""
-    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": role})
+    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": role, "asks_guest": asks_guest})
 
 
 def patching_opened(cluster_id: int) -> None:

@@ -260,7 +260,9 @@ class Supervisor:
                 while True:
                     message = await layer.receive(channel)
                     if message.get("type") == "opened":
-                        await _read_details(message["cluster"], message["role"])
+                        await _read_details(
+                            message["cluster"], message["role"], asks_guest=message.get("asks_guest", False)
+                        )
                     elif message.get("type") == "updating":
                         await connections.check_updating(message["cluster"])
                     elif message.get("cluster") not in self._held_by_others:
@@ -269,11 +271,11 @@ class Supervisor:
             await layer.group_discard(notify.CONTROLLERS, channel)
 
 
-async def _read_details(cluster_id: int, role: str) -> None:
+async def _read_details(cluster_id: int, role: str, *, asks_guest: bool) -> None:
     """Let the backend begin to read more about a role, if this process controls its cluster."""
     if backend := connections.CONTROLLED.get(cluster_id):
         with suppress(BackendError):
-            await backend.ask(Question("details", subject=Key(Role.kind, role)))
+            await backend.ask(Question("details", subject=Key(Role.kind, role), asks_guest=asks_guest))
 
 
 async def _write_regularly(write: Callable[[], None]) -> None:

@@ -5,7 +5,7 @@ from clusters.domain.values.traits import Trait
 from clusters.ledger import notify
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of, state_of
-from clusters.presenters.details.details import Details, details
+from clusters.presenters.details.details import SERVICES_TAB, Details, details
 
 
 def opened_details(
@@ -14,5 +14,5 @@ def opened_details(
     """Return the details. A Windows cluster then reads what takes too long for all machines; the page follows live."""
     found = details(cluster, kind, identity, tab, options)
     if found and not moment_of(cluster) and kind == Role.kind and Trait.WINDOWS in state_of(cluster).cluster.traits:
-        notify.role_opened(cluster.pk, identity)
+        notify.role_opened(cluster.pk, identity, asks_guest=tab == SERVICES_TAB)
     return found

@@ -30,6 +30,8 @@ PERMANENT_BLOCK = "permanent-block"
 """The repair of a machine that would lose its high availability after a failed live migration."""
 
 
+SERVICES_UNREAD = say("monitored-services-unread")
+"""A remark of a machine whose guest was asked for its monitored services in vain."""
 UNKNOWN_OFFLINE_ACTION = say("offline-action-unknown")
 """A warning of a machine. Its `offline_action` is then the last known one or Save, because programs expect a value."""
 

@@ -147,7 +147,7 @@ class Windows:
                 return Answer((say("windows-still-reading"),))
             return await self._find_unused(self._executor, question.files)
         if observer and question.kind == "details" and question.subject:
-            await observer.read_details(question.subject.id)
+            await observer.read_details(question.subject.id, asks_guest=question.asks_guest)
             return Answer()
         if observer and question.kind == "settings":
             return await read_settings(observer, question.roles)

@@ -38,8 +38,8 @@ class Mirror(Protocol):
         """Note that the Cluster service runs on no node. The next reply with the part CLUSTER ends this."""
         ...
 
-    def details(self, role: str) -> Sequence[Read]:
-        """Return the reads for what only the page of this role shows."""
+    def details(self, role: str, *, asks_guest: bool = False) -> Sequence[Read]:
+        """Return the reads for what only the page of this role shows. `asks_guest` adds the monitored services."""
         ...
 
     def take_monitored(self, role: str, services: tuple[str, ...]) -> None:

@@ -85,6 +85,8 @@ class Details:
 
 TABS = Registry({kind: ListRegistry[TabSpec]() for kind in ("role", "node", "disk", "network", "operation", "event")})
 """Tabs by kind, in order. Resources have none: they are shown with their role."""
+SERVICES_TAB = "guests"
+"""Only opening this tab makes a Windows node contact the guest of a machine."""
 
 _KINDS: dict[str, type[items.Item]] = {
     "role": items.Role, "node": items.Node, "disk": items.Disk, "network": items.Network, "resource": items.Resource,

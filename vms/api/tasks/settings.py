@@ -65,7 +65,7 @@ def _machine(cluster: Cluster, state: State, name: str) -> tuple[VirtualMachine,
     if role is None or not isinstance(vm, VirtualMachine):
         raise ApiProblem(404, say("not-found"))
     if is_real_windows(state):
-        notify.role_opened(cluster.pk, vm.id)
+        notify.role_opened(cluster.pk, vm.id, asks_guest=True)  # the settings contain the monitored services
     return vm, role
 
 

@@ -18,14 +18,13 @@ from clustermgr.backends.windows.state.mirror import SETTLE_SECONDS, ClusterMirr
 from clustermgr.backends.windows.state.records import guid, host_name
 from clustermgr.backends.windows.state.resources import MACHINE
 from clustermgr.backends.windows.state.roles import NO_GUEST, Guest
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.values.item_copies import updated
-from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
+from vms.domain.items import SERVICES_UNREAD, Power, UnclusteredMachine, VirtualMachine
 
 OF_HOSTS = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINES, Part.LOCAL_MACHINES, Part.FILES)
-SERVICES_UNREAD = say("monitored-services-unread")
 OF_FILES = (Part.CLUSTER, Part.STORAGE, Part.HOST, Part.MACHINE, Part.FILES)
 
 
@@ -89,14 +88,15 @@ class HyperVMirror(ClusterMirror):
             self.facts.draft.put(updated(machine, monitored_services=services))
             self._snapshot = None
 
-    def details(self, role: str) -> Sequence[Read]:
+    def details(self, role: str, *, asks_guest: bool = False) -> Sequence[Read]:
         if not role:  # the page for a new machine
             return self._files.reads()
         machine = self.facts.draft.find(VirtualMachine, role)
         if machine is None or not machine.uuid:
             return super().details(role)
         reads = [self.facts.read_on(machine.owner, part, machine.uuid) for part in (Part.MACHINE, Part.MACHINE_FILES)]
-        if machine.power is Power.RUNNING and self.facts.host_of(machine.owner) in self.facts.newer_hosts:
+        can_answer = machine.power is Power.RUNNING and self.facts.host_of(machine.owner) in self.facts.newer_hosts
+        if asks_guest and can_answer:
             reads.append(self.facts.read_on(machine.owner, Part.MONITORED, machine.uuid))
         if has_unread_owners(self.facts.draft.state(), role) and (name := self.group_name(role)):
             reads.append(Read(Part.GROUPS, groups=(name,)))

@@ -113,9 +113,9 @@ class Interpreter:
         async with self._lock:
             return self._history.reads(node)
 
-    async def detail_reads(self, role: str) -> Sequence[Read]:
+    async def detail_reads(self, role: str, *, asks_guest: bool = False) -> Sequence[Read]:
         async with self._lock:
-            return self._mirror.details(role)
+            return self._mirror.details(role, asks_guest=asks_guest)
 
     def _announce(self, *, is_change: bool) -> None:
         """Wake those who wait now. Later ones get new events."""

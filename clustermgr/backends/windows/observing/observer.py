@@ -115,8 +115,8 @@ class Observer:
         for node in self._nodes:
             self._plan(*OF_EACH_NODE, node=node.name)
 
-    async def read_details(self, role: str) -> None:
-        self._reader.plan(map(Planned, await self.interpreter.detail_reads(role)))
+    async def read_details(self, role: str, *, asks_guest: bool) -> None:
+        self._reader.plan(map(Planned, await self.interpreter.detail_reads(role, asks_guest=asks_guest)))
 
     async def read_now(self, reads: Sequence[Read]) -> list[Reply]:
         """Return the replies to reads that begin now, when the state contains them. There are none if the Cluster

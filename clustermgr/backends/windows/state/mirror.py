@@ -89,7 +89,7 @@ class ClusterMirror:
             self._pools.miss(read, reason)
         return self.facts.plans.pop()
 
-    def details(self, role: str) -> Sequence[Read]:
+    def details(self, role: str, *, asks_guest: bool = False) -> Sequence[Read]:
         found = self.facts.draft.find(Role, role)
         if found is None or found.type is not RoleType.FILE_SERVER:
             return ()

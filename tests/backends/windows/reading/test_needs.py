@@ -143,8 +143,12 @@ def test_a_drain_follows_the_default_move_type(method, down):
     assert (web(lab.engine.facts, VirtualMachine).started_at == started_at) is (down in (None, Down.PAUSED))
 
 
-def test_opening_a_machine_reads_its_monitored_services():
-    assert web(read(lab_with(monitored_services=("Spooler",))), VirtualMachine).monitored_services == ("Spooler",)
+def test_the_guest_is_asked_for_its_monitored_services_only_on_request():
+    reader = LabReader(lab_with(monitored_services=("Spooler",)))
+    reader.read_everything()
+    assert web(reader.state, VirtualMachine).monitored_services == ()
+    reader.read(*reader.mirror.details(web(reader.state).id, asks_guest=True))
+    assert web(reader.state, VirtualMachine).monitored_services == ("Spooler",)
 
 
 @pytest.mark.slow

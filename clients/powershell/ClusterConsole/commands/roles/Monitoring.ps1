@@ -28,7 +28,7 @@ function Set-MonitoredService($Cmdlet, $Bound, $Piped, [switch]$Stops) {
 function Get-ConClusterVMMonitoredItem {
     <#
     .SYNOPSIS
-    Returns the monitored services of a virtual machine. On Hyper-V, they are read when its page opens.
+    Returns the monitored services of a virtual machine. On Hyper-V, they are read on request.
     .PARAMETER VirtualMachine
     The name of the machine.
     .PARAMETER VMId
