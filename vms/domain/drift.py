@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 
 from clusters.domain.messages import Message, say
+from clusters.domain.placement.data_losses import LOSES_DATA
+from vms.domain.hardware import NeedKind, Shortfall
 from vms.domain.items import VirtualMachine
 
 CODES = {
@@ -23,5 +25,11 @@ def changes(machine: VirtualMachine) -> tuple[Message, ...]:
 def _changes(machine: VirtualMachine) -> Iterator[Message]:
     for field, after in machine.drift:
         before = str(getattr(machine, field)) if field in COMPARED else ""
-        if before != after:
+        if field == "disk" and _has_undefined_disk(machine):
+            yield say(CODES[field], setting=field, before=before, after=after, **{LOSES_DATA: "yes"})
+        elif before != after:
             yield say(CODES.get(field, "changed-setting"), setting=field, before=before, after=after)
+
+
+def _has_undefined_disk(machine: VirtualMachine) -> bool:
+    return any(need.type is NeedKind.CURRENT_DISK and need.shortfall is Shortfall.LOST for need in machine.unmet_needs)

@@ -87,6 +87,10 @@ class NeedKind(StrEnum):
     MACHINE_TYPE = "machine-type"
     PROCESSOR_MODEL = "processor-model"
     CONNECTION = "connection"  # between the nodes
+    CURRENT_DISK = "current-disk"  # the guest writes to it, so the definition must name it
+    TPM_KEYS = "tpm-keys"  # the folder of an emulated TPM. A live migration takes the keys along
+    TPM_EMULATOR = "tpm-emulator"
+    NO_SNAPSHOTS = "no-snapshots"  # libvirt migrates no machine of which it knows snapshots
 
 
 class Shortfall(StrEnum):
@@ -97,6 +101,8 @@ class Shortfall(StrEnum):
     UNTIED = "untied"  # a resource provides it, which does not move with the machine
     DIFFERENT = "different"  # the node has something of that name, which may be another thing
     UNREAD = "unread"
+    LOST = "lost"  # the next start lacks it, on whichever node
+    LOST_ONCE = "lost-once"  # likewise, but the definition is right for later runs
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import Command
 from clusters.domain.items import Role
 from clusters.domain.messages import say, to_parameter
@@ -83,7 +84,9 @@ def verdict_on_drift(state: State, requested: Sequence[Command]) -> Verdict:
         return YES
     roles = [role for node in emptied_nodes(requested) for role in state.roles_on(node)]
     roles += filter(None, (state.find(Role, command.subject.id) for command in requested if command.name in MOVES))
-    changed = [role for role in roles if role.drift]
+    warned = {loss.role for _command, loss in Assessment(requested, state).data_losses if loss.in_failure}
+    machines = (state.find(VirtualMachine, role.id) for role in roles if role.id not in warned)
+    changed = [machine for machine in machines if machine and machine.drift]
     return remark(say("changes-end-at-next-start", roles=listed(changed))) if changed else YES
 
 

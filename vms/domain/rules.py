@@ -4,7 +4,7 @@ from clusters.domain import codec
 from clusters.domain.actions import definition
 from clusters.domain.editing import disk_changes, weakening
 from clusters.domain.incidents import interruptions
-from clusters.domain.placement import apart, other_machines, role_needs
+from clusters.domain.placement import apart, data_losses, other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import loses, margin, of_commands, relevance, votes
 from clusters.domain.versions import features
@@ -13,7 +13,7 @@ from vms.domain.actions import changed_needs, machine_losses, writes
 from vms.domain.actions.interruptions import is_saved, stopped_by_drain
 from vms.domain.commands import COMMANDS, SetMachine
 from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
-from vms.domain.needs import live, machines
+from vms.domain.needs import current_data, live, machines
 from vms.domain.replicas import guards
 from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volumes_of_role
 
@@ -49,8 +49,12 @@ RULES = (
     relevance.IGNORED_KINDS.register(GuestService.kind, StoredFile.kind, UnconnectedClone.kind),
     relevance.IGNORED_FIELDS.register({VirtualMachine.kind: WITHOUT_EFFECT}),
     of_commands.FURTHER_VERDICTS.register(
-        writes.verdict_on_space, hosted_machines.verdict_on_additions, hosted_machines.verdict_on_drift
+        writes.verdict_on_space,
+        hosted_machines.verdict_on_additions,
+        hosted_machines.verdict_on_drift,
+        current_data.verdict_on_data,
     ),
+    data_losses.DATA_LOSSES.register(current_data.losses),
     apart.GUEST_CLUSTERS.register(hosted_machines.guest_clusters),
     votes.SERVER_NODES.register(hosted_machines.nodes_of_server),
     weakening.CHANGED_ITEMS.register_unique({SetMachine: changed_needs.changed_items}),

@@ -9,9 +9,12 @@ from clusters.domain.actions import registry
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
+from clusters.domain.placement.data_losses import DataLoss, data_losses
 from clusters.domain.states import DiskUse, RoleType
+from clusters.domain.unread import has_unread_services
+from clusters.domain.versions.windows_versions import windows_version
 from clusters.presenters.actions.links import action_url, properties_url
-from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
+from clusters.presenters.details.details import SERVICES_TAB, TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.places import selected
 from clusters.presenters.details.readings import readings_url
 from clusters.presenters.details.roles import policy_facts, role_meters, role_notes, why_facts
@@ -24,7 +27,8 @@ from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import drift_text, sentence
-from vms.domain.items import GuestService, Heartbeat, Power, VirtualMachine
+from vms.domain.items import SERVICES_UNREAD, GuestService, Heartbeat, Power, VirtualMachine
+from vms.domain.needs.current_data import REFRESH
 from vms.domain.volumes import cluster_disks, used_mb_on, working_volumes
 from vms.domain.windows.windows_paths import unmerged_disks
 from vms.presenters.guest_facts import guest_facts
@@ -123,13 +127,17 @@ def _hardware(subject: TabSubject, vm: VirtualMachine) -> tuple[Fact, ...]:
 def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
     unmerged = (say("checkpoint-not-merged", name=disk.name) for disk in unmerged_disks(vm))
     notes = [Note(sentence(warning, subject.names), "", "warn") for warning in (*vm.warnings, *unmerged)]
-    notes += [*(Note("", sentence(remark, subject.names)) for remark in vm.remarks), *pending_notes(vm)]
+    losses = data_losses(subject.state, vm.id)
+    notes += [_loss_note(subject, loss) for loss in losses]
+    notes += [Note("", sentence(remark, subject.names)) for remark in vm.remarks if remark != SERVICES_UNREAD]
+    notes += pending_notes(vm)
     if backup := subject.item.backup:
         notes.append(Note(f"{BACKUP_STATES[backup]}.", str(BACKUP_NOTES[backup])))
-    if changes := drift_text(subject.item, subject.names):
+    is_said = len(vm.drift) == 1 and any(loss.action == REFRESH for loss in losses)
+    if not is_said and (changes := drift_text(subject.item, subject.names)):
         text = _("A later move may fail until the configuration is refreshed.")
         # Without a dialog, because the note already says what the cluster will adopt.
-        notes.append(Note(changes, text, "warn", *_offer(subject, "refresh-configuration"), posts=True))
+        notes.append(Note(changes, text, "warn", *_offer(subject, REFRESH), posts=True))
     if vm.repairs:
         text = _("To be corrected: %(what)s.") % {"what": corrections(vm.repairs)}
         notes.append(Note(_("The virtual machine needs a repair."), text, "warn", *_offer(subject, "repair-machine")))
@@ -139,6 +147,12 @@ def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
         text = _("A monitored service in the guest has failed.")
         notes.append(Note(_("Application in VM critical."), text, "warn", *_offer(subject, "reset-monitored")))
     return tuple(notes)
+
+
+def _loss_note(subject: TabSubject, loss: DataLoss) -> Note:
+    """A repair has a note with a button of its own."""
+    offer = _offer(subject, REFRESH) if loss.action == REFRESH else ("", "")
+    return Note("", sentence(loss.message, subject.names), "crit", *offer)
 
 
 def _offer(subject: TabSubject, name: str) -> tuple[str, str]:
@@ -174,7 +188,10 @@ def guests(subject: TabSubject) -> FactTable:
         further = (Cell(mark=mark), Cell(_("monitored by the cluster")), *[Cell()] * 4)
         rows += [TableRow((Cell(name, "name"), *further)) for name in vm.monitored_services]
     heads = (_("Name"), _("Status"), _("Guest cluster"), _("Runs on"), _("Nodes"), _("So far"), _("Information"))
-    return FactTable(_("Services inside"), heads, tuple(rows))
+    empty = _("The guest has reported no monitored services so far.")
+    if vm and SERVICES_UNREAD in vm.remarks:
+        empty = sentence(SERVICES_UNREAD)
+    return FactTable(_("Services inside"), heads, tuple(rows), empty)
 
 
 def _services(subject: TabSubject) -> list[GuestService]:
@@ -184,7 +201,11 @@ def _services(subject: TabSubject) -> list[GuestService]:
 
 def has_guests(subject: TabSubject) -> bool:
     vm = machine(subject)
-    return vm is not None and bool(vm.monitored_services or _services(subject))
+    if vm is None:
+        return False
+    version = windows_version(subject.state.cluster) if has_unread_services(subject.state) else None
+    can_be_asked = version is not None and version.application_monitoring and vm.power is Power.RUNNING
+    return can_be_asked or bool(vm.monitored_services or _services(subject))
 
 
 def _name(subject: TabSubject, role: str) -> str:
@@ -218,6 +239,6 @@ def machines_on(subject: TabSubject) -> FactTable:
 SUMMARY = TabSpec("summary", lazy("Summary"), "vms/_summary.html", machine_summary, is_machine)
 TABS = (
     register_tabs("role", SUMMARY, before="summary"),
-    register_tabs("role", TabSpec("guests", lazy("Services inside"), TABLE, guests, has_guests), before="history"),
+    register_tabs("role", TabSpec(SERVICES_TAB, lazy("Services inside"), TABLE, guests, has_guests), before="history"),
     register_tabs("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events"),
 )

@@ -25,6 +25,30 @@ TEXTS = {
         "The console has not read which devices the machine uses. An older JEA endpoint must be installed again."
     ),
     "tpm-keys-not-shared": lazy("The keys of the machine's TPM are not on shared storage."),
+    "tpm-emulator-too-old": lazy(
+        "The keys of the machine's TPM are on shared storage, so a live migration needs swtpm 0.8 on both nodes."
+    ),
+    "stop-deletes-tpm-keys": lazy(
+        "The keys of the TPM are deleted when %(name)s stops, so BitLocker would ask for its recovery key. Repair the "
+        "machine, or set persistent_state='yes' in its definition."
+    ),
+    "stop-deletes-tpm-keys-once": lazy(
+        "The next stop of %(name)s still deletes the keys of its TPM, because it was started without "
+        "persistent_state. Copy its keys from %(path)s first, and put them back before it starts."
+    ),
+    "boot-loses-data": lazy(
+        "%(name)s writes to %(path)s, which its definition does not name. That data would be lost at the next boot. "
+        "Refresh the configuration first."
+    ),
+    "definition-lacks-disk": lazy(
+        "%(name)s has written to %(path)s, which its definition does not name. That data would be lost at the next "
+        "boot. Correct the definition first."
+    ),
+    "snapshots-prevent-migration": lazy(
+        "libvirt does not live migrate %(name)s while it has snapshots. Remove them with virsh snapshot-delete; "
+        "external ones need --metadata."
+    ),
+    "present-run-unread": lazy("The owner node has not reported the present disks and snapshots of %(name)s."),
     "added-machine-may-not-fail-over": lazy("Other nodes may be unable to restart the machine. %(why)s"),
     "volume-may-fill": lazy(
         "%(disk)s has only %(free_mb)s free, and this may need %(needed_mb)s. A full volume pauses its machines."
@@ -54,7 +78,10 @@ TEXTS = {
     "default-move-stops": lazy(
         "A drain shuts down or turns off these machines, as their DefaultMoveType says: %(roles)s."
     ),
-    "monitored-services-unread": lazy("The guest has not said which of its services the cluster monitors."),
+    "monitored-services-unread": lazy(
+        "The guest has not said which of its services the cluster monitors. It must run Windows in a trusted domain, "
+        "allow Virtual Machine Monitoring in its firewall, and accept the console's account from the node."
+    ),
     "need-missing-there": lazy("The %(thing)s %(path)s is missing."),
     "need-unread": lazy("A node has not reported whether it has the %(thing)s %(path)s."),
     "need-not-tied": lazy(
@@ -86,6 +113,8 @@ THINGS = {
     NeedKind.LINK: lazy("virtual switch"),
     NeedKind.FILTER: lazy("network filter"),
     NeedKind.SECRET: lazy("libvirt secret"),
+    NeedKind.TPM_KEYS: lazy("folder"),
+    NeedKind.TPM_EMULATOR: lazy("TPM emulator"),
     NeedKind.POOL: lazy("storage pool"),
     NeedKind.MACHINE_TYPE: lazy("machine type"),
     NeedKind.PROCESSOR_MODEL: lazy("processor model"),
@@ -94,7 +123,7 @@ REMEDIES = {
     "switch-unknown": lazy("Create the switch, or connect the machine to another one."),
     "switch-not-external-there": lazy("Make the switch external on all nodes."),
     "processors-unread processor-type-unread host-unread machine-hardware-unread": CHECK_CONNECTION,
-    "tpm-certificates-unread volume-space-unknown": CHECK_CONNECTION,
+    "present-run-unread tpm-certificates-unread volume-space-unknown": CHECK_CONNECTION,
     "host-parts-unread tpm-unread": lazy("Download it on the page Connection."),
     "processor-may-differ": lazy("Switch on processor compatibility in the settings of the machine."),
     "host-processor-differs processor-model-in-doubt": lazy("Give the machine a processor model that all nodes have."),

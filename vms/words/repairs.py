@@ -12,6 +12,7 @@ CORRECTIONS: dict[str, Promise] = {
     "volume-ties": lazy("constraints for shared volumes"),
     "device-places": lazy("places of disks and network adapters"),
     "firmware": lazy("UEFI firmware"),
+    "tpm-keys": lazy("keys of the TPM"),
     "media": lazy("file in the DVD drive"),
     "migration-transport": lazy("connection for live migrations"),
     "live-migration": lazy("permission for live migrations"),
@@ -32,6 +33,10 @@ BEFORE = {
         "Disks and network adapters keep their places, so that the guest does not take them for new devices."
     ),
     "repair-firmware": lazy("The virtual machine starts with the same UEFI firmware and settings on every node."),
+    "repair-tpm-keys": lazy(
+        "From the next boot on, the TPM keeps its keys (persistent_state). If the virtual machine is running, its "
+        "next stop still deletes them."
+    ),
     "repair-media": lazy(
         "If the file in the DVD drive is missing, the virtual machine starts with an empty drive. At present, it does "
         "not start then."

@@ -8,7 +8,7 @@ from functools import cached_property
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, CommandEffect, Risk
 from clusters.domain.actions.origins import action_of
-from clusters.domain.commands import CLUSTER, Command, fields_in, target_in, values_in
+from clusters.domain.commands import CLUSTER, Command, FenceNode, fields_in, target_in, values_in
 from clusters.domain.editing.weakening import weakenings
 from clusters.domain.impacts import of_nodes
 from clusters.domain.impacts.overwrites import Overwrite, overwrites
@@ -16,15 +16,20 @@ from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.placement import apart
+from clusters.domain.placement.data_losses import DataLoss, data_losses
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact, RoleInterruption, interruption_entries, of_entries, role_key
 from clusters.domain.values.registries import ListRegistry
+from clusters.domain.values.traits import Trait
 
 NAMES = "names"
 """The parameter with the roles that an effect is about."""
 
 WAYS_OF_STOPPING: ListRegistry[Callable[[Sequence[Command], State], Iterable[Item]]] = ListRegistry()
 """Functions that return the items whose way of stopping these commands change. `vms` adds the offline action."""
+
+KEEP_THE_RUN = frozenset({"pause-vm", "reset-vm", "create-checkpoint"})
+"""The names of the commands that interrupt a machine, while its process in the hypervisor continues."""
 
 
 class Assessment:
@@ -144,8 +149,20 @@ class Assessment:
         return tuple(weakenings(self.commands, self.state))
 
     @cached_property
+    def data_losses(self) -> list[tuple[Command, DataLoss]]:
+        """What the roles that each command stops would lack at their next start."""
+        if Trait.MACHINE_FILES not in self.state.cluster.traits:
+            return []
+        return [(command, loss) for command in self.commands for loss in _data_losses(command, self.state)]
+
+    @cached_property
     def _effects_by_command(self) -> list[tuple[Command, CommandEffect]]:
-        return [(command, effect) for command in self.commands for effect in _side_effects(command, self.state)]
+        effects = [(command, effect) for command in self.commands for effect in _side_effects(command, self.state)]
+        for command, loss in self.data_losses:
+            # The loss must be confirmed, but needs no further right: whoever may stop the role still may.
+            risk = min(_declared_risk(command, action_of(command, self.state)), Risk.INTERRUPTS)
+            effects.append((command, CommandEffect(max(risk, Risk.REVERSIBLE), loss.message, role=loss.role)))
+        return effects
 
     def _interruptions(self) -> Iterator[RoleInterruption]:
         for command in self.commands:
@@ -203,6 +220,17 @@ def _side_effects(command: Command, state: State) -> Iterator[CommandEffect]:
     for find in dict.fromkeys(find for name, find in finders if name in named):
         if find:
             yield from find(command, state)
+
+
+def _data_losses(command: Command, state: State) -> list[DataLoss]:
+    """Finding the roles that a node interrupts takes long, and most clusters have no data to lose."""
+    if command.name in KEEP_THE_RUN or (command.subject.kind not in ("role", "resource") and not data_losses(state)):
+        return []
+    stopped = [effect.role for effect in _side_effects(command, state) if effect.down]
+    if find := registry.spec_of(command).interrupts:
+        stopped += [interruption.role for interruption in find(command, state)]  # "" stands for all roles
+    losses = dict.fromkeys(loss for role in stopped for loss in data_losses(state, role))
+    return [loss for loss in losses if loss.in_failure or not isinstance(command, FenceNode)]
 
 
 def _declared_risk(command: Command, action: Action | None) -> Risk:

@@ -15,6 +15,7 @@ from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.apart import lasting_meetings
+from clusters.domain.placement.data_losses import LOSES_DATA
 from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.placement.replicas import has_old_copy
 from clusters.domain.state import State
@@ -100,7 +101,9 @@ def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
         yield _problem(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
     elif role.status == RoleStatus.APPLICATION_CRITICAL:
         yield _problem(RuleCode.ROLE_FAILED, role, say("incident-application-failed"), IncidentLevel.WARNING)
-    if role.drift:
+    if any(LOSES_DATA in dict(change.params) for change in role.drift):
+        yield _problem(RuleCode.DRIFT, role, say("incident-drift-loses-data"))
+    elif role.drift:
         yield _problem(RuleCode.DRIFT, role, say("incident-drift", count=len(role.drift)))
     if role.replication_health is ReplicationHealth.CRITICAL:
         yield _problem(RuleCode.REPLICATION, role, say("incident-replication"))

@@ -14,6 +14,7 @@ from clusters.domain.impacts.of_roles import by_side_effects
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
+from clusters.domain.placement.data_losses import DataLoss
 from clusters.domain.state import State
 from clusters.domain.values.impact import NO_HARM, Impact, of_interruptions
 from clusters.domain.verdicts.destinations import JointMove
@@ -26,6 +27,7 @@ class Announcement:
     risk: Risk = Risk.HARMLESS
     effects: tuple[Message, ...] = ()
     impact: Impact = NO_HARM
+    data_losses: tuple[DataLoss, ...] = ()  # they are among the effects
 
 
 def commands_of(
@@ -73,7 +75,8 @@ def are_independent(kind: str) -> bool:
 
 def announcement_of(assessed: Assessment) -> Announcement:
     effects = assessed.immediate_effects
-    return Announcement(assessed.immediate_risk if effects else Risk.HARMLESS, effects, assessed.impact.harms())
+    losses = tuple(dict.fromkeys(loss for _command, loss in assessed.data_losses))
+    return Announcement(assessed.immediate_risk if effects else Risk.HARMLESS, effects, assessed.impact.harms(), losses)
 
 
 def announcement_in_dialog(

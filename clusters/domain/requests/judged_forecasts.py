@@ -7,6 +7,7 @@ from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, RoleEffect
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.apart import meetings
+from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.requests.claims import drained_node, switched_off_node
 from clusters.domain.requests.next_loss import judged_next_loss, remaining_nodes
@@ -54,7 +55,10 @@ def judged(
     verdict = planned_verdict(state, commands, open_commands, forecast)
     # The forecast itself shows what a simulated fault does.
     missing = tuple(reason for reason in verdict.missing if reason.limit is not Limit.REQUEST)
-    forecast = joined(forecast, replace(verdict, missing=missing))
+    # The dialog for a role says itself which data is lost.
+    said = [] if together(commands, state) else [loss.message for loss in data_losses(state)]
+    reasons = tuple(reason for reason in verdict.reasons if reason.message not in said)
+    forecast = joined(forecast, replace(verdict, reasons=reasons, missing=missing))
     moved = {outcome.role: outcome.target for outcome in forecast.outcomes if outcome.effect is RoleEffect.MOVES}
     slow = (
         say("access-redirected-there", node=node) for node in sorted(without_paths(state).intersection(moved.values()))

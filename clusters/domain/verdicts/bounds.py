@@ -54,6 +54,9 @@ def bounds(analysis: OutageAnalysis, at_once: bool) -> Bounds:
     roles = _RoleBounds(failover)
     found = [roles.bounds(), _of_storage(analysis), _of_clones(analysis)]
     found += [_of_mirror(analysis, mirror) for mirror in analysis.mirrors]
+    if at_risk := {loss.role for loss in analysis.data_losses if loss.in_failure}:
+        nodes = [node for node, hosted in failover.hosted.items() if any(role.id in at_risk for role in hosted)]
+        found += [_exactly(0, (node,), frozenset({node})) for node in nodes]
     if analysis.links.pairs:
         found.append(_of_links(analysis))
     if analysis.storage.pools:
@@ -161,6 +164,7 @@ class _RoleBounds:
         for (_node, name), count in capacity.bookings.classes.items():
             self._in_class[name] += count
         self._doubts: dict[Message, None] = {}
+        self._in_doubt = defaultdict[Lacks, list[str]](list)
         self._numbers: dict[tuple[frozenset[str], Lacks], tuple[int, int]] = {}
         self._narrowest: tuple[int, tuple[str, ...]] = len(hosted) + 1, ()
 
@@ -181,11 +185,19 @@ class _RoleBounds:
             unproven.update(() if count else sizes)
         if self._capacity.unknown_memory and any(self._displaced_mb):
             self._doubts[say("memory-may-not-suffice")] = None
+        doubted = self._roles_by_doubt()
         of_cluster = tuple(self._doubts_about_cluster())
-        missing = (*of_cluster, *(Reason(limit_of(doubt), doubt) for doubt in self._doubts))
+        missing = (*of_cluster, *(Reason(limit_of(doubt), doubt, tuple(doubted[doubt])) for doubt in self._doubts))
         hoped = 0 if unproven else hoped
         certain = 0 if of_cluster else min(certain, hoped)
         return Bounds(hoped, certain, missing, (self._narrowest[1], self._fullest), frozenset(unproven))
+
+    def _roles_by_doubt(self) -> defaultdict[Message, list[str]]:
+        doubted = defaultdict[Message, list[str]](list)
+        for lacks, roles in self._in_doubt.items():
+            for doubt in {lack.message for lack in lacks.found if not lack.is_certain}:
+                doubted[doubt] += roles
+        return doubted
 
     def _largest_roles(self, node: str) -> dict[tuple[int, int], int]:
         """Return the memory of the node's largest role, by the numbers of nodes that may and certainly can run it."""
@@ -201,6 +213,8 @@ class _RoleBounds:
             # For most roles, counting the owners is enough.
             if lacks is not NO_LACKS or may < self._narrowest[0] or not (owners is accepting or owners <= accepting):
                 may, can = self._numbers_of_nodes(owners, lacks, node)
+            if can < may:
+                self._in_doubt[lacks].append(role.id)
             has_rules = role.anti_affinity or role.apart_always or role.id in capacity.affinity
             # A rule or a site can lead the role to a node with unknown memory, although another node has room.
             if role.memory_mb is None or (capacity.unknown_memory and (has_rules or capacity.sites)):

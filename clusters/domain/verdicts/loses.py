@@ -7,12 +7,14 @@ from dataclasses import replace
 from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups, hypervisors
+from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.placement.replicas import drain_refusal
 from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
 from clusters.domain.states import NodeState, RoleState, RoleType
 from clusters.domain.values.registries import ListRegistry
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
@@ -55,6 +57,7 @@ class OutageAnalysis:
         self.links = Links(state)
         self.failover = Failover(state, started)
         self.clones = clones.places_of_clones(state, self.failover.capacity)
+        self.data_losses = data_losses(state)
         self.away = frozenset[str]()
         self.drained = frozenset[str]()
         self.completeness = completeness(state)
@@ -95,7 +98,8 @@ class OutageAnalysis:
         verdicts += map(self.storage.without_volume, outage.volumes)
         if self._without_hypervisor:
             verdicts += self._of_hypervisors(outage)
-        verdicts.append(self._of_roles(outage, is_first=not closed_before))
+        of_data = self.verdict_on_data(outage)  # while the roles are still on their nodes
+        verdicts += self._of_roles(outage, is_first=not closed_before), of_data
         verdicts += clones.without_nodes(self.clones, self.away | self.drained, closed_before)
         for node in outage.nodes:
             verdicts += self._rest_of_node(node, outage.manner)
@@ -104,6 +108,18 @@ class OutageAnalysis:
         if self._has_backups:
             verdicts += (self._backups(node, outage.manner) for node in outage.nodes)
         return join(verdicts)
+
+    def verdict_on_data(self, outage: Outage) -> Verdict:
+        """Return which roles of the nodes would start without their current data. They are not among the lost ones."""
+        losses = self.data_losses
+        if not losses:
+            return YES
+        if outage.manner is Manner.FAIL:
+            losses = [loss for loss in losses if loss.in_failure]
+        elif outage.manner is Manner.DRAIN or Trait.ALWAYS_DRAINS in self.state.cluster.traits:
+            losses = [loss for loss in losses if loss.in_drain]
+        hosted = {role.id for node in outage.nodes for role in self.failover.hosted.get(node, ())}
+        return join(no(Limit.STORAGE, loss.message) for loss in losses if loss.role in hosted)
 
     def _remarks(self, drained: Iterable[str]) -> tuple[Message, ...]:
         return tuple(filter(None, (find(self.state, node) for node in drained for find in DRAIN_REMARKS)))

@@ -1,6 +1,6 @@
 """What helps a role that does not run, or that could not leave its node: the actions that are possible now."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from django.utils.functional import Promise
@@ -12,6 +12,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.editing.dependencies import main_resources
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.placement.data_losses import DataLoss
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
 from clusters.domain.values.registries import Registry
@@ -52,6 +53,7 @@ Cures = Mapping[str, CureText]
 
 CLEAN_UP = CureText(lazy("Makes the cluster forget the failures, so that it can start or move the role again."))
 
+KEEP_DATA = CureText(lazy("Corrects the definition, so that the virtual machine keeps its data."))
 TO_START: Cures = {
     "start-role": CureText(lazy("Starts the role on the best available node.")),
     "clean-up": CLEAN_UP,
@@ -109,3 +111,10 @@ def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator
                 href=action_url(action, slug, [key]),
                 immediate=words.immediate,
             )
+
+
+def cures_for_data(state: State, slug: str, losses: Iterable[DataLoss]) -> Iterator[Cure]:
+    """Yield the actions that prevent these losses."""
+    for loss in losses:
+        if loss.action:
+            yield from possible_cures(state, slug, loss.role, {loss.action: KEEP_DATA})

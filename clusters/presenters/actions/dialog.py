@@ -24,6 +24,7 @@ from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Impact, role_key
 from clusters.models import Cluster
+from clusters.presenters.actions.cures import Cure, cures_for_data
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
 from clusters.presenters.actions.links import (
     MAX_FORECAST_OBJECTS,
@@ -45,6 +46,7 @@ from clusters.presenters.words.sentences import sentence
 
 NODES_SEEN = "nodes-seen"
 
+MAX_CURES = 3
 ABOUT_BACKUPS = ("will-wait-for-backup", "drain-may-miss-backups")
 SAID_BY_IMPACT = frozenset({"drain-low-priority-saved", "roles-fail-over", "disk-roles-stop"})
 """Effects that only say in general what the list of interruptions says for each role."""
@@ -92,6 +94,7 @@ class Dialog:
     kinds: tuple[KindOption, ...] = ()  # of a move
     table: MoveTable | None = None  # likewise
     left_out: str = ""  # says which of the selected objects do not have the action
+    cures: tuple[Cure, ...] = ()  # that prevent a loss of data
 
     @property
     def usual_effects(self) -> str:
@@ -146,6 +149,7 @@ def dialog(
         plan_notes=tuple(sentence(effect, names) for effect in effects if effect.code in ABOUT_BACKUPS),
         objects=tuple(DialogObject(titles[key], _reason(entry, key, names)) for key in named),
         fields=_fields(entry, state, keys, cluster.time_zone),
+        cures=tuple(cures_for_data(state, cluster.slug, raised.data_losses[:MAX_CURES])),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",
         button=str(text.button) if text and text.button else title,

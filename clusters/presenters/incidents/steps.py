@@ -17,10 +17,11 @@ from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement.capacity import node_refusal
+from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster, Transition
-from clusters.presenters.actions.cures import TO_LEAVE, TO_START, possible_cures
+from clusters.presenters.actions.cures import TO_LEAVE, TO_START, cures_for_data, possible_cures
 from clusters.presenters.actions.gentlest_moves import gentlest_move
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
@@ -224,6 +225,10 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
         return
     if incident.rule in (RuleCode.DRAIN_STUCK, RuleCode.ROLE_FAILED):
         yield from _leaving_steps(cluster, incident)
+    if incident.rule == RuleCode.DRIFT:
+        state = state_of(cluster)
+        for cure in cures_for_data(state, cluster.slug, data_losses(state, incident.subject.id)):
+            yield NextStep(cure.title, cure.text, f"{cure.label}…", cure.href, is_action=True)
     if incident.rule not in ADVICE:
         return
     title, text = ADVICE[incident.rule]

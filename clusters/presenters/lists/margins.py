@@ -5,10 +5,13 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clusters.domain.items import Role
+from clusters.domain.messages import say, to_parameter
 from clusters.domain.state import State
+from clusters.domain.text.name_lists import listed
 from clusters.domain.verdicts.margin import Margin, margin
 from clusters.domain.verdicts.relevance import may_change_margin
-from clusters.domain.verdicts.verdict import Limit
+from clusters.domain.verdicts.verdict import Limit, Reason
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence, with_remedy
@@ -59,7 +62,7 @@ def margin_words(found: Margin, state: State) -> MarginWords:
     return MarginWords(
         short=short,
         sentence=f"{count}. {limit}" if limit else count,
-        detail=with_remedy(found.missing[0].message, names_of(state)) if found.missing else _first_loss(found, state),
+        detail=_doubt(found.missing[0], state) if found.missing else _first_loss(found, state),
         severity=found.severity,
         amount=_amount(found),
         limit=limit,
@@ -70,9 +73,22 @@ def margin_words(found: Margin, state: State) -> MarginWords:
 
 def _limit(found: Margin) -> str:
     if found.missing:
-        limits = ", ".join(dict.fromkeys(str(LIMITS[reason.limit]) for reason in found.missing))
+        limits = ", ".join(dict.fromkeys(map(_unknown_subject, found.missing)))
         return _("Unknown: %(limits)s") % {"limits": limits}
     return _("Limit: %(limit)s") % {"limit": LIMITS[found.limit]} if found.limit else ""
+
+
+def _unknown_subject(reason: Reason) -> str:
+    """That limit covers all that a role needs of a node, which seldom has to do with its possible owners."""
+    return _("failover of some roles") if reason.limit is Limit.OWNERS else str(LIMITS[reason.limit])
+
+
+def _doubt(reason: Reason, state: State) -> str:
+    """Return a missing fact with the names of the roles that it concerns."""
+    message = reason.message
+    if message == reason.cause and (roles := listed(filter(None, map(state.finder(Role), reason.roles)))):
+        message = say("verdict-roles-in-doubt", roles=roles, why=to_parameter([message]))
+    return with_remedy(message, names_of(state))
 
 
 def _amount(found: Margin) -> str:
@@ -80,17 +96,15 @@ def _amount(found: Margin) -> str:
         return _("no node")
     nodes = count_text("nodes", found.nodes)
     if found.missing:
-        return (_("at most %(nodes)s") if found.is_exact else _("perhaps %(nodes)s")) % {"nodes": nodes}
+        return _("perhaps %(nodes)s") % {"nodes": nodes}
     return nodes if found.is_exact else _("at least %(nodes)s") % {"nodes": nodes}
 
 
 def _count(found: Margin) -> str:
     if not found.nodes:
         text = _("Cannot lose a node")
-    elif found.missing and not found.is_exact:
-        text = ngettext("May be able to lose %(count)s node", "May be able to lose %(count)s nodes", found.nodes)
     elif found.missing:
-        text = ngettext("Can lose at most %(count)s node", "Can lose at most %(count)s nodes", found.nodes)
+        text = ngettext("May be able to lose %(count)s node", "May be able to lose %(count)s nodes", found.nodes)
     elif not found.is_exact:
         text = ngettext("Can lose at least %(count)s node", "Can lose at least %(count)s nodes", found.nodes)
     else:

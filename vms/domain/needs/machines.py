@@ -12,10 +12,10 @@ from clusters.domain.state import State
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.recorded import is_recorded
 from clusters.domain.versions.windows_versions import is_windows, windows_version
-from vms.domain.hardware import Firmware, HostTie, NeedKind, UnmetNeed
+from vms.domain.hardware import Firmware, HostTie, UnmetNeed
 from vms.domain.items import HostOffer, VirtualMachine
 from vms.domain.needs.paths import PathNeeds
-from vms.domain.needs.rule import as_lack
+from vms.domain.needs.rule import MIGRATED, as_lack
 from vms.domain.volumes import volumes_of
 
 NEEDED_ON_TARGET = frozenset({"switch", "network", "disk", "iso"})
@@ -61,7 +61,7 @@ class MachineNeeds:
 
     def to_start(self, role: Role) -> Sequence[Lack]:
         machine = self._find_machine(role.id)
-        if machine and (machine.pending or machine.unmet_needs):
+        if machine and (machine.pending or machine.unmet_needs or machine.host_parts):
             return *self.of_machine(machine), *self._of_next_boot(machine)
         return self.of_machine(machine) if machine else ()
 
@@ -71,7 +71,7 @@ class MachineNeeds:
             if of_switch := self.of_switch(adapter.switch):
                 lacks += (lack for lack in of_switch if lack.is_certain or not machine.are_nodes_asked)
         for need in self.unmet(machine):
-            if not need.is_live_only and need.type is not NeedKind.FIRMWARE_SETTINGS:
+            if not need.is_live_only and need.type not in MIGRATED:
                 lacks.append(as_lack(need))
         for volume in sorted(volumes_of(machine) - self._volumes):
             doubt = say("volume-access-unknown", disk=volume)
@@ -93,7 +93,10 @@ class MachineNeeds:
 
     def _of_next_boot(self, machine: VirtualMachine) -> Sequence[Lack]:
         """Return what nodes lack for a start, although a live migration would work."""
-        lacks = [as_lack(need) for need in machine.unmet_needs if need.type is NeedKind.FIRMWARE_SETTINGS]
+        lacks = [as_lack(need) for need in machine.unmet_needs if need.type in MIGRATED and need.nodes]
+        if not machine.are_nodes_asked and HostTie.TPM in dict(machine.host_parts or ()).values():
+            others = self._nodes - {machine.owner, *(offer.id for offer in self._offers if offer.has_tpm)}
+            lacks.append(Lack(others, say("tpm-keys-not-shared"), is_certain=False))
         cpus = dict(machine.pending).get("cpus", "")
         return [*lacks, *self._processors(int(cpus), machine.owner)] if cpus.isdecimal() else lacks
 
@@ -117,15 +120,12 @@ class MachineNeeds:
         """The console does not read the devices of nodes, so it never knows that another node has this one."""
         others = self._nodes - {owner}
         message = say("host-part-may-be-missing", part=name)
-        if tie in (HostTie.PROCESSOR, HostTie.ONLY_STARTS):
+        if tie in (HostTie.PROCESSOR, HostTie.ONLY_STARTS, HostTie.TPM):
             return ()
         if tie == HostTie.LAYOUT:
             layouts = {node.id: (node.hardware, node.cpus) for node in self._state.nodes() if node.cpus}
             own = {layouts[owner]} if owner in layouts else set(layouts.values())
             others = frozenset(node for node in others if own != {layouts.get(node)})
-        elif tie == HostTie.TPM:
-            others -= {offer.id for offer in self._offers if offer.has_tpm}
-            message = say("tpm-keys-not-shared")
         return (Lack(others, message, is_certain=False),) if others else ()
 
     def _certificates(self, needed: tuple[str, ...] | None, owner: str) -> Iterator[Lack]:

@@ -12,6 +12,8 @@ from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
 
 WRITTEN = frozenset({NeedKind.DISK, NeedKind.CONFIGURATION, NeedKind.FIRMWARE_SETTINGS})
 """A copy of these will not do."""
+MIGRATED = frozenset({NeedKind.FIRMWARE_SETTINGS, NeedKind.TPM_KEYS, NeedKind.CURRENT_DISK})
+"""A live migration takes these along. A machine also starts without them, but its guest then lacks data."""
 CERTAIN = frozenset({Shortfall.MISSING, Shortfall.LOCAL, Shortfall.UNTIED})
 
 
@@ -80,8 +82,8 @@ def _shortfall(kind: NeedKind, sighting: Sighting | None, own: Sighting | None) 
 
 
 def as_lack(need: UnmetNeed) -> Lack:
-    """A machine starts with new firmware settings, and a connection may have been repaired since its test."""
-    is_vital = need.type not in (NeedKind.FIRMWARE_SETTINGS, NeedKind.CONNECTION)
+    """Only what prevents a start or a migration is certain. A connection may have been repaired since its test."""
+    is_vital = need.type not in (*MIGRATED, NeedKind.CONNECTION)
     return Lack(frozenset(need.nodes), _message(need), is_vital and need.shortfall in CERTAIN)
 
 
@@ -93,6 +95,10 @@ def _message(need: UnmetNeed) -> Message:
             return say("migration-test-failed", node=",".join(need.nodes), cause=need.detail)
         case NeedKind.PARENTS, _:
             return say("parent-disks-unread", path=need.name)
+        case NeedKind.CURRENT_DISK | NeedKind.NO_SNAPSHOTS, Shortfall.UNREAD:
+            return say("present-run-unread", name=need.name)
+        case NeedKind.NO_SNAPSHOTS, _:
+            return say("snapshots-prevent-migration", name=need.name)
         case _, Shortfall.UNREAD:
             return say("need-unread", thing=need.type, path=need.name)
         case _, Shortfall.UNTIED:
@@ -104,6 +110,10 @@ def _of_reported(need: UnmetNeed) -> Message:
     match need.type, need.shortfall:
         case NeedKind.FIRMWARE_SETTINGS, _:
             return say("firmware-settings-local", path=need.name)
+        case NeedKind.TPM_KEYS, _:
+            return say("tpm-keys-not-shared")
+        case NeedKind.TPM_EMULATOR, _ if need.is_live_only:
+            return say("tpm-emulator-too-old")
         case NeedKind.DISK, Shortfall.LOCAL:
             return say("disk-is-local", path=need.name)
         case _, Shortfall.LOCAL:

@@ -104,7 +104,6 @@ class Libvirt:
         self._notifications = Notifications(cluster.transports.values(), EVENTS, self._read_event)
         self._storage = Storage(cluster.transports, now)
         self._offers = Offers(cluster.transports, now)
-        self._needs = ClusterNeeds(self._offers)
         self._host_shares = HostShares()
         self._others_mb: dict[str, int] = {}
         self._roles: dict[str, str] = {}  # by the name of each machine
@@ -112,6 +111,7 @@ class Libvirt:
         self._files = offered_items.StoredFiles()
         self._jobs = Jobs()
         self._own_changes = OwnChanges(self._jobs.is_running)
+        self._needs = ClusterNeeds(self._offers, self._own_changes)
         self._state = State()
         self._managed = ManagedCluster(
             cluster, self._offers, lambda: self._state, self._storage, self._host_queries.forget, guest_password
@@ -239,11 +239,11 @@ class Libvirt:
         vm = machine(subject, hosts, before)
         running = hosts[vm.owner].running.get(subject.domain_name) if vm.owner in hosts else None
         vm = offered_items.with_hardware(vm, subject.domain, self._offers, volumes, running)
-        vm = self._own_changes.with_former_drift(vm, before)
         parameters = subject.definition.params if subject.definition else {}
         vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
         remarks = *vm.remarks, *self._storage.remarks(parameters.get("config", ""))
         vm = replace(vm, remarks=remarks, unmet_needs=self._needs.unmet.get(vm.id, ()), are_nodes_asked=True)
+        vm = self._own_changes.with_former_drift(vm, before)
         vm = with_others(vm, subject, self._offers, volumes)
         return with_repairs(vm, subject, running, ties, self._offers, self._cluster.view)
 

@@ -5,9 +5,12 @@ If they differ, the next start uses the definition, unless it is refreshed. Unkn
 
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Stats
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
+from vms.domain.hardware import NeedKind
 from vms.domain.items import Power
 
 Drift = tuple[tuple[str, str], ...]
+TRANSIENT = ".TRANSIENT"
+"""libvirt marks the overlays of `<transient>` disks like this, whose data is meant to be lost."""
 
 
 def drift(configured: Domain | None, stats: Stats | None, running: Domain | None) -> Drift:
@@ -24,6 +27,14 @@ def drift(configured: Domain | None, stats: Stats | None, running: Domain | None
         ("network", _networks(configured, running) if running else ""),
     )
     return tuple((name, value) for name, value in pairs if value)
+
+
+def undefined_disks(configured: Domain, running: Domain) -> list[str]:
+    """Return the disks to which the guest writes, and which its next start would not open."""
+    defined = dict(configured.disks)
+    harmless = {"", *defined.values(), *(need.name for need in running.needs if need.type is NeedKind.FILE)}
+    comparable = (path for name, path in running.disks if defined.get(name) != "")
+    return [path for path in comparable if path not in harmless and TRANSIENT not in path]
 
 
 def _number(configured: int, running: int | None) -> str:

@@ -5,12 +5,13 @@ that for a machine with saved memory, snapshots or checkpoints, and may delete t
 """
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import NOTHING, Message, say
+from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
 
 STATE_OPTIONS = {
     "--with-managed-save": "machine-has-saved-memory",
@@ -48,13 +49,36 @@ async def tpm_loss_refusal(domain: Domain, nodes: Mapping[str, Transport]) -> Me
     """Return why the state of an emulated TPM would be lost, or NOTHING. Raises Unreachable."""
     if domain.tpm is None:
         return NOTHING
-    if not domain.tpm.persistent:
-        return say("tpm-not-persistent", name=domain.name)
     argv = ("df", "--output=fstype", "--", domain.tpm.folder)
     results = await asyncio.gather(*(hosts.run(node, argv) for node in nodes.values()))
-    kinds = ((name, set(result.out.split())) for name, result in zip(nodes, results, strict=True))
-    local = ", ".join(name for name, types in kinds if not SHARED_FILE_SYSTEMS & types)
-    return say("tpm-not-shared", name=domain.name, folder=domain.tpm.folder, nodes=local) if local else NOTHING
+    types = {name: result.out.strip().rpartition("\n")[2].strip() for name, result in zip(nodes, results, strict=True)}
+    obstacle = next(tpm_obstacles(domain, types), None)
+    if obstacle is None:
+        return NOTHING
+    if obstacle.shortfall is Shortfall.LOST:
+        return say("tpm-not-persistent", name=domain.name)
+    return say("tpm-not-shared", name=domain.name, folder=obstacle.name, nodes=", ".join(obstacle.nodes))
+
+
+def tpm_obstacles(
+    domain: Domain, file_systems: Mapping[str, str | None], running: Domain | None = None, owner: str = ""
+) -> Iterator[UnmetNeed]:
+    """Yield why a start would lack the keys of the TPM. This judges new machines, and those that are roles already.
+
+    `file_systems` has the type of the keys' folder on each node, or None if the node has not reported it.
+    """
+    if domain.tpm is None:
+        return
+    folder = domain.tpm.folder
+    if not domain.tpm.persistent:
+        yield UnmetNeed(folder, NeedKind.TPM_KEYS, Shortfall.LOST)
+    elif running and running.tpm and not running.tpm.persistent:
+        yield UnmetNeed(running.tpm.folder, NeedKind.TPM_KEYS, Shortfall.LOST_ONCE)
+    unshared = {node: kind for node, kind in file_systems.items() if kind not in SHARED_FILE_SYSTEMS}
+    lacking = tuple(node for node in file_systems if node != owner and unshared.keys() & {node, owner})
+    if lacking:
+        is_unread = all(kind is None for kind in unshared.values())
+        yield UnmetNeed(folder, NeedKind.TPM_KEYS, Shortfall.UNREAD if is_unread else Shortfall.LOCAL, lacking)
 
 
 async def _listed(host: Transport, option: str) -> Sequence[str]:

@@ -8,6 +8,7 @@ from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.observing.identities import identity_of
 from clusters.domain.placement import hypervisors
+from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
@@ -69,6 +70,8 @@ def _shutdowns_refusal(state: State, roles: set[str]) -> Message:
     for machine in filter(None, (state.find(VirtualMachine, role) for role in sorted(roles))):
         if why := offline.refusal(machine, OfflineAction.SHUT_DOWN):
             return not_shut_down(machine.name, why)
+        if losses := data_losses(state, machine.id):
+            return not_shut_down(machine.name, losses[0].message)
     return NOTHING
 
 

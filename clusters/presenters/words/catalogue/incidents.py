@@ -55,6 +55,9 @@ SENTENCES = Sentences(
             "%(count)s settings were changed outside the cluster.",
             "count",
         ),
+        "incident-drift-loses-data": lazy(
+            "A disk was changed outside the cluster. The data on it would be lost at the next boot."
+        ),
         "incident-needs-operator": lazy("Its priority is No Auto Start. Start the role manually if it is needed."),
         "incident-patching-drained": lazy("%(node)s is drained. Install its updates, then confirm that it is patched."),
         "incident-operation-failed": ngettext_lazy(

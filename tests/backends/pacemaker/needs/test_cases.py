@@ -15,9 +15,9 @@ from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.outage import drain, failure
 from clusters.presenters.lists import role_counts
 from clusters.presenters.words.sentences import sentence
-from tests.backends.pacemaker.needs.two_nodes import DISK, LOCAL_DEFINITION, WEB, Case, said
+from tests.backends.pacemaker.needs.two_nodes import DISK, LOCAL_DEFINITION, WEB, said
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
-from vms.domain.commands import CreateCheckpoint, LiveMigrate
+from vms.domain.commands import CreateCheckpoint, LiveMigrate, ShutDownMachine
 from vms.domain.items import UnclusteredMachine, VirtualMachine
 
 pytestmark = needs_pacemaker
@@ -44,19 +44,6 @@ ON_CEPH = WEB.replace(
 )
 ON_OVS = WEB.replace('bridge="br0"/>', 'bridge="ovs0"/><virtualport type="openvswitch"/>')
 WITH_MODEL = WEB.replace("<devices>", "<cpu mode='custom'><model>Icelake-Server</model></cpu><devices>")
-
-
-@pytest.fixture
-async def case():
-    made = []
-
-    def make(*arguments, **options):
-        made.append(Case(*arguments, **options))
-        return made[-1]
-
-    yield make
-    for one in made:
-        await one.backend.close()
 
 
 def answers(state):
@@ -260,3 +247,18 @@ async def test_the_monitoring_of_hyper_v_is_not_offered(case):
     state, web = await case("drbd").observe(), Key("role", "web")
     assert ACTIONS["set-offline-action"].applies(state, web)
     assert not ACTIONS["set-monitoring"].applies(state, web)
+
+
+@pytest.mark.parametrize("command", [PauseNode("1"), MOVE], ids=["drain", "move"])
+async def test_the_file_system_inside_a_guest_node_does_not_hold_its_host(command, case):
+    cluster = case("guest-node")
+    await cluster.observe()
+    verdict, _forecast = await cluster.check(command)
+    assert said(verdict) == "yes"
+
+
+@pytest.mark.parametrize(("name", "code"), [("two-in-a-group", "role-has-several-machines"), ("nfs", "")])
+async def test_the_check_of_a_shutdown_refuses_a_group_of_machines(name, code, case):
+    state = await case(name).observe()
+    (machine,) = state.all(VirtualMachine)
+    assert Refusals(state).reason(ShutDownMachine, Key("role", machine.id)).code == code

@@ -44,6 +44,8 @@ class CaseHost(SchedulerNode):
     running: dict = field(default_factory=dict)
     links: str = "br0"
     secrets: str = ""
+    swtpm: str = '{ "type": "swtpm", "features": [ "cmdarg-migration" ] }'
+    with_snapshots: str = ""
     machine_type: str = "pc-q35-7.2"
     processor: str = "Intel Icelake-Server"
     own_gb: int = 3
@@ -116,6 +118,8 @@ class CaseHost(SchedulerNode):
             [],
             [],
             [self.secrets],
+            [self.swtpm],
+            [self.with_snapshots],
         )
         return "".join("\n".join(lines) + "\0" + "0\0" for lines in parts)
 

@@ -10,6 +10,7 @@ from clustermgr.maintenance.domain.validation.roles import enough_possible_owner
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.items import Resource, key_of
 from clusters.domain.keys import Key
+from clusters.ledger import notify
 from clusters.models import LogEntry
 from clusters.operations import services
 from clusters.presenters.lists import listing
@@ -104,3 +105,11 @@ def test_events_are_sorted_by_the_name_of_their_node(cluster, sort, step):
     nodes = list(listing.stored(cluster, ListSpec("event", sort=sort)).values_list("node", flat=True))
     assert len(set(nodes)) > 1
     assert nodes[::step] == sorted(nodes, key=by_name.index)
+
+
+def test_only_the_tab_of_the_services_asks_the_guest(bob, monkeypatch):
+    asked = []
+    monkeypatch.setattr(notify, "role_opened", lambda cluster, role, asks_guest: asked.append(asks_guest))
+    assert "Services inside" in shown(bob, f"roles/{READ_MACHINE}")
+    assert "no monitored services so far" in shown(bob, f"roles/{READ_MACHINE}?tab=guests")
+    assert asked == [False, True]

@@ -58,4 +58,4 @@ def test_nothing_is_promised_if_the_memory_of_nodes_is_unknown(alice: Client, cl
     sample_cluster.store(cluster, instead=tuple(replace(node, memory_mb=None) for node in nodes(220)))
     shown = strip(alice)
     assert "updated" in shown
-    assert "Can lose at most 5 nodes, one after the other. Unknown: memory" in shown
+    assert "May be able to lose 5 nodes, one after the other. Unknown: memory" in shown

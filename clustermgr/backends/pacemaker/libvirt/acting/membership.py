@@ -10,7 +10,9 @@ from clustermgr.backends.pacemaker.libvirt import definitions, hosts
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import new_expiry, require, trusted_view
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
+from clustermgr.backends.pacemaker.libvirt.xml import definition_edits
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
+from clustermgr.backends.pacemaker.libvirt.xml.tpm_edits import keep_keys
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clustermgr.backends.pacemaker.parsing.monitor import Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
@@ -80,6 +82,10 @@ async def refresh(key: str, command: RefreshConfiguration, cluster: PacemakerPor
     old = domain_in(await hosts.output_of(host, ("cat", "--", path)), path)
     text = await hosts.output_of(host, (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", old.name))
     require_same_machine(old, domain_in(text, old.name), host.node)
+    if old.tpm and old.tpm.persistent:  # the present run may be older than that correction
+        top = definition_edits.read_definition(text)
+        keep_keys(top)
+        text = definition_edits.write_definition(top)
     await write_definition(path, text, host, cluster.transports)
     await cluster.start_operation(key, (), lambda view: SUCCEEDED)
     return path

@@ -2,21 +2,23 @@
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_addresses import remote_uri
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
+from clustermgr.backends.pacemaker.libvirt.needs import present_runs
 from clustermgr.backends.pacemaker.libvirt.needs.evidence import Evidence, nodes_of_providers
+from clustermgr.backends.pacemaker.libvirt.needs.present_runs import ObservedMachine
 from clustermgr.backends.pacemaker.libvirt.needs.volumes import folders_with_disks, volume_items
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
+from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.backends.pacemaker.libvirt.pools import Pools
 from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PATH_KINDS, NeedsReport
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
-from clustermgr.backends.pacemaker.parsing.cib import Definition
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.domain.items import key_of
 from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.state import State
+from clusters.domain.states import RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
 from vms.domain.needs.machines import NOT_ALLOWED
@@ -25,23 +27,16 @@ from vms.domain.needs.rule import StartNeed
 OF_DEVICES = frozenset({NeedKind.DISK, NeedKind.FILE, NeedKind.NETWORK, NeedKind.LINK, NeedKind.SECRET})
 
 
-class _Machine(NamedTuple):
-    role: str
-    owner: str
-    resource: Definition
-    domain: Domain | None
-    running: Domain | None
-
-
 class ClusterNeeds:
     """`unmet` has what nodes lack, by role."""
 
-    def __init__(self, offers: Offers) -> None:
+    def __init__(self, offers: Offers, own_changes: OwnChanges) -> None:
+        self._own_changes = own_changes
         self._survey = offers.survey
         self.unmet: dict[str, tuple[UnmetNeed, ...]] = {}
         self.remote_uris: set[str] = set()
         self._offers = offers
-        self._needs: list[tuple[_Machine, dict[StartNeed, bool]]] = []
+        self._needs: list[tuple[ObservedMachine, dict[StartNeed, bool]]] = []
         self._question = frozenset[StartNeed]()
         self._folders: dict[str, str] = {}
         self._definitions = 0  # changes with them
@@ -52,14 +47,15 @@ class ClusterNeeds:
         self, subjects: Sequence[Subject], hosts: Mapping[str, Host], state: State, view: View, readers: Sequence[str]
     ) -> None:
         """`hosts` are by id, and `readers` the names of the nodes that respond."""
-        machines = list(_machines(subjects, hosts))
+        machines = list(_machines(subjects, hosts, {one.resource.id: one for one, _needs in self._needs}))
         if (listed_for := (machines, view.cib.version[:2], self._offers.version)) != self._listed_for:
             self._list(machines, view)
         self._listed_for = listed_for
         nodes = {node.id: node.name for node in state.nodes() if node.state in IN_SERVICE and not is_guest_node(node)}
         providing = nodes_of_providers(view)
+        changes = self._definitions, self._own_changes.ended  # a job may have had a snapshot for a while
         situations: dict[str, Hashable] = {
-            name: (self._definitions, node in hosts, tuple(node in places for places in providing.values()))
+            name: (changes, node in hosts, tuple(node in places for places in providing.values()))
             for node, name in nodes.items()
             if name in readers and self._question
         }
@@ -77,7 +73,7 @@ class ClusterNeeds:
         items = (item for folder, kind in self._folders.items() for item in volume_items(folder, kind, reports))
         return state.with_changes((key_of(item), item) for item in items)
 
-    def _list(self, machines: list[_Machine], view: View) -> None:
+    def _list(self, machines: list[ObservedMachine], view: View) -> None:
         # The console rewrites the copies of a definition one after the other, so a report may have seen two versions.
         self._definitions += [one.domain for one in machines] != [one.domain for one, _needs in self._needs]
         pools = self._offers.pools
@@ -85,11 +81,12 @@ class ClusterNeeds:
         self.remote_uris = {remote_uri(machine.resource.params) for machine in machines}
         asked = {need for _machine, needs in self._needs for need in needs if _must_be_asked(need, view)}
         asked |= {StartNeed(NeedKind.HOST_FILE, provider.device) for provider in view.providers.all if provider.device}
+        asked |= {need for machine in machines for need in present_runs.questions(machine)}
         if asked != self._question:
             self._question = frozenset(asked)
         self._judged_for = None
 
-    def _needs_of(self, machine: _Machine, pools: Pools) -> dict[StartNeed, bool]:
+    def _needs_of(self, machine: ObservedMachine, pools: Pools) -> dict[StartNeed, bool]:
         """Return for each need whether only a live migration has it, which takes attached devices along."""
         config = machine.resource.params.get("config")
         stored = [StartNeed(NeedKind.DEFINITION, config)] if config else []
@@ -135,11 +132,12 @@ class ClusterNeeds:
                 for one in evidence.unmet(need, machine.resource.id, machine.owner)
             ]
             found += self._connections(machine, nodes)
+            found += present_runs.obstacles(machine, reports)
             if found:
                 self.unmet[machine.role] = tuple(dict.fromkeys((*self.unmet.get(machine.role, ()), *found)))
         self._find_folders(view)
 
-    def _connections(self, machine: _Machine, nodes: Mapping[str, str]) -> Iterator[UnmetNeed]:
+    def _connections(self, machine: ObservedMachine, nodes: Mapping[str, str]) -> Iterator[UnmetNeed]:
         """Without a transport, libvirt uses TLS. Few clusters are set up for that, so it needs a test that passed."""
         if machine.owner not in nodes or machine.domain is None:
             return
@@ -160,13 +158,27 @@ class ClusterNeeds:
         self._folders = {one: kind for one, kind in (needed | mounted).items() if not view.providers.of(one)}
 
 
-def _machines(subjects: Sequence[Subject], hosts: Mapping[str, Host]) -> Iterator[_Machine]:
+def _machines(
+    subjects: Sequence[Subject], hosts: Mapping[str, Host], before: Mapping[str, ObservedMachine]
+) -> Iterator[ObservedMachine]:
     for subject in subjects:
-        host = hosts.get(subject.role.owner)
+        role = subject.role
+        host = hosts.get(role.owner)
         for member in subject.members:
             if member.definition:
                 running = host.running.get(member.domain_name) if host else None
-                yield _Machine(subject.role.id, subject.role.owner, member.definition, member.domain, running)
+                last_run = running or _last_run(before.get(member.definition.id), member.domain)
+                is_online = role.state is RoleState.ONLINE
+                yield ObservedMachine(
+                    role.id, role.owner, member.definition, member.domain, running, last_run, is_online
+                )
+
+
+def _last_run(before: ObservedMachine | None, domain: Domain | None) -> Domain | None:
+    """Return the run that was seen last, unless somebody has given the definition other disks since."""
+    if before and before.domain and domain and before.domain.disks == domain.disks:
+        return before.last_run
+    return None
 
 
 def _must_be_asked(need: StartNeed, view: View) -> bool:

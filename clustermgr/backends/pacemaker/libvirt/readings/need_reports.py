@@ -9,7 +9,19 @@ from vms.domain.hardware import NeedKind
 from vms.domain.needs.rule import ABSENT, PRESENT, WRITTEN, Sighting, StartNeed
 
 PATH_KINDS = WRITTEN | {NeedKind.DEFINITION, NeedKind.FILE, NeedKind.HOST_FILE}
-LISTED_KINDS = (NeedKind.LINK, NeedKind.NETWORK, NeedKind.POOL, NeedKind.FILTER, NeedKind.SECRET)
+LISTED_KINDS = (
+    NeedKind.LINK,
+    NeedKind.NETWORK,
+    NeedKind.POOL,
+    NeedKind.FILTER,
+    NeedKind.SECRET,
+    NeedKind.TPM_EMULATOR,
+    NeedKind.NO_SNAPSHOTS,
+)
+SNAPSHOTS = StartNeed(NeedKind.NO_SNAPSHOTS, "all")
+SWTPM = StartNeed(NeedKind.TPM_EMULATOR, "swtpm")
+SHARING_SWTPM = StartNeed(NeedKind.TPM_EMULATOR, "cmdarg-migration")
+"""The feature of swtpm 0.8 without which libvirt migrates no machine whose keys are on shared storage."""
 
 # Each line of the input is a word and a name. Each part of the output ends with its exit code between two null bytes.
 # A file is absent only if the account may search the nearest folder that exists.
@@ -41,6 +53,9 @@ bridges() {
       while IFS= read -r link; do printf '%s\t%s\n' "$link" "$name"; done
   done
 }
+emulator() {
+  if [ -n "$(names tpm-emulator)" ] && command -v swtpm; then swtpm socket --print-capabilities </dev/null; fi
+}
 kernel=$(cat /proc/sys/kernel/random/boot_id)
 part printf %s "$kernel"
 part each path realpath --canonicalize-missing --
@@ -55,6 +70,8 @@ part listed network net-list --name
 part listed pool pool-list --name
 part listed filter nwfilter-list
 part listed secret secret-list
+part emulator
+part listed no-snapshots list --name --with-snapshot
 """
 PROGRAM = ("sh", "-c", SCRIPT, "needs")
 PARTS = SCRIPT.count("\npart ")
@@ -67,6 +84,7 @@ class NeedsReport:
     mounts: Mapping[str, Mount] = field(default_factory=dict)
     real: Mapping[str, str] = field(default_factory=dict)
     sightings: Mapping[StartNeed, Sighting] = field(default_factory=dict)
+    with_snapshots: Collection[str] | None = None  # the names of running machines
 
 
 def question(needs: Collection[StartNeed]) -> str:
@@ -100,12 +118,13 @@ def read_report(text: str, needs: Collection[StartNeed], nodes: Collection[str])
         listed[NeedKind.NETWORK] -= {
             name for name, link in _by_name(bridges, "\t") if link not in listed[NeedKind.LINK]
         }
+    with_snapshots = listed.pop(NeedKind.NO_SNAPSHOTS, None)
     sightings = {need: found for need in needs if need.type in PATH_KINDS and (found := files.sighting(need))}
     for need in needs:
         if need.type in listed:
             name = need.name.lower() if need.type is NeedKind.SECRET else need.name
             sightings[need] = PRESENT if name in listed[need.type] else ABSENT
-    return NeedsReport(files.mounts, files.real, sightings)
+    return NeedsReport(files.mounts, files.real, sightings, with_snapshots)
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +166,8 @@ def _by_name(text: str, separator: str) -> Iterator[tuple[str, str]]:
 
 def _names(kind: NeedKind, text: str) -> set[str]:
     """A filter has a UUID before its name. A secret is named by its UUID, or by its usage after the type."""
+    if kind is NeedKind.TPM_EMULATOR:
+        return {need.name for need in (SWTPM, SHARING_SWTPM) if need.name in text}
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     if kind is NeedKind.SECRET:
         return {name.lower() for line in lines for name in line.split(maxsplit=2)[::2]}

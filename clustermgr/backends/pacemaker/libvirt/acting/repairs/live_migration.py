@@ -8,6 +8,7 @@ from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.domain.operations import Phase, Task
 from vms.domain.hardware import HostTie, NeedKind
 from vms.domain.items import VirtualMachine
+from vms.domain.needs.rule import MIGRATED
 
 ATTRIBUTE = "allow-migrate"
 
@@ -17,8 +18,8 @@ def would_work(vm: VirtualMachine, view: View) -> bool:
     resource = view.cib.definitions.get(vm.id)
     if resource is None or resource.kind != "primitive" or view.cib.meta(vm.id, ATTRIBUTE):
         return False
-    is_tied = any(tie not in (HostTie.PROCESSOR, HostTie.LAYOUT) for _name, tie in vm.host_parts or ())
-    lacks = any(need.type not in (NeedKind.CONNECTION, NeedKind.FIRMWARE_SETTINGS) for need in vm.unmet_needs)
+    is_tied = any(tie not in (HostTie.PROCESSOR, HostTie.LAYOUT, HostTie.TPM) for _name, tie in vm.host_parts or ())
+    lacks = any(need.type not in (NeedKind.CONNECTION, *MIGRATED) for need in vm.unmet_needs)
     return not (is_tied or lacks or view.providers.on_one_node_with(vm.id))
 
 

@@ -8,12 +8,13 @@ from clustermgr.backends.pacemaker.libvirt.acting.repairs import (
     migration_timeout,
     permanent_block,
     ties,
+    tpm,
     transport,
 )
 from clustermgr.backends.pacemaker.libvirt.acting.repairs.correction import Situation
 
 # The last one is refused until all nodes have the new agent, which must not hold up the others.
-PARTS = (ties, devices, firmware, media, transport, live_migration, migration_timeout, permanent_block)
+PARTS = (ties, devices, firmware, tpm, media, transport, live_migration, migration_timeout, permanent_block)
 CORRECTIONS = tuple(one for part in PARTS for one in part.CORRECTIONS)
 
 
