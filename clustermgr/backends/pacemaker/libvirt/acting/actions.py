@@ -11,6 +11,7 @@ from clustermgr.backends.pacemaker.acting import start_stop
 from clustermgr.backends.pacemaker.forecasting.own_commands import Forget, MoveLive
 from clustermgr.backends.pacemaker.libvirt import offline
 from clustermgr.backends.pacemaker.libvirt.acting import membership
+from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import group_refusal
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import is_going_off
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
@@ -45,7 +46,9 @@ def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
     if command is commands.TurnOffMachine and cluster.view and is_going_off(role, cluster.view):
         return cluster.why_untrusted()
     if command in (*STOPS, commands.ShutDownMachine):
-        of_agent = _agents_refusal(role, cluster, STOPS[command]) if command in STOPS else _group_refusal(role, cluster)
+        of_agent = (
+            _agents_refusal(role, cluster, STOPS[command]) if command in STOPS else group_refusal(role, cluster.view)
+        )
         return cluster.refusal(StopRole, Key("role", role)) or of_agent
     if command is commands.CancelMigration:
         return cluster.cancel_refusal(role)
@@ -59,12 +62,6 @@ def refusal(command: type, role: str, cluster: PacemakerPort) -> Message:
         definition = offline.definition_of(role, cluster.view) if cluster.view else None
         return cluster.refusal(StopRole, Key("role", role)) or offline.refusal(definition)
     return say("not-with-pacemaker", command=getattr(command, "name", ""))
-
-
-def _group_refusal(role: str, cluster: PacemakerPort) -> Message:
-    """A shutdown waits for one guest. Pacemaker would then stop the others."""
-    has_several = cluster.view is not None and len(offline.definitions_of(role, cluster.view)) > 1
-    return say("role-has-several-machines", role=role) if has_several else NOTHING
 
 
 def _agents_refusal(role: str, cluster: PacemakerPort, action: OfflineAction) -> Message:

@@ -13,7 +13,6 @@ from clustermgr.backends.pacemaker.acting import maintenance, start_stop
 from clustermgr.backends.pacemaker.cluster import wall_time
 from clustermgr.backends.pacemaker.forecasting.side_effects import can_have_side_effects
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.libvirt.acting import actions
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job, Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import (
     IgnoredFailures,
@@ -24,6 +23,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import (
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_ending import GuestEnding
 from clustermgr.backends.pacemaker.libvirt.machines import with_host_state
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster, require
+from clustermgr.backends.pacemaker.libvirt.offline import definitions_of
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.instances import is_unprobed
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
@@ -82,13 +82,19 @@ class GuestShutdowns:
         return True
 
 
+def group_refusal(role: str, view: View | None) -> Message:
+    """A shutdown waits for one guest. Pacemaker would then stop the others."""
+    has_several = view is not None and len(definitions_of(role, view)) > 1
+    return say("role-has-several-machines", role=role) if has_several else NOTHING
+
+
 async def _require_possible(key: str, command: ShutDownMachine, cluster: ManagedCluster) -> None:
     """Raise Refused unless the role may stop. A repeated command has passed this check before."""
     view = cluster.view()
     if has_pause(key, view):
         return
     stop_role = StopRole(command.role)
-    require(actions.refusal(ShutDownMachine, command.role, cluster.pacemaker))
+    require(cluster.pacemaker.refusal(StopRole, stop_role.subject) or group_refusal(command.role, view))
     if can_have_side_effects(stop_role, view):
         now = cluster_time(view.monitor, wall_time())
         require(await cluster.pacemaker.harm_checks.command_refusal(stop_role, view, now, key=key))
