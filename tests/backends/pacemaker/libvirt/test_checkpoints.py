@@ -93,7 +93,14 @@ async def test_libvirt_forgets_the_snapshot_of_a_running_machine(simulation: Lib
     simulation.answers["snapshot-dumpxml"] = Finished(0, "<domainsnapshot><name>x</name></domainsnapshot>", "")
     assert (await simulation.do(CreateCheckpoint("web", "first"))).message == NOTHING
     words = [argv[argv.index("qemu:///system") + 1] for _, argv in simulation.ran if "qemu:///system" in argv]
-    assert words == ["snapshot-list", "snapshot-create-as", "snapshot-dumpxml", "snapshot-delete", "domxml-to-native"]
+    assert words == [
+        "snapshot-list",
+        "snapshot-create-as",
+        "snapshot-dumpxml",
+        "snapshot-delete",
+        "domtime",
+        "domxml-to-native",
+    ]
     (checkpoint,) = hardware(simulation).checkpoints
     assert checkpoint.has_memory
     assert read(simulation.volumes["one"] / f"web/web.{checkpoint.id}").startswith("<domainsnapshot>")

@@ -5,7 +5,7 @@ from contextlib import nullcontext
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting import power
-from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions import admission
@@ -39,3 +39,12 @@ async def test_resuming_succeeds_only_if_the_guest_keeps_running(monkeypatch, af
     await backend.observe("")
     with pytest.raises(Refused, match=code) if code else nullcontext():
         await backend.submit("k", ResumeMachine("vm1"))
+
+
+async def test_resuming_sets_the_clock_and_needs_no_guest_agent():
+    backend, nodes = cluster("healthy", HEALTHY | {"node1": machine_statistics("vm1", state=3, reason=1)})
+    set_clock = ("timeout", "4", *VIRSH, "domtime", "--domain", "vm1", "--now")
+    nodes["node1"].answers[set_clock] = Finished(124, "", "")
+    await backend.observe("")
+    await backend.submit("k", ResumeMachine("vm1"))
+    assert set_clock in nodes["node1"].calls

@@ -30,6 +30,7 @@ VIRSH = """#!/bin/sh
 echo "$*" >>"$HERE/virsh.log"
 case "$*" in
     *domstate*) cat "$HERE/guest" ;;
+    *domtime*) [ ! -e "$HERE/guest-agent" ] || . "$HERE/guest-agent" ;;
     *domjobabort*) $ABORT ;;
     *save*) printf LibvirtQemudPart >"${6}"; $SAVING || exit 1; printf LibvirtQemudSave >"${6}"; rm "$HERE/guest" ;;
 esac
@@ -131,6 +132,25 @@ def test_an_unknown_offline_action_is_save_for_agent_and_console(folder: Path, w
 
 def test_a_start_restores_the_saved_memory(folder: Path) -> None:
     assert "snapshot=/saved " in run(folder, "start", {"state_dir": "/saved"})
+
+
+@pytest.mark.parametrize(
+    ("saved", "timeout", "is_set"), [("Save", "60000", True), ("Part", "60000", False), ("Save", "8000", False)]
+)
+def test_the_clock_is_set_after_a_restore_if_time_is_left(folder: Path, saved: str, timeout: str, is_set: bool) -> None:
+    (folder / "guest").unlink()
+    (folder / "vm.state").write_text(f"LibvirtQemud{saved}")
+    run(folder, "start", {"CRM_meta_timeout": timeout})
+    assert ("domtime --domain vm --now" in (folder / "virsh.log").read_text()) is is_set
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize("guest_agent", ["exit 1", "exec tail -f /dev/null"])
+def test_a_missing_or_hanging_guest_agent_does_not_fail_a_start(folder: Path, guest_agent: str) -> None:
+    run(folder, "stop")
+    (folder / "guest-agent").write_text(guest_agent)
+    assert attempt(folder, "start").returncode == 0
+    assert "domtime" in (folder / "virsh.log").read_text()
 
 
 def test_memory_is_saved_beside_the_definition_by_default(folder: Path) -> None:

@@ -28,7 +28,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.definition_files import (
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result, delete_unneeded, proven_users
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
 from clustermgr.backends.pacemaker.libvirt.acting.monitoring_pause import MonitoringPause
-from clustermgr.backends.pacemaker.libvirt.acting.power import delete_saved_state
+from clustermgr.backends.pacemaker.libvirt.acting.power import delete_saved_state, set_clock
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import view_without_migrations
 from clustermgr.backends.pacemaker.libvirt.disk_formats import info_command
@@ -200,6 +200,7 @@ async def _snapshot_running(machine: Machine, host: Transport, identity: str, cl
     description = await hosts.output_of(host, described)
     await hosts.write_file(cluster.host(machine.config), description_file(machine, identity), description)
     await _forget(machine, host, identity)
+    await set_clock(machine)  # the guest was paused while its memory was written
 
 
 async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -> Element:
@@ -222,6 +223,7 @@ async def _revert(command: ApplyCheckpoint, cluster: ManagedCluster, job: Job) -
             if held:
                 await _wait_for_revert(held, host, cluster, job)
             raise
+        await set_clock(machine)
     present = (*hosts.VIRSH, "dumpxml", "--inactive", "--security-info", "--domain", machine.name)
     text = await hosts.output_of(host, present)
     await _delete_host_definition(machine, host, text)

@@ -1,10 +1,11 @@
-"""Pauses, resumes and resets running machines, and deletes saved memory.
+"""Pauses, resumes and resets running machines, sets their clocks, and deletes saved memory.
 
 Pacemaker's agents accept a paused machine as running.
 """
 
 import asyncio
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from clustermgr.backends.pacemaker.libvirt import hosts
@@ -13,7 +14,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_fil
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Stats, read_domstats
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, ManagedCluster
 from clustermgr.backends.pacemaker.observing.queries import program_error
-from clusters.contract.backend import Refused
+from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.commands import Command
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
@@ -28,6 +29,7 @@ PROGRAMS: Mapping[type, tuple[str, tuple[Power, ...]]] = {
 }
 """The command of `virsh`, and the states in which a repeated command has nothing left to do."""
 COMMANDS = (*PROGRAMS, DeleteSavedState)
+CLOCK_SECONDS = 4  # as in the resource agent, which sets the clock of a saved machine
 RETRY_WRITE_SECONDS = 2.0  # QEMU repeats the failed write, and pauses the guest again if that fails too
 
 
@@ -53,7 +55,16 @@ async def submit(key: str, command: Command, cluster: ManagedCluster) -> None:
                 raise Refused(program_error(host.node, argv, finished).message)
         if isinstance(command, ResumeMachine) and machine.vm.power is Power.PAUSED_CRITICAL:
             await _require_resumed(machine)
+        if isinstance(command, ResumeMachine):
+            await set_clock(machine)
     await cluster.pacemaker.start_operation(key, (), _done)
+
+
+async def set_clock(machine: Machine) -> None:
+    """Set the clock of a guest that has stood still. A guest agent that is missing or hangs is no failure."""
+    argv = ("timeout", str(CLOCK_SECONDS), *hosts.VIRSH, "domtime", "--domain", machine.name, "--now")
+    with suppress(Unreachable):
+        await hosts.run(machine.running_host(), argv)
 
 
 async def _require_resumed(machine: Machine) -> None:
