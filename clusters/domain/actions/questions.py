@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from clusters.domain.commands.role_settings import MAX_INT
 from clusters.domain.commands.setting_values import Number, Text, ValueKind
+from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.text.amounts import amount, is_between
@@ -61,6 +62,7 @@ class Question:
     kind: ValueKind | None = None  # of the setting that it asks for
     with_commas: bool = False  # of a text: it has several values, with commas between them
     value_for: Callable[[State, str], str] | None = None  # returns the answer that programs mean by another name
+    applies: Callable[[State, Key], bool] | None = None  # dialogs leave it out for other objects
 
     @property
     def is_list(self) -> bool:

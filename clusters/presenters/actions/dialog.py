@@ -182,7 +182,7 @@ def _fields(entry: OfferedAction, state: State, keys: Sequence[Key], zone: str) 
     if action.sends.moves_role and action.questions and len(keys) > 1:
         options = joint_options(joint_move(action, state, entry.accepts or keys))
         return (Field("target", question_label("target"), "nodes", options=options),)
-    asked = (question for question in action.questions if is_asked(question, action, state))
+    asked = (question for question in action.questions if is_asked(question, action, state, keys))
     return tuple(dialog_field(question, action, state, keys, names_of(state), zone) for question in asked)
 
 

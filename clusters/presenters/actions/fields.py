@@ -42,8 +42,10 @@ class Field:
         return next((option.value for option in reversed(self.options) if option.selected), "")
 
 
-def is_asked(question: Question, action: Action, state: State) -> bool:
+def is_asked(question: Question, action: Action, state: State, keys: Sequence[Key]) -> bool:
     """Return whether the cluster takes an answer. One that places roles continuously chooses the targets of a drain."""
+    if question.applies:
+        return all(question.applies(state, key) for key in keys)
     if question is OTHER_MACHINES:
         return bool(other_machines(state))
     is_drain_target = action.command is PauseNode and question.answer is AnswerKind.NODE
@@ -73,7 +75,9 @@ def dialog_field(
                 question.name,
                 _move_label(state, keys[0], names) or label if has_ranking else label,
                 "nodes" if has_ranking else "select",
-                options=tuple(option for option in options if not option.value or is_asked(question, action, state)),
+                options=tuple(
+                    option for option in options if not option.value or is_asked(question, action, state, keys)
+                ),
                 optional=question.optional,
             )
         case AnswerKind.NODES:
