@@ -7,6 +7,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+CLOUD_INIT_MEDIUM = "cloud-init.iso"
+"""The name of the medium with the data for the first start of a cloud image, on libvirt."""
+
 
 class Firmware(StrEnum):
     """The firmware with which a machine starts; "" if it is unknown."""

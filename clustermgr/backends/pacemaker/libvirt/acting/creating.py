@@ -12,7 +12,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.definition_check import requir
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result
 from clustermgr.backends.pacemaker.libvirt.acting.first_start import start_new
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
-from clustermgr.backends.pacemaker.libvirt.acting.machine_folder import MachineFolder, discard, open_folder
+from clustermgr.backends.pacemaker.libvirt.acting.machine_folder import MachineFolder, discard, open_folder, write_seed
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import exists, text_of
 from clustermgr.backends.pacemaker.libvirt.disk_formats import format_of_unused, info_command
 from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, share_with_qemu
@@ -164,9 +164,7 @@ async def _create_seed(
 
     job.report(say("writing-definition"))
     medium = seed_medium(command.machine, identity, command.user, command.ssh_key, command.password_hash)
-    new = f"{folder.seed}.console-new"
-    await hosts.output_of(host, ("sh", "-c", 'base64 --decode >"$1"', "decode", new), medium)
-    await hosts.output_of(host, ("mv", "--no-target-directory", "--", new, folder.seed))
+    await write_seed(host, folder, medium)
 
 
 async def _make_role(

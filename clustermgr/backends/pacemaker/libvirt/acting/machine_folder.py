@@ -94,6 +94,13 @@ async def open_folder(host: Transport, folder: MachineFolder, disk: object, clus
     return True
 
 
+async def write_seed(host: Transport, folder: MachineFolder, medium: str) -> None:
+    """Write the medium with cloud-init data, which is given in base64. Raises Refused or Unreachable."""
+    new = f"{folder.seed}{hosts.NEW}"
+    await hosts.output_of(host, ("sh", "-c", 'base64 --decode >"$1" && sync -- "$1"', "decode", new), medium)
+    await hosts.output_of(host, ("mv", "--no-target-directory", "--", new, folder.seed))
+
+
 async def discard(folder: MachineFolder, cluster: ManagedCluster) -> Kept:
     """Delete the files of an incomplete machine, and the folder if it is then empty. Return the files that stay.
 

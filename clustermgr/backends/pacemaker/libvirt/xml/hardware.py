@@ -11,11 +11,10 @@ from xml.etree.ElementTree import register_namespace
 from clustermgr.backends.pacemaker.libvirt.xml.host_parts import host_parts
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import files_of
 from clustermgr.backends.pacemaker.parsing.document import Element, parse_number
-from vms.domain.hardware import BootDevice, Checkpoint, Firmware, NetworkAdapter, SecureBoot
+from vms.domain.hardware import CLOUD_INIT_MEDIUM, BootDevice, Checkpoint, Firmware, NetworkAdapter, SecureBoot
 
 NAMESPACE = "urn:clustermgr:virtual-machine"
-SEED_FILE = "cloud-init.iso"
-"""The name of the medium with the data for the first start of a cloud image. It is not shown."""
+SEED_FILE = CLOUD_INIT_MEDIUM  # is not shown as a disk
 BOOT_DEVICES = {"hd": BootDevice.DISK, "cdrom": BootDevice.DVD, "network": BootDevice.NETWORK}
 ALIAS_PREFIX = "ua-"  # libvirt accepts only such names for devices
 UNITS_KIB = {"b": 1 / 1024, "bytes": 1 / 1024, "kb": 1000 / 1024, "k": 1, "kib": 1, "mb": 1000**2 / 1024, "m": 1024,
