@@ -17,6 +17,7 @@ from clusters.presenters.words.names import name_of
 from clusters.presenters.words.questions import QUESTIONS
 from clusters.presenters.words.sentences import Sentences, reasons, register_sentences
 from vms.domain import sizing
+from vms.domain.actions.cloning import offers_new_identity
 
 REFUSALS = {
     "clone-needs-off": lazy("Shut it down first, for a consistent copy."),
@@ -33,6 +34,10 @@ REFUSALS = {
     ),
     "clone-name-incomplete": lazy(
         "Files of another virtual machine named %(name)s still exist. Delete them, or choose another name."
+    ),
+    "clone-identity-impossible": lazy(
+        "A clone can get its own name and address only on Pacemaker, if the console has created the original from a "
+        "cloud image with an account."
     ),
     "clone-one-machine": lazy("Select only one virtual machine to clone."),
     "busy-cloning": lazy("The virtual machine is being cloned. Wait, or cancel that."),
@@ -60,6 +65,21 @@ EFFECTS = {
     "clone-keeps-guest": lazy(
         "A clone has its own ID and MAC addresses, but the computer name, fixed IP addresses and passwords of the "
         "original."
+    ),
+    "clone-may-lack-network": lazy(
+        "The clone of a Linux guest, such as a cloud image, may have no network or get the DHCP address of the "
+        "original. To correct that in the VM console, you need an account with a password."
+    ),
+    "clone-with-cloud-init": lazy(
+        "With cloud-init, a clone gets its own computer name, SSH host keys and DHCP address. Accounts and passwords "
+        "stay the same."
+    ),
+    "clone-without-cloud-init": lazy(
+        "Without cloud-init, a clone keeps the computer name of the original, and usually has no network."
+    ),
+    "clone-may-keep-addresses": lazy(
+        "If somebody has set fixed IP addresses or disabled cloud-init inside %(role)s, the clone may use the same "
+        "addresses. Clients may then reach the wrong virtual machine, or neither."
     ),
     "clone-without-checkpoints": lazy("A clone gets the present state, without the checkpoints."),
     "clone-has-new-tpm": lazy("A clone gets an empty TPM. Encrypted disks then need their recovery key."),
@@ -110,6 +130,7 @@ TEXTS = (
             "owner": QuestionText(lazy("Owner Node")),
             "connect": QuestionText(lazy("Connect the network adapters like those of the original")),
             "start": QuestionText(lazy("Start the clone")),
+            "new_identity": QuestionText(lazy("Give the clone its own name and address with cloud-init")),
         }
     ),
     KNOWN.register({(ACTION, "volume"): _volumes, (ACTION, "owner"): _nodes}),
@@ -117,6 +138,7 @@ TEXTS = (
         {
             (ACTION, "clone_name"): lambda state, key: sizing.free_name(state, name_of(state, key)),
             (ACTION, "owner"): lambda state, key: "",
+            (ACTION, "new_identity"): offers_new_identity,
         }
     ),
 )

@@ -88,3 +88,19 @@ def test_the_dialog_warns_of_connected_adapters_and_counts_a_double_click_once(a
     assert "Clients may reach the wrong" in client.post(address, posted | {"connect": "on"}).content.decode()
     assert [client.post(address, posted).status_code for _ in range(2)] == [204, 204]
     assert requested() == BOTH
+
+
+def test_only_the_dialog_of_a_cloud_image_preselects_a_new_identity(api, client, cluster):
+    client.force_login(User.objects.get(username="alice"))
+    address = "/clusters/ams/do/clone-machine?kind=role&key=dev-03"
+    option = 'name="new_identity" value="on"'
+    assert option not in client.get(address).content.decode()
+
+    machine = state_of(cluster).find(VirtualMachine, "dev-03")
+    sample_cluster.store(cluster, instead=(replace(machine, files=("/srv/dev/cloud-init.iso",)),))
+    assert f"{option} checked" in client.get(address).content.decode()
+    posted = {"key": "dev-03", "token": "a" * 32, "clone_name": "Own"}
+    assert f"{option}>" in client.post(address, posted | {"connect": "on"}).content.decode()
+    client.post(address, posted | {"new_identity": "on"})
+    api.post(CLONE, BODY)
+    assert requested() == [CloneMachine("dev-03", "Own", new_identity=True), *BOTH]

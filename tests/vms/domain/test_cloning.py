@@ -17,6 +17,7 @@ from clusters.domain.states import DiskState, DiskUse, NodeState, RoleState
 from clusters.domain.values.replication import ReplicationMode
 from clusters.operations.decisions import advance_all
 from tests.support.small_cluster import N2, VM, WEB, cluster
+from vms.domain.actions.cloning import ACTIONS, address_used_twice
 from vms.domain.cloning import plan, refusals, series
 from vms.domain.commands import CloneMachine
 from vms.domain.hardware import Checkpoint, NetworkAdapter, VirtualDisk
@@ -114,3 +115,21 @@ def test_a_cluster_makes_one_clone_at_a_time():
 def test_the_operation_explains_the_new_role_but_no_change_of_the_original():
     assert changed_by(CLONE, state()) == {Key("role", "WEB-09")}
     assert created_by([Operation("a", CLONE)]) == {"WEB-09"}
+
+
+@pytest.mark.parametrize(
+    ("files", "refusal", "effect"),
+    [
+        ((), "clone-identity-impossible", "clone-may-lack-network"),
+        (("/v/cloud-init.iso",), "", "clone-with-cloud-init"),
+    ],
+)
+def test_a_new_identity_needs_the_medium_of_cloud_init(files, refusal, effect):
+    known = state(replace(OFF, files=files))
+    assert refusals.refusal(known, replace(CLONE, new_identity=True)).code == refusal
+    assert effect in [message.code for message in ACTIONS[0].effects(known, Key("role", "web"))]
+
+
+def test_a_connected_clone_with_a_new_identity_still_warns_of_fixed_addresses():
+    (effect,) = address_used_twice(replace(CLONE, connect=True, new_identity=True), state())
+    assert effect.message.code == "clone-may-keep-addresses"

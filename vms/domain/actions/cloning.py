@@ -39,6 +39,7 @@ def _command(key: Key, answers: Mapping[str, str]) -> Command:
         answers.get("owner", ""),
         connect=answers.get("connect") == "on",
         start=answers.get("start") == "on",
+        new_identity=answers.get("new_identity") == "on",
     )
 
 
@@ -50,14 +51,31 @@ def _effects(state: State, key: Key) -> tuple[Message, ...]:
     return (
         say("clone-copies-disks"),
         say("clone-needs-space", size_mb=plan.needed_mb(original)) if has_sizes else say("clone-space-checked-later"),
-        say("clone-keeps-guest"),
+        *_in_guest(state, original),
         *([say("clone-without-checkpoints")] if original.checkpoints else []),
         *([say("clone-has-new-tpm")] if original.has_tpm else []),
     )
 
 
+def _in_guest(state: State, original: VirtualMachine) -> Iterator[Message]:
+    if plan.offers_new_identity(state, original.id):
+        yield say("clone-with-cloud-init")
+        yield say("clone-without-cloud-init")
+        return
+    yield say("clone-keeps-guest")
+    if "windows" not in original.guest_os.casefold():
+        yield say("clone-may-lack-network")
+
+
+def offers_new_identity(state: State, key: Key) -> bool:
+    return plan.offers_new_identity(state, key.id)
+
+
 def address_used_twice(command: CloneMachine, state: State) -> Iterator[CommandEffect]:
-    if command.connect:
+    """The console cannot see whether cloud-init still manages the network of the guest."""
+    if command.connect and command.new_identity:
+        yield CommandEffect(Risk.INTERRUPTS, say("clone-may-keep-addresses", role=command.role))
+    elif command.connect:
         yield CommandEffect(Risk.INTERRUPTS, say("clone-is-connected", role=command.role))
 
 
@@ -100,7 +118,7 @@ ACTIONS = (
         icon="copy",
         sends=CommandSpec(
             CloneMachine,
-            side_effects=covered("role machine volume node start", connect=address_used_twice),
+            side_effects=covered("role machine volume node start new_identity", connect=address_used_twice),
             interrupts=None,
             deletes=None,
             asked_as={"machine": "clone_name", "node": "owner"},
@@ -118,6 +136,7 @@ ACTIONS = (
             Question("owner", AnswerKind.TEXT, optional=True),
             Question("connect", AnswerKind.FLAG, optional=True),
             Question("start", AnswerKind.FLAG, optional=True),
+            Question("new_identity", AnswerKind.FLAG, optional=True, applies=offers_new_identity),
         ),
         refuses=refusals.refusal,
         series=Series(series.commands, series.refusal),

@@ -7,7 +7,7 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from vms.domain import sizing
 from vms.domain.commands import CloneMachine, CreateMachine
-from vms.domain.hardware import NetworkAdapter, VirtualDisk
+from vms.domain.hardware import CLOUD_INIT_MEDIUM, NetworkAdapter, VirtualDisk
 from vms.domain.items import VirtualMachine
 from vms.domain.setting_specs import SPECS
 
@@ -19,6 +19,12 @@ def original_of(state: State, command: CloneMachine) -> VirtualMachine:
     original = state.find(VirtualMachine, command.role)
     assert original is not None
     return original
+
+
+def offers_new_identity(state: State, role: str) -> bool:
+    """Return whether the guest reads cloud-init data from a medium that the console can replace in a clone."""
+    original = state.find(VirtualMachine, role)
+    return original is not None and any(path.endswith(f"/{CLOUD_INIT_MEDIUM}") for path in original.files)
 
 
 def copied_mb(disk: VirtualDisk) -> int:

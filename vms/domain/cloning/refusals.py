@@ -89,6 +89,8 @@ def _of_original(state: State, original: VirtualMachine) -> Iterator[Message]:
 
 def _of_clone(state: State, command: CloneMachine) -> Iterator[Message]:
     yield name_refusal(state, command.machine)
+    if command.new_identity and not plan.offers_new_identity(state, command.role):
+        yield say("clone-identity-impossible")
     yield from _shared_disks(state, plan.original_of(state, command))
     yield volume_refusal(state, command)
     node = state.find(Node, command.node)

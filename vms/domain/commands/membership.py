@@ -97,6 +97,7 @@ class CloneMachine(CopyOfRole):
 
     The clone has its own id, MAC addresses and TPM, and no checkpoints. A clone that cannot be completed is removed.
     Empty fields mean the best volume and node. With `connect`, its adapters use the switches of the original.
+    With `new_identity`, cloud-init gives the guest its own name and address.
     """
 
     machine: str
@@ -104,6 +105,7 @@ class CloneMachine(CopyOfRole):
     node: str = ""
     connect: bool = False
     start: bool = False
+    new_identity: bool = False
 
     @property
     def copy(self) -> Key:

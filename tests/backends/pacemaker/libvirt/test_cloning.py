@@ -3,10 +3,12 @@
 import asyncio
 import shutil
 import subprocess
+from base64 import b64decode
 from dataclasses import replace
 
 import pytest
 
+from clustermgr.backends.cloud_init import seed_medium
 from clustermgr.backends.pacemaker.libvirt.acting import jobs
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import Image
 from clusters.contract.backend import Unreachable
@@ -182,3 +184,16 @@ async def test_a_cancelled_job_pauses_while_the_cluster_does_not_respond():
     await asyncio.sleep(0)
     await running.close()
     assert len(attempts) == 1
+
+
+@pytest.mark.parametrize("new_identity", [True, False])
+async def test_a_clone_gets_its_own_cloud_init_medium_on_request(cluster, new_identity):
+    seed, twin = cluster.web / "cloud-init.iso", cluster.web.parents[1] / "two/twin"
+    seed.write_bytes(b64decode(seed_medium("web", "first", "alice", "")))
+    cluster.edit("</devices>", disk(f"file='{seed}'", "vdz").replace("'qcow2'", "'raw'") + "</devices>")
+    cluster.update("web", files=(str(seed),))
+    task = await cluster.do(replace(CLONE, new_identity=new_identity))
+    assert task.phase is Phase.SUCCEEDED, task
+    own, definition = twin / seed.name, (twin / "twin.xml").read_text()
+    assert (str(seed) in definition, str(own) in definition, own.exists()) == (False, new_identity, new_identity)
+    assert not new_identity or b"alice" in own.read_bytes()

@@ -17,14 +17,14 @@ from clustermgr.backends.pacemaker.libvirt.acting.copying import run_detached, s
 from clustermgr.backends.pacemaker.libvirt.acting.definition_check import require_accepted
 from clustermgr.backends.pacemaker.libvirt.acting.file_deletion import as_result, find_users
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Job
-from clustermgr.backends.pacemaker.libvirt.acting.machine_folder import MachineFolder, open_folder
+from clustermgr.backends.pacemaker.libvirt.acting.machine_folder import MachineFolder, open_folder, write_seed
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_files, exists, text_of
 from clustermgr.backends.pacemaker.libvirt.disk_permissions import keep_owner, share_with_qemu
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
 from clustermgr.backends.pacemaker.libvirt.xml.clone_definition import clone_definition, set_files
 from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import write_definition
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
-from clustermgr.backends.pacemaker.libvirt.xml.hardware import source_path
+from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware, source_path
 from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.messages import say
@@ -34,6 +34,7 @@ from vms.domain.items import Power
 
 # With a lock on its disk, the original could not start, and the cluster would count a failure on every node.
 CONVERT = ("qemu-img", "convert", "--force-share", "-p")
+READ_SEED = ("sh", "-c", 'exec <"$1" && head --bytes=512K | base64', "read")  # the console's media are far smaller
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +63,7 @@ class Clone:
     def definition(self, original: Original) -> Element:
         top = clone_definition(original.top, self.command, self.mark.uuid, datetime.now(UTC))
         paths = {disk.target: path for disk, path in zip(original.disks, self.disks, strict=True)}
-        set_files(top, paths, self.folder.nvram)
+        set_files(top, paths, self.folder.nvram, self.folder.seed if self.command.new_identity else "")
         return top
 
 
@@ -104,6 +105,8 @@ async def complete(clone: Clone, cluster: ManagedCluster, job: Job) -> None:
     original = await _unchanged_original(clone, cluster)
     host = cluster.host(clone.folder.path, original.nvram, *original.paths)
     await share_with_qemu(clone.folder.path, host)
+    if clone.command.new_identity:
+        await _create_seed(clone, original, cluster)
     for index, (disk, path) in enumerate(zip(original.disks, clone.disks, strict=True)):
         program = (*CONVERT, "-f", disk.format, "-O", path.rpartition(".")[2], "--", disk.path, f"{path}.part")
         await run_detached(job, host, path, program, follow=partial(_follow, clone, original, index, cluster, job))
@@ -132,6 +135,17 @@ async def remove(clone: Clone, cluster: ManagedCluster) -> None:
     require(as_result((await find_users(files, cluster, lambda other: False, cluster.nodes_down)).messages()))
     await delete_files(files, cluster)
     await hosts.run(host, ("rmdir", "--", clone.folder.path))
+
+
+async def _create_seed(clone: Clone, original: Original, cluster: ManagedCluster) -> None:
+    from clustermgr.backends.cloud_init import clone_medium  # loads a large library, which few machines need
+
+    seed = read_hardware(original.top).seed
+    if not seed:
+        raise Refused(say("clone-identity-impossible"))
+    host = cluster.host(clone.folder.path, seed)
+    former = await hosts.output_of(host, (*READ_SEED, seed))
+    await write_seed(host, clone.folder, clone_medium(clone.command.machine, clone.mark.uuid, former))
 
 
 async def _follow(

@@ -57,18 +57,21 @@ def clone_definition(original: Element, command: CloneMachine, uuid: str, create
     return top
 
 
-def set_files(top: Element, disks: Mapping[str, str], nvram: str) -> None:
+def set_files(top: Element, disks: Mapping[str, str], nvram: str, seed: str = "") -> None:
     """Give the clone its own files, and empty its drives. `disks` are by their name in the guest, and the ending of
-    each path is its format."""
+    each path is its format. `seed` replaces the medium with cloud-init data, which is otherwise removed."""
     for disk in top.findall("devices/disk"):
         _remove(disk, "source", "backingStore", "mirror", "auth", "encryption")
         disk.set("type", "file")
         path = disks.get(disk_file(disk).target)
+        is_seed = not path and disk.get("device", "disk") == "disk"
         for driver in disk.iterfind("driver"):
             driver.set("type", path.rpartition(".")[2] if path else "raw")
         if path:
             SubElement(disk, "source", {"file": path})
-        elif disk.get("device", "disk") == "disk":  # the data for the first start of the original
+        elif is_seed and seed:
+            SubElement(disk, "source", {"file": seed})
+        elif is_seed:
             edits.remove_device(top, disk)
     for settings in top.iterfind("os/nvram"):
         settings.text = nvram
