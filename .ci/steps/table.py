@@ -21,7 +21,7 @@ WINDOWS_ACTIONS = f"{WINDOWS}(acting|assumptions|storm)/"
 STORMS = r"^tests/lab/test_storm.*\[\d+\]"
 FIRST_STORMS = r"^tests/lab/test_storm.*\[[1-4]\]"
 FURTHER_MACHINES = "^tests/lab/machines/test_(patch_night|queued_migrations|ties_to_a_node)"
-LAB_PARTS = "^tests/lab/(machines/|browser/|safety/|test_storm)"
+LAB_PARTS = "^tests/lab/(machines/|browser/|guest/|safety/|test_storm)"
 
 CI = (
     Step("packages", ".ci/packages"),
@@ -71,6 +71,8 @@ FULL = (
     ),
     Step("lab-machines", PYTEST, Selection("full", "lab", "^tests/lab/machines/", excluding=FURTHER_MACHINES)),
     Step("lab-machines-2", PYTEST, Selection("full", "lab", FURTHER_MACHINES)),
+    Step("guest-packages", ".ci/packages guest"),
+    Step("lab-guest", PYTEST, Selection("full", "lab", "^tests/lab/guest/")),
     Step("lab-browser", PYTEST, Selection("full", "lab", "^tests/lab/browser/")),
     Step("lab-comparison", f"{PYTEST} -s", Selection("full", "lab", "^tests/lab/safety/test_comparison")),
     Step("lab-safety", PYTEST, Selection("full", "lab", "^tests/lab/safety/", excluding="test_comparison")),

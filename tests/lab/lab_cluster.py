@@ -98,9 +98,9 @@ class Lab:
         """Wait until the cluster has nothing left to do."""
         self.run("exec", any_host(), "crm_resource", "--wait", "-T", "60")
 
-    def wait_until(self, reached: Callable[[], bool]) -> None:
-        """Wait until the condition is met. Fails after a minute."""
-        end = time.monotonic() + MAX_WAIT_SECONDS
+    def wait_until(self, reached: Callable[[], bool], patience_s: float = MAX_WAIT_SECONDS) -> None:
+        """Wait until the condition is met. Fails after `patience_s`."""
+        end = time.monotonic() + patience_s
         while not reached():
             assert time.monotonic() < end, "the condition was not met in time"
             time.sleep(PAUSE_SECONDS)

@@ -16,7 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, NoReturn
 
-from tests.lab.cluster import guest, machines, volumes
+from tests.lab.cluster import debian, guest, machines, volumes
 from tests.lab.cluster.plan import CARD, DISKS, ENVIRONMENT, HOSTS, NETS, PATH, ROOT, STATE, address, ip, run
 
 PROGRAMS = (
@@ -68,6 +68,11 @@ def inside(host: str, *argv: str) -> list[str]:
         fail(f"{host} is off")
     spaces = ("--mount", "--uts", "--ipc", "--net", "--pid", "--wdns=/")
     return ["nsenter", "--target", str(node["pid"]), *spaces, "--", "env", "-i", *_environment(), *argv]
+
+
+def beside_guests(*argv: str) -> list[str]:
+    """Return the command that runs a program on the network of the guests."""
+    return ["nsenter", "--target", str(ask("status")["warden"]), "--net", "--", *argv]
 
 
 def _environment() -> list[str]:
@@ -218,6 +223,32 @@ def add_file(options: argparse.Namespace) -> None:
     shutil.copy(options.file, volume() / options.name)
 
 
+def add_debian(options: argparse.Namespace) -> None:
+    """Put a cloud image of Debian among the templates of an added volume. The first build takes some minutes."""
+    templates = volume() / options.volume / "templates"
+    if not templates.is_dir():
+        fail(f"there is no {options.volume}; add it with: lab add-volume {options.volume}")
+    shutil.copy(debian.build(), templates)
+
+
+def add_network(_options: argparse.Namespace) -> None:
+    """Give every host the bridge br0, on a closed network with DHCP for guests."""
+    if not shutil.which("dnsmasq", path=PATH):
+        fail("dnsmasq is missing; install it with: .ci/packages guest")
+    ask("add-network")
+
+
+def rm_network(_options: argparse.Namespace) -> None:
+    """Remove the network of the guests."""
+    ask("rm-network")
+
+
+def client(options: argparse.Namespace) -> None:
+    """Run a program, such as ssh, on the network of the guests."""
+    argv = beside_guests(*options.command)
+    os.execvp(argv[0], argv)
+
+
 def rm_volume(options: argparse.Namespace) -> None:
     """Remove a shared volume with its files."""
     host, clone = any_host(), f"{options.name}-clone"
@@ -276,6 +307,10 @@ def parser() -> argparse.ArgumentParser:
     verb(add_volume, "add-volume", "name")
     verb(add_file, "add-file", "name", "file")
     verb(rm_volume, "rm-volume", "name")
+    verb(add_debian, "add-debian", "volume")
+    verb(add_network, "add-network")
+    verb(rm_network, "rm-network")
+    verb(client, "client").add_argument("command", nargs=argparse.REMAINDER)
     verb(console, "console", "name").add_argument("--follow", action="store_true")
     for name, (words, request) in REQUESTS.items():
         order = verbs.add_parser(name, help=words)

@@ -16,6 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from tests.lab.cluster import guest_network
 from tests.lab.cluster.plan import CARD, DISKS, HOSTS, NETS, STATE, address, ip, number, run
 
 Answer = dict[str, Any]
@@ -37,12 +38,15 @@ class Warden:
         self._hosts: dict[str, tuple[subprocess.Popen[bytes], int]] = {}  # unshare, and the host's init
         self._cut: set[tuple[str, str]] = set()
         self._broken: set[str] = set()
+        self._dhcp: subprocess.Popen[bytes] | None = None  # while the network of the guests exists
         self._stopped = asyncio.Event()
         self._verbs: dict[str, Callable[..., Awaitable[Answer]]] = {
             "on": self._on,
             "off": self._off,
             "cable": self._cable,
             "switch": self._switch,
+            "add-network": self._add_network,
+            "rm-network": self._remove_network,
             "status": self._status,
             "stop": self._stop,
         }
@@ -128,6 +132,8 @@ class Warden:
             state = "down" if (host, net) in self._cut else "up"
             ip([f"link add {cable} type veth peer name eth{index} netns {init}"])
             ip([f"link set {cable} master {net}", f"link set {cable} {state}"])
+        if self._dhcp:
+            guest_network.plug_in(host, init)
 
     async def _off(self, host: str) -> Answer:
         if self._alive(host):
@@ -148,6 +154,25 @@ class Warden:
 
     async def _switch(self, host: str, works: bool) -> Answer:
         (self._broken.discard if works else self._broken.add)(host)
+        return {}
+
+    async def _add_network(self) -> Answer:
+        if self._dhcp is None:
+            guest_network.create()
+            with (STATE / "logs/dhcp.log").open("ab") as log:
+                self._dhcp = subprocess.Popen(guest_network.DHCP_SERVER, preexec_fn=die_with_parent, stderr=log)
+            for host in filter(self._alive, HOSTS):
+                guest_network.plug_in(host, self._hosts[host][1])
+        return {}
+
+    async def _remove_network(self) -> Answer:
+        if self._dhcp:
+            self._dhcp.kill()
+            self._dhcp.wait()
+            self._dhcp = None
+            for host in filter(self._alive, HOSTS):
+                guest_network.unplug(self._hosts[host][1])
+            guest_network.remove()
         return {}
 
     async def _status(self) -> Answer:

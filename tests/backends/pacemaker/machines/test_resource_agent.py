@@ -149,7 +149,9 @@ def test_the_clock_is_set_after_a_restore_if_time_is_left(folder: Path, saved: s
 def test_a_missing_or_hanging_guest_agent_does_not_fail_a_start(folder: Path, guest_agent: str) -> None:
     run(folder, "stop")
     (folder / "guest-agent").write_text(guest_agent)
+    began = time.monotonic()
     assert attempt(folder, "start").returncode == 0
+    assert time.monotonic() - began < 15
     assert "domtime" in (folder / "virsh.log").read_text()
 
 
