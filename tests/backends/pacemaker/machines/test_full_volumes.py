@@ -44,7 +44,8 @@ async def test_resuming_succeeds_only_if_the_guest_keeps_running(monkeypatch, af
 async def test_resuming_sets_the_clock_and_needs_no_guest_agent():
     backend, nodes = cluster("healthy", HEALTHY | {"node1": machine_statistics("vm1", state=3, reason=1)})
     set_clock = ("timeout", "4", *VIRSH, "domtime", "--domain", "vm1", "--now")
-    nodes["node1"].answers[set_clock] = Finished(124, "", "")
     await backend.observe("")
+    nodes["node1"].answers[*VIRSH, "resume", "--domain", "vm1"] = Finished(0, "", "")
+    nodes["node1"].default = Finished(124, "", "")
     await backend.submit("k", ResumeMachine("vm1"))
     assert set_clock in nodes["node1"].calls
