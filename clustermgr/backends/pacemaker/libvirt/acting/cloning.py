@@ -7,13 +7,13 @@ from clustermgr.backends.pacemaker.libvirt import hosts, offline
 from clustermgr.backends.pacemaker.libvirt.acting import actions, adding, clone_files
 from clustermgr.backends.pacemaker.libvirt.acting.clone_files import Clone
 from clustermgr.backends.pacemaker.libvirt.acting.definition_files import parsed
+from clustermgr.backends.pacemaker.libvirt.acting.first_start import start_new
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Cancelled, Job
 from clustermgr.backends.pacemaker.libvirt.acting.shared_files import delete_files, exists, text_of
 from clustermgr.backends.pacemaker.libvirt.acting.volume_ties import add_ties, files_of
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster, require
 from clustermgr.backends.pacemaker.libvirt.xml.hardware import read_hardware
 from clusters.contract.backend import Refused, Unreachable
-from clusters.domain.commands import SetRole, StartRole
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from vms.domain.cloning import plan, refusals
 from vms.domain.commands import CloneMachine, SetOfflineAction
@@ -126,22 +126,12 @@ async def _set_offline_action(command: SetOfflineAction, cluster: ManagedCluster
 
 
 async def _start(command: CloneMachine, cluster: ManagedCluster, job: Job) -> Message:
-    """Start the clone. Return why it has not started, or NOTHING. The node is preferred for this start only."""
-
-    async def prefer(part: str, node: str) -> None:
-        if command.node:
-            owners = SetRole(command.machine, (("preferred_owners", node),))
-            await job.in_cluster(part, partial(cluster.pacemaker.submit, command=owners))
-
-    job.report(say("starting-machine"))
-    failure = NOTHING
+    """Start the clone. Return why it has not started, or NOTHING."""
     try:
-        await prefer("settings", command.node)
-        await job.in_cluster("start", partial(cluster.pacemaker.submit, command=StartRole(command.machine)))
+        await start_new(command.machine, cluster, job, node=command.node)
     except Refused as refused:
-        failure = refused.message
-    await prefer("anywhere", "")
-    return failure
+        return refused.message
+    return NOTHING
 
 
 def _is_role(clone: Clone, cluster: ManagedCluster) -> bool:
