@@ -37,7 +37,7 @@ notes:
     hour. Make sure that the cause is fixed."
   - "V(clone-machine): Clone a virtual machine that is off. Each clone gets a copy of all disks. The original does not
     change, and must stay off until all copies are complete. Answers: C(clone_name) (required), C(copies), C(volume),
-    C(owner), C(connect), C(start)."
+    C(owner), C(connect), C(start), C(new_identity)."
   - "V(cluster-maintenance-off): Turn off Pacemaker's maintenance mode for the cluster. The cluster manages and monitors
     all roles again."
   - "V(cluster-maintenance-on): Turn on Pacemaker's maintenance mode for the cluster. All roles keep running, but the
