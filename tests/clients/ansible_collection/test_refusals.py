@@ -10,6 +10,7 @@ import pytest
 
 from tests.backends.windows.lab_fixture import winlab  # noqa: F401 (fixture)
 from tests.clients.ansible_collection.cluster_api import ClusterApi
+from tests.clients.windows_cluster import connected
 from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.clients
@@ -18,17 +19,6 @@ BREAK_POWER = """
 import os, sys
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 ClusterApi(os.environ["CCON_URL"], os.environ["CCON_TOKEN"], sys.argv[1]).lose_node("HV03")
-"""
-ADD_WINDOWS = """
-from clusters.credentials import of_clusters as credentials
-from clusters.operations.services import add_cluster
-cluster = add_cluster("former", "former", "windows", {options!r})
-credentials.save(cluster, credentials.PASSWORD, credentials.Password({password!r}))
-"""
-REMOVE_WINDOWS = """
-from clusters.models import Cluster
-from clusters.operations.services import remove_cluster
-remove_cluster(Cluster.objects.get(slug="former"))
 """
 
 
@@ -51,13 +41,8 @@ def former_endpoint(served, winlab):  # noqa: F811
     """A Windows cluster whose endpoint does not report the possible owners of machines."""
     lab = winlab("2022", nodes=3, machines=3)
     lab.set(empty={"owners"})
-    lab.follow_real_time(20)
-    add = ADD_WINDOWS.format(options=lab.options(acts=True), password=lab.password)
-    served.console.manage("shell", "--no-imports", "--command", add)
-    api = ClusterApi(served.url, served.token, "former")
-    api.wait_until_observed()
-    yield api
-    served.console.manage("shell", "--no-imports", "--command", REMOVE_WINDOWS)
+    with connected(served, lab, "former") as api:
+        yield api
 
 
 def patch(ansible, cluster, *arguments, **variables):

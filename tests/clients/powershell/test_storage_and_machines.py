@@ -5,7 +5,9 @@ from datetime import UTC, datetime
 
 import pytest
 
+from tests.backends.windows.lab_fixture import winlab  # noqa: F401 (fixture)
 from tests.clients.powershell.programs import FOLDER, act, call, environment, needs_powershell, powershell
+from tests.clients.windows_cluster import connected
 
 pytestmark = [pytest.mark.clients, needs_powershell]
 
@@ -23,3 +25,10 @@ def test_scripts_for_the_modules_of_microsoft(served, add_cluster, tmp_path, scr
     act(served, slug, "set-clock", speed="100")
     output = powershell(FOLDER / f"{script}.ps1", environment(served.url, served.token), slug, str(tmp_path))
     assert re.fullmatch(r"\d\d passed, 0 failed", output.splitlines()[-1])
+
+
+@pytest.mark.thorough
+def test_monitored_services_on_windows(served, winlab):  # noqa: F811
+    with connected(served, winlab("2022", nodes=2, machines=1), "monitored") as api:
+        output = powershell(FOLDER / "monitoring.ps1", environment(served.url, served.token), api.id)
+    assert output.splitlines()[-1] == "1 passed, 0 failed"

@@ -15,7 +15,7 @@ function Set-MonitoredService($Cmdlet, $Bound, $Piped, [switch]$Stops) {
         if (-not $services) { throw New-Failure 'name-missing' 'Which service?' 'Add -Service.' }
         $present = (Get-RoleSetting $role.Cluster $role.Key).monitored_services
         $field = if ($Stops) { 'stop_monitoring' } else { 'start_monitoring' }
-        if ($null -ne $present) {  # where the console reads the list, it replaces it
+        if ((Get-Backend $role.Cluster) -ne 'windows') {  # where the console has the whole list, it replaces it
             $field = 'monitored_services'
             $others = @($present | Where-Object { $services -notcontains $_ })
             $services = if ($Stops) { $others } else { $others + $services }
