@@ -194,6 +194,8 @@ class HarmChecks:
         if reason := _mirror_stop_refusal(node, view):
             return reason
         name = node_name(node, view)
+        if name in side_effects.guest_nodes(view) and name not in self._transports:
+            return NOTHING  # it has no hypervisor to ask
         staying = staying_roles(node, view)
         folders = folders_of(resources_to_stop(node, view), view.cib)
 

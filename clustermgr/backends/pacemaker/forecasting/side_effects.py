@@ -80,7 +80,7 @@ def of_plan(plan: Plan, view: View) -> SideEffects:
     migrating = {resource for resource, task in plan.operations if task == "migrate_to"}
     running_after = {member.id for unit in plan.units for member in unit.members if member.nodes}
     lost = {node.name for node in view.monitor.nodes if node.unclean is True}
-    guests = _guest_nodes(view)
+    guests = guest_nodes(view)
     resources = {configured_id(member): (unit, member) for unit in view.monitor.units for member in unit.members}
     off = dict[str, str]()
     restarted = dict[str, str]()
@@ -100,7 +100,7 @@ def of_plan(plan: Plan, view: View) -> SideEffects:
     return SideEffects(off, restarted, frozenset(leaving), unmounted)
 
 
-def _guest_nodes(view: View) -> set[str]:
+def guest_nodes(view: View) -> set[str]:
     """Return their names, which are also their ids. One that hosts machines of the cluster counts as a host."""
     machines = (member for unit in view.monitor.units for member in unit.members if is_virtual_machine(member.agent))
     hosts = {node for machine in machines for node in machine.nodes}
@@ -112,7 +112,7 @@ def without_plan(command: Command, view: View) -> SideEffects:
     names = view.cib.node_names
     if isinstance(command, STOPS):
         resources = start_stop.members(command.subject.id, view)
-        nodes = {node for resource in resources for node in resource.nodes} - _guest_nodes(view)
+        nodes = {node for resource in resources for node in resource.nodes} - guest_nodes(view)
         return SideEffects(unmounted={names.get(node, node): folders_of(resources, view.cib) for node in nodes})
     machines = (unit for unit in view.monitor.units if any(is_virtual_machine(one.agent) for one in unit.members))
     endangered = (unit for unit in machines if unit.nodes and _may_lose_its_node(unit, command, view))

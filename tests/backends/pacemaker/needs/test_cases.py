@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from clustermgr.backends.pacemaker.forecasting.harm_checks import HarmChecks
 from clusters.domain.actions.registry import ACTIONS, consequences
 from clusters.domain.commands import MoveRole, PauseNode
 from clusters.domain.items import Disk, Node
@@ -255,6 +256,15 @@ async def test_the_file_system_inside_a_guest_node_does_not_hold_its_host(comman
     await cluster.observe()
     verdict, _forecast = await cluster.check(command)
     assert said(verdict) == "yes"
+
+
+async def test_only_hosts_must_prove_that_their_drain_has_left_no_machine(case):
+    cluster = case("guest-node")
+    await cluster.observe()
+    view = cluster.backend._cluster.view
+    without_connections = HarmChecks({}, lambda: cluster.now)
+    assert not await without_connections.emptied_node_refusal("inside", view)
+    assert await without_connections.emptied_node_refusal("2", view)
 
 
 @pytest.mark.parametrize(("name", "code"), [("two-in-a-group", "role-has-several-machines"), ("nfs", "")])
