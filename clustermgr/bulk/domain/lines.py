@@ -55,19 +55,12 @@ class Line:
 # Lists instead of the codec's objects, because a page reads 8,000 lines.
 def line_json(line: Line) -> list[Any]:
     changes = [list(change) for change in line.changes]
-    return [
-        line.role,
-        line.name,
-        line.identity,
-        changes,
-        message_json(line.refusal),
-        line.is_unchanged,
-        line.shown_node,
-    ]
+    stored = [line.role, line.name, line.identity, changes, message_json(line.refusal), line.is_unchanged]
+    return [*stored, line.shown_node] if line.shown_node else stored
 
 
 def read_line(stored: list[Any]) -> Line:
-    role, name, identity, changes, refusal, is_unchanged, *later = stored  # version 1.5.0 has stored no node
+    role, name, identity, changes, refusal, is_unchanged, *later = stored
     return Line(
         role,
         name,

@@ -100,7 +100,7 @@ STOP_ROLE = CommandSpec(
 )
 MOVE_ROLE = CommandSpec(
     commands.MoveRole,
-    side_effects=covered("target", role=role_interruptions.taken_offline),
+    side_effects=covered("target shown_node", role=role_interruptions.taken_offline),
     interrupts=of_roles.moved,
     deletes=None,
     goal=goals.of_object(Role, goals.is_on_target),

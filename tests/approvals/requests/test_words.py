@@ -77,6 +77,8 @@ OF_PAGES = [
     ),
     machines.MoveStorage("dc-02", "csv-01", ("disk-2",)),
     machines.CreateMachine("New", memory_mb=77, cpus=77, size_mb=77, windows=WindowsSetup("SECRET", "NEW", "UTC")),
+    machines.CreateMachine("New", memory_mb=77, cpus=77, size_mb=77, shown_node=NODE, unplugged=True, vlan=77),
+    *(move("dc-02", NODE, NODE) for move in (commands.MoveRole, machines.LiveMigrate, machines.QuickMigrate)),
     machines.DiscardMachine("New", "csv-01"),
     commands.SetWitness("cloud", account="company", voters=(NODE,), dynamic=False, disk_only=True),
     commands.SetNetwork("net-1", (("name", "Clients"), ("metric", "0"))),

@@ -41,3 +41,5 @@ def test_stored_lines_keep_their_format():
     stored = ["web", "Web", "uuid", [["cpus", None, "4"]], ["bulk-no-room", {"node": "N1"}], False]
     line = Line("web", "Web", "uuid", (Change("cpus", None, "4"),), say("bulk-no-room", node="N1"))
     assert (read_line(stored), line_json(line)) == (line, stored)
+    with_node = read_line([*stored, "n2"])
+    assert (with_node.shown_node, line_json(with_node)) == ("n2", [*stored, "n2"])

@@ -48,7 +48,7 @@ def one_at_a_time(state: State, keys: Sequence[Key]) -> Message:
 
 LIVE_MIGRATE = CommandSpec(
     LiveMigrate,
-    side_effects=covered("target", role=machine_losses.dependents_moved),
+    side_effects=covered("target shown_node", role=machine_losses.dependents_moved),
     interrupts=interruptions.live_migrated,
     deletes=None,
     goal=of_object(Role, is_on_target),
@@ -56,7 +56,7 @@ LIVE_MIGRATE = CommandSpec(
 )
 QUICK_MIGRATE = CommandSpec(
     QuickMigrate,
-    side_effects=covered("role target"),
+    side_effects=covered("role target shown_node"),
     interrupts=interruptions.quick_migrated,
     deletes=None,
     goal=of_object(Role, is_on_target),

@@ -37,6 +37,8 @@ NEW_MACHINE = {
     "image": FieldWords(lazy("File")),
     "volume": FieldWords(lazy("Volume"), as_names),
     "switch": FieldWords(lazy("Virtual switch")),
+    "unplugged": FieldWords(lazy("Not connected"), as_flag, is_condition=True),
+    "vlan": FieldWords(lazy("VLAN"), is_condition=True),
     "node": FieldWords(lazy("Owner Node"), as_names),
     "offline_action": FieldWords(lazy("Offline action"), as_choice("action")),
     "priority": FieldWords(lazy("Startup priority"), as_choice("priority")),
