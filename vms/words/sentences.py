@@ -94,8 +94,8 @@ REFUSALS = {
     ),
     "name-used-in-cluster": lazy("The name %(name)s is already used in the cluster. Rename the virtual machine."),
     "no-shared-volume": lazy(
-        "The cluster has no shared volume that is online. The console cannot create virtual machines elsewhere, such "
-        "as on SMB shares."
+        "The cluster has no Cluster Shared Volume that is online. The console cannot create virtual machines "
+        "elsewhere, such as on SMB shares."
     ),
     "volume-too-small": lazy("%(disk)s has only %(free_mb)s free, and %(needed_mb)s are needed."),
     "machine-is-a-role": lazy("This virtual machine is already in the cluster as %(role)s."),

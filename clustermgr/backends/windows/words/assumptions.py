@@ -247,6 +247,12 @@ ASSUMPTIONS = {
         lazy("Use delegation, or give the JEA endpoint a gMSA."),
         why_no_switch="needs Windows",
     ),
+    "guest-services": Assumption(
+        lazy("A node can ask a guest for its monitored services, although that is a second hop."),
+        lazy("The tab Services inside names the requirements."),
+        lazy("Use delegation, or give the JEA endpoint a gMSA."),
+        why_no_switch="needs Windows",
+    ),
     "free-memory": Assumption(
         lazy("The memory balancer reports what machines can still get."),
         lazy("Verdicts on nearly full nodes are unknown or wrong."),
