@@ -25,7 +25,7 @@ from clustermgr.backends.pacemaker.parsing.monitor import Instance, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.contract.ssh.errors import TimedOut
 from clusters.contract.ssh.transport import Finished, Local
-from clusters.domain.commands import Command
+from clusters.domain.commands import Command, StartRole
 from clusters.domain.items import Disk, Item, VolumeAccess
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -119,6 +119,7 @@ class LibvirtSimulation:
         self.ran: list[tuple[str, tuple[str, ...]]] = []
         self.changes: list[str] = []
         self.commands: list[Command] = []
+        self.arrivals = []
         self.refused: dict[type, Message] = {}
         self.failing: type | None = None
         self.tasks: dict[str, Task] = {}
@@ -249,6 +250,10 @@ class LibvirtSimulation:
     async def submit(self, key: str, command: Command) -> None:
         self.commands.append(command)
         self.tasks[key] = Task(Phase.FAILED, message=say("no-node")) if type(command) is self.failing else DONE
+
+    async def start_role(self, key, arrival):
+        self.arrivals.append(arrival)
+        await self.submit(key, StartRole(arrival.role))
 
     async def start_operation(
         self, key: str, programs: Iterable[tuple[str, ...]], goal: Callable[[View], Task], *rest: object

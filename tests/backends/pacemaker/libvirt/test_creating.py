@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clustermgr.backends.pacemaker.libvirt.xml.mac_addresses import fixed_mac
 from clusters.contract.ssh.transport import Finished
-from clusters.domain.commands import SetRole, StartRole
+from clusters.domain.commands import StartRole
 from clusters.domain.messages import from_parameter
 from clusters.domain.operations import Phase
 from clusters.domain.states import Priority
@@ -45,9 +45,8 @@ async def test_a_machine_with_an_empty_disk_is_created_where_most_space_is_free(
     assert hardware.adapters == (NetworkAdapter("net0", "default", fixed_mac(domain.uuid, "net0")),)
     assert domain.gaps == frozenset()
     assert hardware.created_at
-    assert simulation.commands == [
-        SetRole("web", (("preferred_owners", "2"),)), StartRole("web"), SetRole("web", (("preferred_owners", ""),)),
-    ]  # fmt: skip
+    assert simulation.commands == [StartRole("web")]
+    assert [(arrival.node, arrival.is_fixed) for arrival in simulation.arrivals] == [("2", True)]
 
 
 @pytest.mark.slow

@@ -128,7 +128,9 @@ async def test_a_running_machine_is_controlled_on_its_node(
 ) -> None:
     simulation.add_machine("web", power=Power.RUNNING, owner="2")
     await power.submit("op-1", command, simulation.cluster)
-    assert [(node, argv[3:]) for node, argv in simulation.ran] == [("node2", (word, "--domain", "web"))]
+    (node, argv), *later = simulation.ran
+    assert (node, argv[3:]) == ("node2", (word, "--domain", "web"))
+    assert [argv[-4] for _node, argv in later] == (["domtime"] if word == "resume" else [])
     assert simulation.tasks["op-1"].phase is Phase.SUCCEEDED
 
 

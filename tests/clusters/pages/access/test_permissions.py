@@ -158,7 +158,7 @@ SIGN_IN_ADDRESSES |= {
     f"openid-{end}" for end in "confirm sign-in callback sign-out add provider test delete link".split()
 }
 """See `tests/accounts`."""
-SERVER_ADDRESSES = {"health", "set_language"}
+SERVER_ADDRESSES = {"health", "health-faults", "set_language"}
 """See `tests/server`."""
 
 

@@ -11,6 +11,7 @@ from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.ledger import snapshots
 from clusters.ledger.ages import Age, read_ages
+from clusters.ledger.sources import MAIN
 from clusters.models import Cluster
 from tests.support import sample_cluster
 
@@ -40,8 +41,8 @@ def test_a_lost_quorum_differs_from_an_unknown_one(code: str, expected: str, bob
 
 
 def test_an_unreachable_node_does_not_change_the_age_of_the_data(cluster: Cluster) -> None:
-    for name, seen, failing in (("node1", 60, None), ("node2", 0, sample_cluster.NOON)):
+    models.Source.objects.all().delete()
+    for name, seen, failing in ((MAIN, 61, None), ("node1", 60, None), ("node2", 0, sample_cluster.NOON)):
         times = {"seen_at": sample_cluster.NOON + timedelta(seconds=seen), "failing_since": failing}
         models.Source.objects.update_or_create(cluster=cluster, name=name, defaults=times)
-    models.Source.objects.exclude(name__startswith="node").delete()
     assert read_ages([cluster.pk], sample_cluster.NOON) == {cluster.pk: Age(sample_cluster.NOON + timedelta(minutes=1))}

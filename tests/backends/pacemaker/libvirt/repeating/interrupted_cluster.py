@@ -199,6 +199,9 @@ class InterruptedCluster(RealTools):
             self._in_cluster([command], lambda: self._apply(command))
         self.tasks[key] = DONE
 
+    async def start_role(self, key, arrival):
+        await self.submit(key, StartRole(arrival.role))
+
     async def stop_role(self, key, role, stopping):
         await self.submit(key, StopRole(role))
 
