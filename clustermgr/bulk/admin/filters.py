@@ -1,12 +1,12 @@
 """The filters and the search of the lists."""
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from functools import cached_property
 from typing import Any
 
 from django.contrib import admin
-from django.db.models import Count, QuerySet
+from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
@@ -111,21 +111,32 @@ class ByVolume(_Listed):
     parameter_name = "volume"
     is_folded = True
 
+    @cached_property
+    def _machines(self) -> dict[str, list[int]]:
+        """The primary keys of the machines with any disk on a volume, by the value of its choice."""
+        machines = defaultdict(list)
+        for pk, cluster, first, disks in self.rows.values_list("pk", "cluster", "disk", "disks"):
+            for volume in {first, *(disk.get("volume") for disk in disks)}:
+                machines[f"{cluster}-{volume}"].append(pk)
+        return machines
+
     def lookups(self, request: HttpRequest, model_admin: Any) -> list[tuple[str, str]]:
-        used = set(self.rows.values_list("cluster", "disk").distinct())
         disks = Disk.objects.filter(cluster__in=self.clusters, gone=False).order_by("name")
         named = disks.values_list("cluster", "key", "name", "cluster__name")
         return [
             (f"{cluster}-{key}", f"{name} ({of})" if len(self.clusters) > 1 else name)
             for cluster, key, name, of in named
-            if (cluster, key) in used
+            if f"{cluster}-{key}" in self._machines
         ]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Any]) -> QuerySet[Any]:
         if (wanted := self.value()) is None:
             return queryset
+        if wanted not in dict(self.lookup_choices):
+            return queryset.none()
         cluster, _dash, key = wanted.partition("-")
-        return queryset.filter(cluster=cluster, disk=key) if wanted in dict(self.lookup_choices) else queryset.none()
+        deleted = Q(gone=True, cluster=cluster, disk=key)
+        return queryset.filter(Q(pk__in=self._machines[wanted]) | deleted)
 
 
 class ByEdit(admin.SimpleListFilter):

@@ -35,6 +35,15 @@ def test_filters_find_tags_nodes_and_priorities(office, address):
     assert listed(office, address, tag="none like it") == listed(office, address, node="nowhere") == []
 
 
+def test_the_filter_of_volumes_counts_every_disk(office):
+    machine = VirtualMachine.objects.get(name="VM-0002")
+    first, data = machine.disks[0], machine.disk
+    elsewhere = first | {"volume": "elsewhere"}
+    VirtualMachine.objects.update(disk="elsewhere", disks=[elsewhere])
+    VirtualMachine.objects.filter(pk=machine.pk).update(disks=[elsewhere, first])
+    assert listed(office, volume=f"{machine.cluster_id}-{data}") == ["2"]
+
+
 def test_deleted_machines_are_hidden(office):
     VirtualMachine.objects.filter(name="VM-0004").update(gone=True)
     assert (listed(office), listed(office, gone__exact="1")) == (["1", "2", "3"], ["4"])
