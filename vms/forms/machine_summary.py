@@ -28,6 +28,7 @@ from vms.domain.items import HostOffer, OfflineAction, StoredFile
 from vms.domain.libvirt_rules import new_firmware
 from vms.domain.sizing import Fit
 from vms.domain.switches import switch_warnings
+from vms.domain.windows.guest_systems import system_in
 from vms.domain.windows.windows_machines import firmware_of, secure_boot_for
 from vms.forms.new_machine import DEFAULT_DISK_MB, GENERATIONS, IMAGE_FIELDS, LIBVIRT_FIRMWARE, NewMachineForm, defaults
 from vms.presenters.new_machine_call import new_machine_call
@@ -87,7 +88,7 @@ def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
     form.is_valid()
     faulty = tuple((name, str(LABELS[name])) for name in form.errors if name in LABELS)
     entered = {**defaults(state), "memory": 4096, **getattr(form, "cleaned_data", {})}
-    command = form.command() if not form.errors else _draft(entered)
+    command = (form.wanted or _draft(entered)) if form.errors else form.command()
     fit = admission.fit(state, command)
     answer, detail = _answer(fit, names)
     typed = str(form.data.get("name") or "").strip()
@@ -144,6 +145,10 @@ def _facts(state: State, command: CreateMachine, fit: Fit, names: Mapping[str, s
     yield _("Processors"), str(command.cpus)
     yield from _system_facts(state, command)
     yield _("Disk"), _disk(command, image)
+    if medium := state.find(StoredFile, command.dvd):
+        yield _("Installation medium"), medium.name
+    if (file := image or medium) and command.system is GuestSystem.WINDOWS and system_in(file) is GuestSystem.OTHER:
+        yield _("Warning"), _("%(file)s does not seem to contain Windows, so it may not start.") % {"file": file.name}
     yield _("Volume"), volume
     if command.windows:
         yield from ((str(SETUP_LABELS[name]), text) for name, text in command.windows.texts().items())

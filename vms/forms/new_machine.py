@@ -87,7 +87,8 @@ class NewMachineForm(WindowsSetupForm):
     file = forms.ChoiceField(required=False, widget=FileSelect)
     size = GigabytesField(least_mb=1, most_gb=MAX_DISK_GB, required=False)
     volume = forms.ChoiceField(required=False)
-    vlan = forms.IntegerField(min_value=0, max_value=MAX_VLAN, required=False)
+    # A browser would send a number field with a typing error as an empty one.
+    vlan = forms.IntegerField(min_value=0, max_value=MAX_VLAN, required=False, widget=forms.TextInput)
     switch = forms.ChoiceField(required=False)
     node = forms.ChoiceField(required=False)
     priority = forms.TypedChoiceField(coerce=int, choices=list(values.PRIORITIES.items()))
@@ -97,6 +98,7 @@ class NewMachineForm(WindowsSetupForm):
 
     def __init__(self, state: State, data: Mapping[str, Any] | None = None) -> None:
         self.state = state
+        self.wanted: CreateMachine | None = None  # once all fields are valid, even if it does not fit
         self.is_windows = Trait.WINDOWS in state.cluster.traits
         self.is_libvirt = Trait.MACHINE_FILES in state.cluster.traits
         super().__init__(data, initial=preselected(state))
@@ -164,7 +166,8 @@ class NewMachineForm(WindowsSetupForm):
         if not self.errors and (refusal := new_vlan_refusal(self.state, self.command())):
             self.add_error("vlan", sentence(refusal))
         if not self.errors:
-            self._check_room(self.command())
+            self.wanted = self.command()
+            self._check_room(self.wanted)
         return cleaned
 
     def command(self) -> CreateMachine:

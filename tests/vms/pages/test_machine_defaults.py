@@ -110,3 +110,15 @@ def test_a_new_machine_goes_to_the_shown_node_while_that_can_take_it():
     assert (
         admission.fit(having(SIMULATED, replace(SIMULATED.find(Node, other), paused=True)), command).node == best.node
     )
+
+
+def test_the_summary_describes_the_machine_that_does_not_fit():
+    summary = present_new_machine("ams", NewMachineForm(SIMULATED, ENTERED | {"memory": "1000", "start": "on"}))
+    assert (summary.answer, summary.fits, [name for name, _label in summary.faulty]) == ("No.", False, ["memory"])
+
+
+@pytest.mark.parametrize(("typed", "vlan"), [("", 0), ("0", 0), (0, 0), (" 20 ", 20)])
+def test_the_vlan_is_read_as_typed(typed, vlan):
+    form = NewMachineForm(SIMULATED, ENTERED | {"vlan": typed})
+    assert form.is_valid()
+    assert form.command().vlan == vlan

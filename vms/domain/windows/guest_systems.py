@@ -25,9 +25,13 @@ def system_named(name: str) -> GuestSystem | None:
     return GuestSystem.WINDOWS if OF_MICROSOFT.search(name) else None
 
 
+def system_in(file: StoredFile) -> GuestSystem | None:
+    return system_named(f"{file.guest_os} {file.name}")
+
+
 def likely_system(state: State, file: StoredFile | None) -> GuestSystem:
     """Return the system in the file, or else the one that is usual for this kind of cluster."""
-    if file and (named := system_named(f"{file.guest_os} {file.name}")) is not None:
+    if file and (named := system_in(file)) is not None:
         return named
     if Trait.MACHINE_FILES in state.cluster.traits or (file and file.cloud_init):
         return GuestSystem.OTHER
