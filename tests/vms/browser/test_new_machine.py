@@ -43,3 +43,18 @@ def test_a_chosen_system_stays(sign_in):
     page.select_option("#id_system", "windows")
     choose_medium(page, "debian")
     expect(page.locator("#id_system")).to_have_value("windows")
+    expect(page.locator("#summary")).to_contain_text("does not seem to contain Windows")
+
+
+def test_the_input_outlasts_a_change_of_the_list_of_clusters(sign_in, console):
+    page = sign_in()
+    page.goto(PAGE)
+    page.fill("#id_name", "NEW-02")
+    choose_medium(page, "windows-server")
+    page.fill("#id_vlan", "12e")
+    add = "from clusters.operations.services import add_cluster; add_cluster('later', 'Added later', 'simulator')"
+    console.manage("shell", "--no-imports", "--command", add)
+    expect(page.get_by_text("Added later").first).to_be_attached(timeout=90_000)
+    expect(page.locator("#id_name")).to_have_value("NEW-02")
+    expect(page.locator("[name=source][value=empty]")).to_be_checked()
+    expect(page.locator("a[href='#id_vlan']")).to_be_visible()

@@ -138,10 +138,17 @@
   /* Apply fragments without a position. */
   const applyParts = (html) => [...parse(html).children].forEach(update);
 
-  /* Change the whole page into a fresh one. */
+  const editedForms = new WeakSet();
+  document.addEventListener('input', ({ target }) => {
+    if (target.form?.matches('[method="post"]')) editedForms.add(target.form);
+  });
+  const isEdited = (old, fresh) => editedForms.has(old) && old.getAttribute('action') === fresh.getAttribute('action');
+
+  /* Change the whole page into a fresh one. A form that the user is filling in stays. */
   const replacePage = (fresh) => {
     window.clusterConsole.rememberLayout?.();
-    window.clusterConsole.morph(document.body, fresh.body, { ...RULES, inside: true });
+    const keepsElement = (old, other) => isEdited(old, other) || RULES.keepsElement(old, other);
+    window.clusterConsole.morph(document.body, fresh.body, { ...RULES, keepsElement, inside: true });
     settle(document.body);
     window.clusterConsole.updateAges();
   };
