@@ -29,6 +29,12 @@ def stopping_roles(state: State, disk: str) -> tuple[Role, ...]:
     return tuple(sorted(stopping, key=lambda role: role.name))
 
 
+def with_main_disk(state: State, disk: str) -> frozenset[str]:
+    """Return the ids of those `stopping_roles` that a cluster is known to stop before it takes the disk away."""
+    roles = (role.id for role in stopping_roles(state, disk))
+    return frozenset(role for role in roles if any(disk in find(state, role)[:1] for find in VOLUMES))
+
+
 def online_refusal(disk: Disk) -> Message:
     """Return why the disk cannot be brought online, or NOTHING."""
     if disk.state is DiskState.REDIRECTED:

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from clusters.domain import commands
 from clusters.domain.editing import disk_changes
 from clusters.domain.impacts.grades import Treatment, interrupted
-from clusters.domain.incidents.interruptions import VOLUMES
 from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.role_needs import needed_volumes
@@ -52,7 +51,7 @@ def disk_stopped(command: commands.TakeDiskOffline | commands.SetDisk, state: St
             return
     stopping = {role.id for role in disk_changes.stopping_roles(state, disk.id)}
     if Trait.SIMULATED not in state.cluster.traits:  # nothing shows that a real cluster waits for further disks
-        stopping = {role for role in stopping if any(disk.id in find(state, role)[:1] for find in VOLUMES)}
+        stopping = set(disk_changes.with_main_disk(state, disk.id))
     if ("shared", "off") in commands.values_in(command):  # the folder disappears under the running machines
         stopping.clear()
     for role in state.all(Role):

@@ -98,7 +98,7 @@ def announced_roles(state: State, command: Command) -> frozenset[str]:
     if isinstance(command, LEAVING) and not (is_cluster_stop(command) or stops_cluster(state, command.node)):
         return _failing_over(state, command)
     if isinstance(command, commands.TakeDiskOffline):
-        return frozenset(role.id for role in disk_changes.stopping_roles(state, command.disk))
+        return disk_changes.with_main_disk(state, command.disk)
     roles = frozenset(role.id for role in state.all(Role))
     if isinstance(command, LEAVING):
         return roles | {WHOLE_CLUSTER}
