@@ -23,7 +23,7 @@ def first_night(client, slug):
 def test_a_replica_that_loses_its_network_is_an_alert_and_an_incident(alice, recovery):
     first_night(alice, "gro")
     observe(recovery, site(replica("app"), replica("db", machine={"adapters": (NetworkAdapter("nic"),)})))
-    assert night() == ["hv-gro survives less than in the last rehearsal"]
+    assert night() == ["[Simulated] hv-gro survives less than in the last rehearsal"]
     assert list(worse_nights(recovery.pk).values()) == [{"replicas:"}]
     assert "have to start, 1 role stays offline." in text(alice.get("/clusters/gro/rehearsals/"))
     assert "db: A network connection is missing." in text(alice.get("/clusters/ams/rehearsals/"))

@@ -46,7 +46,7 @@ class Follower:
             self._read_due(self.lab.engine.now + SETTLED_SECONDS * 1000, once=True)
 
     def open_details(self, role):
-        self._plan(map(Planned, self._mirror.details(role)))
+        self._plan(map(Planned, self._mirror.details(role, asks_guest=True)))
         self._read_due(self.lab.engine.now)
 
     def _follow_change(self):

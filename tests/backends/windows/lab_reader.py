@@ -55,7 +55,11 @@ class LabReader:
         self.read(*map(Read, OF_POOLS if has_pools(self.state) else ()))
         nodes = [node.name for node in self.state.nodes() if node.state in IN_SERVICE]
         self.read(*(Read(part, node) for node in nodes for part in (Part.HOST, Part.LOAD)))
-        self.read(*dict.fromkeys(read for role in self.state.all(Role) for read in self.mirror.details(role.id)))
+        self.read(
+            *dict.fromkeys(
+                read for role in self.state.all(Role) for read in self.mirror.details(role.id, asks_guest=True)
+            )
+        )
         return True
 
     def read(self, *reads):

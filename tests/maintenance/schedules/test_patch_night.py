@@ -53,7 +53,7 @@ def test_the_approval_names_the_machine_and_the_morning_has_one_message(lab):
     page = lab.page(f"patching/{PatchingRun.objects.get().pk}/")
     request, message = AlertMessage.objects.order_by("pk")
     assert "Approval needed" in request.subject
-    assert message.subject == "LAB: 1 of 1 nodes are patched"
+    assert message.subject == "[Simulated] LAB: 1 of 1 nodes are patched"
     for sentence in ("Patched: N1.", "Every role is back on its node."):
         assert sentence in page
         assert sentence in message.text

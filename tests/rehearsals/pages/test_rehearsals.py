@@ -155,7 +155,7 @@ def test_worse_night_sends_one_alert_also_after_a_run_during_the_day(cluster, al
     assert night() == []
     observe(cluster, states.pinned(states.cluster()))
     assert "0 lost, now worse" in run(alice)
-    assert night() == night() == ["T survives less than in the last rehearsal"]
+    assert night() == night() == ["[Simulated] T survives less than in the last rehearsal"]
     assert "1 role stays offline." in AlertMessage.objects.get().text
     assert DrillRun.objects.filter(is_nightly=True).count() == 3
 
@@ -204,7 +204,7 @@ def test_night_that_could_not_run_is_shown_and_reported_once(cluster, alice, nig
     night()
     monkeypatch.setattr(rehearsal_worker, "RESPONSE_TIME", timedelta(0))
     StoredSource.objects.update(seen_at=timezone.now() - timedelta(hours=1))
-    assert night() == night() == ["The nightly rehearsals of T could not run"]
+    assert night() == night() == ["[Simulated] The nightly rehearsals of T could not run"]
     page = text(alice.get(PAGE))
     assert "The nightly rehearsals could not run. The cluster did not respond" in page
     assert "The report below is older" in page

@@ -138,7 +138,7 @@ async def test_a_clone_that_does_not_start_stays(cluster):
     cluster.failing = StartRole
     task = await cluster.do(replace(CLONE, node="1", start=True))
     assert (task.message.code, cluster.files()) == ("created-not-started", cluster.before + FILES)
-    assert cluster.commands[-1].values == (("preferred_owners", ""),)
+    assert cluster.commands[-1:] == [StartRole("twin")]
 
 
 async def test_the_wait_for_a_volume_that_may_have_the_clone_can_be_cancelled(cluster):
