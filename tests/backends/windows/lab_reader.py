@@ -42,7 +42,7 @@ class LabReader:
             is_of_roles = None not in names and self.state.cluster.has_quorum
             self.read(Read(Part.GROUPS, groups=tuple(sorted(names))) if is_of_roles else Read(Part.CLUSTER))
 
-    def read_everything(self):
+    def read_everything(self, *, asks_guest=True):
         """Read all that the observer ever reads, also for the pages of all roles. Return whether a node has answered
         for the cluster."""
         if not self.members():
@@ -55,11 +55,8 @@ class LabReader:
         self.read(*map(Read, OF_POOLS if has_pools(self.state) else ()))
         nodes = [node.name for node in self.state.nodes() if node.state in IN_SERVICE]
         self.read(*(Read(part, node) for node in nodes for part in (Part.HOST, Part.LOAD)))
-        self.read(
-            *dict.fromkeys(
-                read for role in self.state.all(Role) for read in self.mirror.details(role.id, asks_guest=True)
-            )
-        )
+        details = [self.mirror.details(role.id, asks_guest=asks_guest) for role in self.state.all(Role)]
+        self.read(*dict.fromkeys(read for reads in details for read in reads))
         return True
 
     def read(self, *reads):

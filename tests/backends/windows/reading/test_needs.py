@@ -145,7 +145,7 @@ def test_a_drain_follows_the_default_move_type(method, down):
 
 def test_the_guest_is_asked_for_its_monitored_services_only_on_request():
     reader = LabReader(lab_with(monitored_services=("Spooler",)))
-    reader.read_everything()
+    reader.read_everything(asks_guest=False)
     assert web(reader.state, VirtualMachine).monitored_services == ()
     reader.read(*reader.mirror.details(web(reader.state).id, asks_guest=True))
     assert web(reader.state, VirtualMachine).monitored_services == ("Spooler",)
