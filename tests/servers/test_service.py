@@ -19,7 +19,8 @@ pytestmark = pytest.mark.servers
 
 SECONDS = 300
 UNIT = printed("[Unit]")
-SETTINGS = printed("CLUSTERMGR_VAR_DIR=/srv/console/var")
+# The test of live updates needs a cluster.
+SETTINGS = printed("CLUSTERMGR_VAR_DIR=/srv/console/var").replace("NO_DEMO=yes", "NO_DEMO=no")
 PREPARE = printed("console() {")
 SYSTEMD_RUN = """#!{python}
 # Runs a command with the settings of the service. systemd itself does not run here.
