@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.data_losses import LOSES_DATA
-from vms.domain.hardware import NeedKind, Shortfall
+from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
 from vms.domain.items import VirtualMachine
 
 CODES = {
@@ -25,11 +25,11 @@ def changes(machine: VirtualMachine) -> tuple[Message, ...]:
 def _changes(machine: VirtualMachine) -> Iterator[Message]:
     for field, after in machine.drift:
         before = str(getattr(machine, field)) if field in COMPARED else ""
-        if field == "disk" and _has_undefined_disk(machine):
+        if field == "disk" and any(map(is_undefined_disk, machine.unmet_needs)):
             yield say(CODES[field], setting=field, before=before, after=after, **{LOSES_DATA: "yes"})
         elif before != after:
             yield say(CODES.get(field, "changed-setting"), setting=field, before=before, after=after)
 
 
-def _has_undefined_disk(machine: VirtualMachine) -> bool:
-    return any(need.type is NeedKind.CURRENT_DISK and need.shortfall is Shortfall.LOST for need in machine.unmet_needs)
+def is_undefined_disk(need: UnmetNeed) -> bool:
+    return need.type is NeedKind.CURRENT_DISK and need.shortfall is Shortfall.LOST

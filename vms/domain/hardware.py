@@ -110,7 +110,8 @@ class Shortfall(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class UnmetNeed:
-    """Something that these nodes lack or may lack. `detail` names the resource that provides it, or an error."""
+    """Something that these nodes lack or may lack. `detail` names the resource that provides it, an error, or the disks
+    that the definition has instead."""
 
     name: str
     type: NeedKind = NeedKind.FILE

@@ -79,6 +79,7 @@ def create_pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
     backend = Libvirt(
         Pacemaker(nodes, cluster.name, cluster.key_prefix, patch_command=command, migration_transport=transport),
         guest_password=guest_passwords.read,
+        last_seen=partial(_last_seen, cluster),
     )
     # Without this option, actions are allowed. The wizard and `addcluster` always store it, and begin with read-only.
     return with_access(backend, cluster, has_tags=True, acts=bool(cluster.options.get("acts", True)))
@@ -86,10 +87,7 @@ def create_pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
 
 def create_windows(cluster: Cluster, secrets: Secrets) -> Backend:
     """Return the backend for Windows Server with Hyper-V. `parse_options` describes the options. Raises Refused."""
-
-    async def last_seen() -> State:
-        return (await in_database_thread(snapshots.current, cluster.pk)).state if cluster.pk else State()
-
+    last_seen = partial(_last_seen, cluster)
     account = _windows_account(cluster, secrets)
     acts = cluster.options.get("acts") is True
     acting = (
@@ -108,6 +106,10 @@ def with_access(backend: Backend, cluster: Cluster, *, has_tags: bool, acts: boo
     """Return the backend as the console uses it: read-only unless it `acts`, and always with tags."""
     limited = backend if acts else ReadOnly(backend)
     return WithKeptTags(limited, cluster.pk, cluster_has_tags=has_tags, acts=acts) if cluster.pk else limited
+
+
+async def _last_seen(cluster: Cluster) -> State:
+    return (await in_database_thread(snapshots.current, cluster.pk)).state if cluster.pk else State()
 
 
 def _windows_account(cluster: Cluster, secrets: Secrets) -> Account:

@@ -28,7 +28,13 @@ from clustermgr.backends.pacemaker.libvirt.checks import migration_addresses
 from clustermgr.backends.pacemaker.libvirt.checks.plans import Plans
 from clustermgr.backends.pacemaker.libvirt.checks.responses import stop_refusal
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
-from clustermgr.backends.pacemaker.libvirt.host_queries import EVENTS, HostQueries, is_relevant, with_present_machines
+from clustermgr.backends.pacemaker.libvirt.host_queries import (
+    EVENTS,
+    HostQueries,
+    hosts_by_id,
+    is_relevant,
+    with_present_machines,
+)
 from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
     Subject,
@@ -48,7 +54,7 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
 )
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine, events, find_misplaced
-from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNeeds
+from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNeeds, LastSeen
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
@@ -56,7 +62,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.host_shares import HostShare
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
-from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, Storage
+from clustermgr.backends.pacemaker.libvirt.storage import Storage
 from clustermgr.backends.pacemaker.libvirt.subjects import read_subjects, with_others
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
 from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties
@@ -95,7 +101,11 @@ class Libvirt:
     """Pacemaker and libvirt as one backend."""
 
     def __init__(
-        self, cluster: PacemakerPort, now: Callable[[], datetime] = NOW, guest_password: Secrets = no_password
+        self,
+        cluster: PacemakerPort,
+        now: Callable[[], datetime] = NOW,
+        guest_password: Secrets = no_password,
+        last_seen: LastSeen | None = None,
     ) -> None:
         self._cluster = cluster
         self._now = now
@@ -111,7 +121,7 @@ class Libvirt:
         self._files = offered_items.StoredFiles()
         self._jobs = Jobs()
         self._own_changes = OwnChanges(self._jobs.is_running)
-        self._needs = ClusterNeeds(self._offers, self._own_changes)
+        self._needs = ClusterNeeds(self._offers, self._own_changes, last_seen)
         self._state = State()
         self._managed = ManagedCluster(
             cluster, self._offers, lambda: self._state, self._storage, self._host_queries.forget, guest_password
@@ -142,7 +152,7 @@ class Libvirt:
         self._cannot_save = {subject.role.id: subject.save_refusal for subject in subjects if subject.save_refusal}
         ids = {node.name: node.id for node in observation.state.all(Node)}
         hosts, errors, misplaced = await self._hosts(subjects, unreachable, ids)
-        by_id = _by_id(hosts, ids)
+        by_id = hosts_by_id(hosts, ids)
         subjects, state = with_findings(subjects, by_id, observation.state)
         names = {identity: name for name, identity in ids.items()}
         log = (*observation.log, *events(misplaced, self._misplaced, names, observation.at))
@@ -220,13 +230,13 @@ class Libvirt:
         hosts, errors = await self._hosts_at_once.gather(unreachable)
         for node, host in hosts.items():
             self._offers.notice_machines(node, host.machines.keys() - self._host_queries.owners.keys())
-        found = find_misplaced(subjects, _by_id(hosts, ids, started_at), view) if view else {}
+        found = find_misplaced(subjects, hosts_by_id(hosts, ids, started_at), view) if view else {}
         if view and found.keys() - self._misplaced.keys():
             try:
                 monitor = await query_monitor(self._cluster.transports[view.node], DEADLINE_SECONDS)
                 queries = (with_present_machines(host, self._cluster.transports[name]) for name, host in hosts.items())
                 queried = await asyncio.gather(*queries)
-                newest = _by_id(dict(zip(hosts, queried, strict=True)), ids, started_at)
+                newest = hosts_by_id(dict(zip(hosts, queried, strict=True)), ids, started_at)
             except TransportError:
                 return hosts, errors, {role: misplaced for role, misplaced in found.items() if role in self._misplaced}
             found = find_misplaced(subjects, newest, replace(view, monitor=monitor))
@@ -393,8 +403,3 @@ class Libvirt:
         readers = self._notifications, self._hosts_at_once, self._host_queries.agents, self._storage, self._offers
         for part in (self._jobs, self._plans, *readers, self._aborts, self._cluster):
             await part.close()
-
-
-def _by_id(hosts: Mapping[str, Host], ids: Mapping[str, str], since: datetime = LONG_AGO) -> dict[str, Host]:
-    """Return the hosts that were queried since then, by node id."""
-    return {ids[name]: host for name, host in hosts.items() if name in ids and host.at >= since}

@@ -117,6 +117,11 @@ async def test_the_loss_is_remembered_without_the_guest_until_the_definition_is_
     await cluster.observe()
     cluster.first.running.clear()
     assert "Correct the definition" in on(await cluster.observe(), FAILURE)
+    for definition in ("unreadable", WEB):
+        for host in cluster.hosts:
+            host.files["/srv/vms/web.xml"] = definition
+        await cluster.restart_console()
+        assert "Correct the definition" in on(await cluster.observe(), FAILURE)
     for host in cluster.hosts:
         host.files["/srv/vms/web.xml"] = ON_OVERLAY
     assert not verdict_on(await cluster.observe(), [FAILURE]).reasons

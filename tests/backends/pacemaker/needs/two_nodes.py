@@ -149,6 +149,13 @@ class Case:
         self.now = datetime.now(UTC)
         self.backend = Libvirt(Pacemaker(self.hosts), lambda: self.now)
 
+    async def restart_console(self):
+        async def last_seen():
+            return self.state
+
+        await self.backend.close()
+        self.backend = Libvirt(Pacemaker(self.hosts), lambda: self.now, last_seen=last_seen)
+
     async def observe(self):
         """Return the state after all readings in the background."""
         for _ in range(3):

@@ -1,6 +1,6 @@
 """The needs of all machines of a cluster. They are listed and judged again only after their facts have changed."""
 
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_addresses import remote_uri
@@ -21,16 +21,19 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
+from vms.domain.items import VirtualMachine
 from vms.domain.needs.machines import NOT_ALLOWED
 from vms.domain.needs.rule import StartNeed
 
+LastSeen = Callable[[], Awaitable[State]]
 OF_DEVICES = frozenset({NeedKind.DISK, NeedKind.FILE, NeedKind.NETWORK, NeedKind.LINK, NeedKind.SECRET})
 
 
 class ClusterNeeds:
-    """`unmet` has what nodes lack, by role."""
+    """`unmet` has what nodes lack, by role. `last_seen` returns the state that was stored before a restart."""
 
-    def __init__(self, offers: Offers, own_changes: OwnChanges) -> None:
+    def __init__(self, offers: Offers, own_changes: OwnChanges, last_seen: LastSeen | None) -> None:
+        self._last_seen = last_seen
         self._own_changes = own_changes
         self._survey = offers.survey
         self.unmet: dict[str, tuple[UnmetNeed, ...]] = {}
@@ -47,6 +50,11 @@ class ClusterNeeds:
         self, subjects: Sequence[Subject], hosts: Mapping[str, Host], state: State, view: View, readers: Sequence[str]
     ) -> None:
         """`hosts` are by id, and `readers` the names of the nodes that respond."""
+        if self._last_seen:
+            self.unmet = {
+                machine.role: machine.unmet_needs for machine in (await self._last_seen()).all(VirtualMachine)
+            }
+            self._last_seen = None
         machines = list(_machines(subjects, hosts, {one.resource.id: one for one, _needs in self._needs}))
         if (listed_for := (machines, view.cib.version[:2], self._offers.version)) != self._listed_for:
             self._list(machines, view)
@@ -124,7 +132,7 @@ class ClusterNeeds:
         evidence = Evidence(
             view, reports, {node: offers[name].capabilities for node, name in nodes.items() if name in offers}
         )
-        self.unmet = {}
+        earlier, self.unmet = self.unmet, {}
         for machine, needs in self._needs:
             found = [
                 replace(one, is_live_only=is_live_only)
@@ -132,6 +140,7 @@ class ClusterNeeds:
                 for one in evidence.unmet(need, machine.resource.id, machine.owner)
             ]
             found += self._connections(machine, nodes)
+            found += present_runs.lost_disks(machine, earlier.get(machine.role, ()))
             found += present_runs.obstacles(machine, reports)
             if found:
                 self.unmet[machine.role] = tuple(dict.fromkeys((*self.unmet.get(machine.role, ()), *found)))

@@ -1,6 +1,6 @@
 """What the present run of a machine has beyond its definition: other disks, snapshots, and the keys of a TPM. Pure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -10,12 +10,13 @@ from clustermgr.backends.pacemaker.libvirt.readings.mounts import mount_of
 from clustermgr.backends.pacemaker.libvirt.readings.need_reports import SHARING_SWTPM, SNAPSHOTS, SWTPM, NeedsReport
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.parsing.cib import Definition
+from vms.domain.drift import is_undefined_disk
 from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
 from vms.domain.needs.rule import ABSENT, StartNeed, unmet
 
 
 class ObservedMachine(NamedTuple):
-    """`last_run` outlasts `running`: after a stop, or while libvirt does not respond, the data is still there."""
+    """`last_run` outlasts `running`: the machine continues while libvirt does not respond."""
 
     role: str
     owner: str
@@ -34,13 +35,26 @@ def questions(machine: ObservedMachine) -> Iterator[StartNeed]:
         yield from (SWTPM, SHARING_SWTPM, StartNeed(NeedKind.HOST_FILE, machine.domain.tpm.folder))
 
 
+def lost_disks(machine: ObservedMachine, earlier: Iterable[UnmetNeed]) -> Iterator[UnmetNeed]:
+    """Yield the disks with data that the next start would not open.
+
+    Only a running machine shows them. An `earlier` finding therefore holds until the definition names other disks.
+    """
+    defined = ", ".join(path for _name, path in machine.domain.disks) if machine.domain else ""
+    if machine.domain and machine.running:
+        if disks := undefined_disks(machine.domain, machine.running):
+            yield UnmetNeed(", ".join(disks), NeedKind.CURRENT_DISK, Shortfall.LOST, detail=defined)
+        return
+    for need in filter(is_undefined_disk, earlier):
+        if machine.domain is None or need.detail == defined:
+            yield need
+
+
 def obstacles(machine: ObservedMachine, reports: Mapping[str, NeedsReport]) -> Iterator[UnmetNeed]:
-    """Yield what a start would lose, and what prevents a live migration. `reports` are by the id of the node."""
+    """Yield the keys that a stop deletes, and what prevents a live migration. `reports` are by node id."""
     domain = machine.domain
     if domain is None:
         return
-    if machine.last_run and (disks := undefined_disks(domain, machine.last_run)):
-        yield UnmetNeed(", ".join(disks), NeedKind.CURRENT_DISK, Shortfall.LOST)
     if domain.tpm:
         types = {node: _file_system(domain.tpm.folder, report) for node, report in reports.items()}
         yield from tpm_obstacles(domain, types, machine.last_run if machine.is_online else None, machine.owner)
