@@ -153,7 +153,7 @@ def _facts(state: State, command: CreateMachine, fit: Fit, names: Mapping[str, s
     if command.windows:
         yield from ((str(SETUP_LABELS[name]), text) for name, text in command.windows.texts().items())
     yield _("Network"), command.switch or _("Not connected")
-    if command.vlan:
+    if command.vlan and command.switch:
         yield _("VLAN"), str(command.vlan)
     yield from ((_("Warning"), sentence(warning)) for warning in switch_warnings(state, [command.switch]))
     yield _("Node"), node if command.node or not fit.node else _("%(node)s, best possible node") % {"node": node}
@@ -225,8 +225,9 @@ def _largest_node(fit: Fit) -> str:
     full = [room for room in fit.rooms if room.refusal.code == "not-enough-memory"]
     if not full or any(not room.refusal for room in fit.rooms):
         return ""
-    best = max(full, key=lambda room: room.memory_mb - room.before_mb)
-    figures = {"node": best.name, "free": values.exact_memory(max(0, best.memory_mb - best.before_mb))}
+    free_mb = {room.name: int(dict(room.refusal.params)["free_mb"]) for room in full}
+    node = max(free_mb, key=lambda name: free_mb[name])
+    figures = {"node": node, "free": values.exact_memory(max(0, free_mb[node]))}
     return _("%(node)s has most memory left: %(free)s.") % figures
 
 

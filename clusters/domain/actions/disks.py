@@ -1,6 +1,6 @@
 """Actions that change which disks belong to the cluster and to its roles."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from clusters.domain import commands, protections
 from clusters.domain.actions import conditions as when
@@ -22,7 +22,7 @@ from clusters.domain.actions.submenus import ADD, MAINTENANCE, MOVES
 from clusters.domain.commands import Command
 from clusters.domain.editing import disk_changes
 from clusters.domain.impacts import of_roles
-from clusters.domain.items import Disk
+from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
@@ -57,7 +57,16 @@ def offline_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return which roles stop, and until when the disk stays offline."""
     roles = disk_changes.stopping_roles(state, key.id)
     stopped = (say("disk-roles-stop", count=len(roles), roles=listed(roles)),) if roles else ()
-    return (*stopped, say("disk-stays-offline"))
+    return (*_further_disks(state, key.id, roles), *stopped, say("disk-stays-offline"))
+
+
+def _further_disks(state: State, disk: str, roles: Sequence[Role]) -> tuple[Message, ...]:
+    """Announce the refusal of the harm gate."""
+    stopped_first = disk_changes.with_main_disk(state, disk)
+    others = [role for role in roles if role.id not in stopped_first]
+    if not others:
+        return ()
+    return (say("disk-has-further-files", roles=listed(others)),)
 
 
 def repair_effects(state: State, key: Key) -> tuple[Message, ...]:

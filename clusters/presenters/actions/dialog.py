@@ -1,6 +1,6 @@
 """The dialog of an action: what will happen, questions, and confirmations."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from urllib.parse import urlencode
@@ -12,8 +12,10 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
+from clusters.domain.commands import StartRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.messages import Message
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.requests.dialog_commands import (
     Announcement,
@@ -23,6 +25,7 @@ from clusters.domain.requests.dialog_commands import (
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Impact, role_key
+from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.models import Cluster
 from clusters.presenters.actions.cures import Cure, cures_for_data
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
@@ -95,6 +98,7 @@ class Dialog:
     table: MoveTable | None = None  # likewise
     left_out: str = ""  # says which of the selected objects do not have the action
     cures: tuple[Cure, ...] = ()  # that prevent a loss of data
+    start_warnings: tuple[str, ...] = ()
 
     @property
     def usual_effects(self) -> str:
@@ -150,6 +154,7 @@ def dialog(
         objects=tuple(DialogObject(titles[key], _reason(entry, key, names)) for key in named),
         fields=_fields(entry, state, keys, cluster.time_zone),
         cures=tuple(cures_for_data(state, cluster.slug, raised.data_losses[:MAX_CURES])),
+        start_warnings=_start_warnings(entry, state, effects),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",
         button=str(text.button) if text and text.button else title,
@@ -162,6 +167,21 @@ def dialog(
         if action.has_forecast and len(keys) > MAX_FORECAST_OBJECTS
         else "",
     )
+
+
+def _start_warnings(entry: OfferedAction, state: State, said: Container[Message]) -> tuple[str, ...]:
+    """A start has no forecast, and Pacemaker carries it out even if no node has room."""
+    if entry.action.command is not StartRole:
+        return ()
+    verdict = verdict_on(state, [StartRole(key.id) for key in entry.accepts])
+    names = names_of(state)
+    warnings = []
+    for reason in verdict.reasons:
+        if reason.message not in said:
+            roles = listed([role for identity in reason.roles if (role := state.find(Role, identity))])
+            text = sentence(reason.cause, names)
+            warnings.append(f"{roles}: {text}" if roles else text)
+    return tuple(warnings)
 
 
 def _said_elsewhere(action: Action, raised: Announcement, has_table: bool) -> frozenset[str]:

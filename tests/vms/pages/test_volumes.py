@@ -2,10 +2,14 @@
 
 from dataclasses import replace
 
+from clusters.domain.commands import TakeDiskOffline
 from clusters.domain.editing.disk_changes import stopping_roles
+from clusters.domain.impacts.of_roles import disk_stopped
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState, RoleType
+from clusters.domain.values.impact import Down
 from clusters.domain.values.role_statuses import UNKNOWN
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.details import details
@@ -36,3 +40,14 @@ def test_a_volume_is_not_counted_as_a_role(alice, cluster):
     volume = Role("fs", "fs", RoleType.SHARED_VOLUME, RoleState.ONLINE, severity=UNKNOWN, persistent_online=True)
     sample_cluster.store(cluster, instead=(volume,))
     assert counts() == before
+
+
+def test_taking_a_data_disk_away_is_announced_as_a_power_cut_and_as_refused(alice, cluster):
+    state = state_of(cluster)
+    disks = VirtualDisk("a", "System", "csv-02"), VirtualDisk("b", "Data", "csv-04")
+    real = replace(state.cluster, traits=(Trait.WINDOWS,))
+    sample_cluster.store(cluster, instead=(real, replace(state.find(VirtualMachine, "dc-01"), disks=disks)))
+    (interruption,) = disk_stopped(TakeDiskOffline("csv-04"), state_of(Cluster.objects.get()))
+    assert interruption.down is Down.POWER_CUT
+    dialog = alice.get(f"/clusters/ams/do/{TakeDiskOffline.name}?kind=disk&key=csv-04")
+    assert "Stop DC-01 first." in dialog.content.decode()

@@ -47,7 +47,7 @@ def _effects(state: State, key: Key) -> tuple[Message, ...]:
     original = state.find(VirtualMachine, key.id)
     if original is None or refusals.original_refusal(state, key.id):
         return ()
-    has_sizes = original.disks and all(disk.size_mb or disk.used_mb for disk in original.disks)
+    has_sizes = plan.needed_mb(original) and all(disk.size_mb or disk.used_mb for disk in original.disks)
     return (
         say("clone-copies-disks"),
         say("clone-needs-space", size_mb=plan.needed_mb(original)) if has_sizes else say("clone-space-checked-later"),

@@ -159,6 +159,10 @@ STORAGE = {
     "maintenance-dependents-offline": lazy("Roles that use the disk go offline."),
     "maintenance-dependents-stay": lazy("Roles that use the disk stay online, but the disk is not monitored."),
     "disk-comes-online": lazy("Roles that went offline with the disk start again."),
+    "disk-has-further-files": lazy(
+        "Stop %(roles)s first. The console does not take a volume offline while a virtual machine uses a data disk "
+        "there."
+    ),
     "disk-roles-stop": ngettext_lazy(
         "%(count)s role goes offline first, with its offline action (%(roles)s).",
         "%(count)s roles go offline first, with their offline actions (%(roles)s).",
