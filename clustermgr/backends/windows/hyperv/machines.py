@@ -25,7 +25,7 @@ from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import Group, GroupMember
 from clustermgr.backends.windows.state.resources import CONFIGURATION, MACHINE, state_of
-from clustermgr.backends.windows.state.roles import Guest
+from clustermgr.backends.windows.state.roles import STATES, Guest
 from clustermgr.backends.windows.state.shares import Folders
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say, to_parameter
@@ -215,12 +215,22 @@ def _with_addresses(machine: VirtualMachine) -> VirtualMachine:
 def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str, backup: Backup) -> Guest:
     # While a machine migrates, its resource may be pending or offline, but it runs.
     state = RoleState.ONLINE if moving and machine.power not in STOPPED else None
+    if not moving and _has_only_configuration_online(group):
+        state = RoleState.OFFLINE
     failure = machine.migration_failure
     information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
     status = moving or _status(machine, group, resource)
     progress = 0 if moving == RoleStatus.QUEUED else machine.migration_progress
     replication = mode_of(machine), health_of(machine)
     return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses, backup)
+
+
+def _has_only_configuration_online(group: Group) -> bool:
+    """Hyper-V then knows the machine, but nothing runs or uses memory."""
+    if STATES.get(group.row.code("State")) is not RoleState.PARTIAL:
+        return False
+    configurations = group.of_type(CONFIGURATION)
+    return all(state_of(member) is ResourceState.OFFLINE for member in group.members if member not in configurations)
 
 
 def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> str:

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.bookings import memory_in_use
 from clusters.domain.commands import StartRole
 from clusters.domain.items import Disk, Role
 from clusters.domain.messages import from_parameter, say
@@ -75,6 +76,13 @@ async def test_a_clone_is_refused_before_anything_is_written(settings, change, c
         task = await console.carry_out(cloning(console))
     assert (task.phase, task.message.code) == (Phase.FAILED, code)
     assert len(console.lab.commands.calls) == console.lab.commands.count("Start-ClusterResource")
+
+
+async def test_machines_that_are_off_use_no_memory_while_their_configuration_is_online():
+    async with controlled(lab_with_original()) as console:
+        before = memory_in_use(console.state)
+        assert (await console.carry_out(cloning(console))).phase is Phase.SUCCEEDED
+        assert memory_in_use(console.state) == before
 
 
 async def test_a_connected_clone_gets_a_node_with_all_its_switches():
