@@ -23,6 +23,7 @@ from clusters.domain.actions.submenus import CHECKPOINTS
 from clusters.domain.commands import Command
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.state import State
 from clusters.domain.values.releases import Release
 from vms.domain.actions.effects import VM, is_machine
@@ -49,6 +50,7 @@ def _effects(state: State, key: Key) -> tuple[Message, ...]:
         return ()
     has_sizes = plan.needed_mb(original) and all(disk.size_mb or disk.used_mb for disk in original.disks)
     return (
+        *(loss.message for loss in data_losses(state, key.id) if loss.in_failure),
         say("clone-copies-disks"),
         say("clone-needs-space", size_mb=plan.needed_mb(original)) if has_sizes else say("clone-space-checked-later"),
         *_in_guest(state, original),

@@ -10,7 +10,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement.data_losses import DataLoss, data_losses
 from clusters.domain.state import State
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
-from vms.domain.commands import DeleteSavedState
+from vms.domain.commands import CloneMachine, DeleteSavedState
 from vms.domain.hardware import NeedKind, Shortfall, UnmetNeed
 from vms.domain.items import Power, VirtualMachine
 
@@ -41,11 +41,12 @@ def _with_remedy(need: UnmetNeed, machine: VirtualMachine) -> tuple[Message, str
 
 
 def verdict_on_data(state: State, requested: Sequence[Command]) -> Verdict:
-    """Return no if the commands end the run of such a machine, or let it boot from an old disk."""
+    """Return no if the commands end the run of such a machine, or let it or its clone boot from an old disk."""
     possible = data_losses(state)
     if not possible:
         return YES
     booting = {command.subject.id for command in requested if _leads_to_boot(command, state)}
+    booting |= {command.role for command in requested if isinstance(command, CloneMachine)}
     found = [loss for _command, loss in Assessment(requested, state).data_losses]
     found += [loss for loss in possible if loss.role in booting and loss.in_failure]
     return join(no(Limit.STORAGE, loss.message) for loss in found)

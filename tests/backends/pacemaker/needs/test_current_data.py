@@ -15,7 +15,14 @@ from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.needs.test_cases import LIVE, MOVE, answers, with_device
 from tests.backends.pacemaker.needs.two_nodes import CASES, DISK, WEB, said
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
-from vms.domain.commands import CreateCheckpoint, PauseMachine, ResetMachine, ShutDownMachine, TurnOffMachine
+from vms.domain.commands import (
+    CloneMachine,
+    CreateCheckpoint,
+    PauseMachine,
+    ResetMachine,
+    ShutDownMachine,
+    TurnOffMachine,
+)
 from vms.domain.items import VirtualMachine
 
 pytestmark = needs_pacemaker
@@ -117,6 +124,7 @@ async def test_the_loss_is_remembered_without_the_guest_until_the_definition_is_
     await cluster.observe()
     cluster.first.running.clear()
     assert "Correct the definition" in on(await cluster.observe(), FAILURE)
+    assert "Correct the definition" in on(cluster.state, CloneMachine("web", "copy"))
     for definition in ("unreadable", WEB):
         for host in cluster.hosts:
             host.files["/srv/vms/web.xml"] = definition
