@@ -114,10 +114,11 @@ class MovingCluster(ObservedCluster):
         for label in overrides.ended_steering(view.cib, ended) if planned else ():
             await self._executor.change_or_raise(overrides.delete(label))
         to_best = {move.key for move in planned if move.away}
+        unshown = {move.key for move in planned if move.away and not move.shown}
         planned = await self._with_targets(planned, view)
         planned_moves = [(move, stopping) for move, (_, stopping) in zip(planned, planned_moves, strict=True)]
         self._queue.record_planned(planned, MOVE_CHECK_SECONDS)
-        refusals = await self.harm_checks.moves_refusal(planned, ended, view, self._cluster_time(view))
+        refusals = await self.harm_checks.moves_refusal(planned, ended, view, self._cluster_time(view), unshown)
         self._operations.refuse(refusals)
         changes = []
         for move, stopping in [move for move in planned_moves if move[0].key not in refusals]:

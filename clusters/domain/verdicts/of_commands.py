@@ -25,7 +25,7 @@ from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
-from clusters.domain.verdicts.overfilling import node_that_draws
+from clusters.domain.verdicts.scores import final_node
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
 MOVES = {"move-role": ArrivalMethod.STARTS, "quick-migrate": ArrivalMethod.SAVED, "live-migrate": ArrivalMethod.LIVE}
@@ -126,7 +126,7 @@ def _start(command: Command, state: State, failover: Failover) -> Verdict:
     failover.book_providers(role)
     capacity = failover.capacity
     target = choice.best(role, capacity) if choice.refusal(role, role.owner, capacity) else role.owner
-    target = node_that_draws(role, capacity) or target
+    target = final_node(role, target, capacity)
     if not target:
         why = choice.why_nowhere(role, capacity)
         return no(limit_of(why), why, [role.id])
@@ -142,6 +142,8 @@ def booked_move(command: Command, state: State, capacity: Capacity) -> tuple[str
     assert isinstance(command, WithNode)
     target = command.fixed_node or choice.still_fitting(role, command.shown_node, capacity, way)
     target = target or choice.best(role, capacity, {role.owner}, way)
+    if not command.fixed_node:
+        target = final_node(role, target, capacity)
     if not target:
         why = choice.why_nowhere(role, capacity, {role.owner}, way)
         return "", no(limit_of(why), why, [role.id])

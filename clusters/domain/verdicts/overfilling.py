@@ -32,14 +32,6 @@ def roles_that_may_overfill(capacity: Capacity) -> frozenset[str]:
     return frozenset(role.id for role in running if not has_capacities(role) and may_overfill(role))
 
 
-def node_that_draws(role: Role, capacity: Capacity) -> str:
-    """Return the preferred owner to which Pacemaker would fail the role back at once, with or without room, or ""."""
-    if not role.failback or Trait.PLACES_CONTINUOUSLY not in capacity.state.cluster.traits or has_capacities(role):
-        return ""
-    allowed = (node for node in role.preferred_owners if choice.refusal(role, node, capacity).code in ("", NOT_ENOUGH))
-    return next(allowed, "")
-
-
 def has_capacities(role: Role) -> bool:
     return any(why.code == NEEDS_CAPACITY for why in role.placement_reasons)
 

@@ -13,7 +13,8 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleType
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.outage import drain
-from clusters.domain.verdicts.overfilling import has_capacities, node_that_draws
+from clusters.domain.verdicts.overfilling import has_capacities
+from clusters.domain.verdicts.scores import final_node
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,15 +54,12 @@ def arrival_targets(state: State, arrivals: Sequence[Arrival], booked: Mapping[s
     for choose in (_wished_node, _best_node):
         for arrival, role in roles.items():
             if role.id not in targets and (node := choose(role, arrival, capacity)):
-                targets[role.id] = node
-                _book(role, node, capacity)
+                targets[role.id] = final_node(role, node, capacity)  # otherwise it would only move a second time
+                _book(role, targets[role.id], capacity)
     return targets
 
 
 def _wished_node(role: Role, arrival: Arrival, capacity: Capacity) -> str:
-    drawing = node_that_draws(role, capacity)
-    if drawing and drawing != role.owner:  # from any other node, it would only move a second time
-        return drawing
     return choice.still_fitting(role, arrival.node, capacity, arrival.way)
 
 

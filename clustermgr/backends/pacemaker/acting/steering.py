@@ -34,7 +34,8 @@ def keep_in_place(role: str, view: View) -> Iterator[Argv]:
     Otherwise Pacemaker would move it to the node with the fewest resources as soon as the preference is gone.
     """
     for member in view.monitor.by_id[role].members:
-        if is_virtual_machine(member.agent) and not view.cib.meta(member.id, STICKINESS):
+        has_none = view.cib.meta(member.id, STICKINESS) in ("", "0") and not view.cib.is_by_rule(member.id, STICKINESS)
+        if is_virtual_machine(member.agent) and has_none:
             yield (
                 "crm_resource",
                 f"--resource={member.id}",

@@ -116,7 +116,12 @@ class HarmChecks:
         return await self._refusal(effects)
 
     async def moves_refusal(
-        self, planned: Sequence[MoveConstraint], ended: Container[str], view: View, at: datetime
+        self,
+        planned: Sequence[MoveConstraint],
+        ended: Container[str],
+        view: View,
+        at: datetime,
+        unshown: Container[str] = (),
     ) -> dict[str, Message]:
         """Return the moves that Pacemaker would not carry out, or only by stopping other machines, by operation key.
 
@@ -139,7 +144,7 @@ class HarmChecks:
                 else:
                     return refused
         except NO_PLAN:
-            return move_checks.refusals_without_plan(planned) | refused
+            return move_checks.refusals_without_plan(planned, unshown) | refused
         reason = down_hypervisors.plan_refusal(plan, down, view) or await self._refusal(effects)
         return refused | {move.key: reason for move in remaining if reason}
 

@@ -4,7 +4,7 @@ A move is a constraint among others: failures, rules, capacity and dependencies 
 to the best possible node would only stop the role, and a move to a selected node would wait until it expires.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain
 
@@ -27,10 +27,10 @@ def refusals(planned: Sequence[MoveConstraint], plan: Plan, view: View) -> dict[
     return {key: message for key, message in reasons if message}
 
 
-def refusals_without_plan(planned: Iterable[MoveConstraint]) -> dict[str, Message]:
+def refusals_without_plan(planned: Iterable[MoveConstraint], unshown: Container[str] = ()) -> dict[str, Message]:
     """Return the refused moves if the scheduler gave no plan. Moves to the best node are refused, because they could
-    stop the role."""
-    return {move.key: say("best-node-unknown", role=move.role) for move in planned if move.away}
+    stop a role. `unshown` are the keys of those whose target the console has chosen, and nobody has seen."""
+    return {move.key: say("best-node-unknown", role=move.role) for move in planned if move.away or move.key in unshown}
 
 
 def drain_refusal(roles: Iterable[Unit], plan: Plan, view: View) -> Message:

@@ -11,6 +11,7 @@ from clusters.contract.backend import Question
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import MoveRole, StartRole
 from clusters.domain.items import Role
+from clusters.domain.verdicts.of_commands import verdict_on
 from tests.backends.pacemaker.machines.file_cluster import AGENT, FileCluster
 from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy, meta, needs_pacemaker, pairs
 from vms.domain.commands import LiveMigrate
@@ -32,9 +33,11 @@ def machine(name, **settings):
 class Hosts(FileCluster):
     """Each machine has 14 GB. `web` runs on node1, `db` and `app` are off. Pacemaker takes node2 next."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, **sections):
         off = "".join(machine(name, target_role="Stopped") for name in ("db", "app"))
-        super().__init__(build_cib(machine("web", resource_stickiness=100) + off), folder, definition("web"))
+        super().__init__(
+            build_cib(machine("web", resource_stickiness=100) + off, **sections), folder, definition("web")
+        )
         self.gb = {"node1": 24, "node2": 8, "node3": 24}
         self.backend = self.connect()
 
@@ -57,8 +60,8 @@ class Hosts(FileCluster):
 
 
 @pytest.fixture
-async def hosts(tmp_path):
-    hosts = Hosts(tmp_path)
+async def hosts(tmp_path, request):
+    hosts = Hosts(tmp_path, **getattr(request, "param", {}))
     yield hosts
     await hosts.backend.close()
 
@@ -95,3 +98,36 @@ async def test_a_restarted_console_keeps_the_node_and_the_machine_will_stay_ther
     hosts.gb["node2"], hosts.backend = 30, hosts.connect()
     assert await hosts.nodes_after(StartRole("db")) == ["3"]
     assert [one.get("value") for one in hosts.find(".//nvpair[@name='resource-stickiness']")] == ["100", "1"]
+
+
+def prefers(node, score):
+    return f'<rsc_location id="db-{node}" rsc="db" node="{node}" score="{score}"/>'
+
+
+@pytest.mark.parametrize(("hosts", "node", "answer"), [
+    ({"constraints": "".join(prefers(f"node{number}", 500) for number in (1, 2, 3))}, "3", "yes"),
+    ({"constraints": prefers("node2", 500) + prefers("node3", 400)}, "2", "no"),
+    ({"constraints": '<rsc_colocation id="near" rsc="db" with-rsc="web" score="50"/>'}, "1", "no"),
+], ids=["equal", "stronger", "colocation"], indirect=["hosts"])  # fmt: skip
+async def test_a_machine_is_only_steered_to_where_it_will_stay(hosts, node, answer):
+    state = (await hosts.backend.observe("")).state
+    assert bool(verdict_on(state, [StartRole("db")]).reasons) is (answer == "no")
+    assert await hosts.nodes_after(StartRole("db")) == [node]
+
+
+RULE = '<rule id="r" score="0"><date_expression id="d" operation="gt" start="2020-01-01"/></rule>'
+
+
+@pytest.mark.parametrize(("rule", "value", "written"), [("", "0", ["1"]), (RULE, "INFINITY", [])])
+async def test_a_stickiness_of_zero_is_none_and_one_by_a_rule_stays(hosts, rule, value, written):
+    pair = f'<nvpair id="sticky" name="resource-stickiness" value="{value}"/>'
+    defaults = f'<rsc_defaults><meta_attributes id="m">{rule}{pair}</meta_attributes></rsc_defaults>'
+    hosts.file.write_text(hosts.file.read_text().replace("</configuration>", f"{defaults}</configuration>"))
+    assert await hosts.nodes_after(StartRole("db")) == ["3"]
+    assert [one.get("value") for one in hosts.find(".//*[@id='db']//*[@name='resource-stickiness']")] == written
+
+
+async def test_without_a_plan_a_move_to_the_best_node_is_refused(hosts):
+    hosts.has_scheduler = False
+    assert await hosts.nodes_after(MoveRole("web")) == ["1"]
+    assert (await hosts.backend.observe("")).tasks["op-web"].message.code == "best-node-unknown"

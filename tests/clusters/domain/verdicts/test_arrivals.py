@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from clusters.domain.commands import StartRole
+from clusters.domain.messages import say
 from clusters.domain.states import RoleState
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.of_commands import verdict_on
@@ -28,8 +29,9 @@ def test_a_wish_that_fits_keeps_its_room():
 
 def test_a_start_gets_no_yes_if_failback_would_overfill_the_preferred_owner():
     info = replace(PACEMAKER, traits=(*PACEMAKER.traits, Trait.PLACES_CONTINUOUSLY))
-    for failback, answer in ((False, "yes"), (True, "no")):
-        db = replace(DB, preferred_owners=("N2",), failback=failback)
+    for stickiness, answer in (("INFINITY", "yes"), ("50", "yes"), ("49", "no")):
+        scores = say("why-prefers", node="N2", score=50, constraint="c"), say("why-stays", score=stickiness)
+        db = replace(DB, preferred_owners=("N2",), placement_reasons=scores)
         assert verdict_on(cluster(info, db, node("N2", memory_mb=16 * GB)), [StartRole("db")]).answer == answer
 
 
