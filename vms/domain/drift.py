@@ -23,7 +23,10 @@ def changes(machine: VirtualMachine) -> tuple[Message, ...]:
 
 
 def _changes(machine: VirtualMachine) -> Iterator[Message]:
-    for field, after in machine.drift:
+    drift = dict(machine.drift)
+    for need in filter(is_undefined_disk, machine.unmet_needs):
+        drift.setdefault("disk", need.name)  # the data is still at risk after a stop
+    for field, after in drift.items():
         before = str(getattr(machine, field)) if field in COMPARED else ""
         if field == "disk" and any(map(is_undefined_disk, machine.unmet_needs)):
             yield say(CODES[field], setting=field, before=before, after=after, **{LOSES_DATA: "yes"})

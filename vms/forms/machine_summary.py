@@ -91,13 +91,15 @@ def present_new_machine(slug: str, form: NewMachineForm) -> NewMachine:
     command = (form.wanted or _draft(entered)) if form.errors else form.command()
     fit = admission.fit(state, command)
     answer, detail = _answer(fit, names)
+    if form.wanted and "volume" in form.errors and not fit.refusal:
+        answer, detail = str(form.errors["volume"][0]), ""
     typed = str(form.data.get("name") or "").strip()
     free = sizing.free_name(state, typed)
     return NewMachine(
         facts=tuple(_facts(state, command, fit, names)),
         answer=answer,
         detail=detail,
-        fits=not fit.refusal,
+        fits=not fit.refusal and "volume" not in form.errors,
         bars=tuple(_bars(fit, names)),
         room=_room(state, command),
         command_line="" if form.errors else command_line(slug, command, str(defaults(state)["switch"])),

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from math import ceil
 from typing import Any
 
 import bcrypt
@@ -265,7 +266,16 @@ def preselected(state: State) -> dict[str, Any]:
     """Return the initial values of the page: everything but the name, so that typing a name is enough."""
     usual = defaults(state)
     file = state.find(StoredFile, usual[FILE_FIELDS[usual["source"]]])
-    return usual | {"system": likely_system(state, file).value, "switch": preferred_switch(state)}
+    system = likely_system(state, file).value
+    return usual | {"system": system, "switch": preferred_switch(state), "size": str(_fitting_disk_gb(state, file))}
+
+
+def _fitting_disk_gb(state: State, file: StoredFile | None) -> int:
+    """If the usual size does not fit, return half of the free space, but no less than the template needs."""
+    volume = next(iter(sizing.shared_volumes(state)), None)
+    if volume is None or not sizing.volume_refusal(volume, DEFAULT_DISK_MB):
+        return DEFAULT_DISK_MB // GB
+    return max(sizing.free_mb(volume) // 2 // GB, ceil(file.size_mb / GB) if file else 0, 1)
 
 
 def defaults(state: State) -> dict[str, Any]:

@@ -133,7 +133,7 @@ def _notes(subject: TabSubject, vm: VirtualMachine) -> tuple[Note, ...]:
     notes += pending_notes(vm)
     if backup := subject.item.backup:
         notes.append(Note(f"{BACKUP_STATES[backup]}.", str(BACKUP_NOTES[backup])))
-    is_said = len(vm.drift) == 1 and any(loss.action == REFRESH for loss in losses)
+    is_said = len(subject.item.drift) == 1 and any(loss.in_failure for loss in losses)
     if not is_said and (changes := drift_text(subject.item, subject.names)):
         text = _("A later move may fail until the configuration is refreshed.")
         # Without a dialog, because the note already says what the cluster will adopt.

@@ -42,7 +42,7 @@ TEXTS = {
     ),
     "definition-lacks-disk": lazy(
         "%(name)s has written to %(path)s, which its definition does not name. That data would be lost at the next "
-        "boot. Correct the definition first."
+        "boot. Correct the definition first: in its XML file, make that path the source of the disk."
     ),
     "snapshots-prevent-migration": lazy(
         "libvirt does not live migrate %(name)s while it has snapshots. Remove them with virsh snapshot-delete; "

@@ -227,8 +227,15 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
         yield from _leaving_steps(cluster, incident)
     if incident.rule == RuleCode.DRIFT:
         state = state_of(cluster)
-        for cure in cures_for_data(state, cluster.slug, data_losses(state, incident.subject.id)):
+        losses = data_losses(state, incident.subject.id)
+        for cure in cures_for_data(state, cluster.slug, losses):
             yield NextStep(cure.title, cure.text, f"{cure.label}…", cure.href, is_action=True)
+        if loss := next((loss for loss in losses if loss.in_failure and not loss.action), None):
+            label = _("Open %(name)s") % {"name": incident.name}
+            yield NextStep(
+                _("Do not start it yet"), sentence(loss.message), label, subject_href(cluster, incident.subject)
+            )
+            return
     if incident.rule not in ADVICE:
         return
     title, text = ADVICE[incident.rule]

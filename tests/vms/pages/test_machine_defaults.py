@@ -6,7 +6,7 @@ import pytest
 
 from clusters.domain.actions import registry
 from clusters.domain.commands import CLUSTER
-from clusters.domain.items import Node, key_of
+from clusters.domain.items import Disk, Node, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -17,7 +17,7 @@ from vms.domain import admission
 from vms.domain.actions.effects import live_migration_effects
 from vms.domain.commands import CreateMachine
 from vms.domain.hardware import Firmware, GuestSystem, NetworkAdapter
-from vms.domain.items import HostOffer, VirtualMachine
+from vms.domain.items import HostOffer, StoredFile, VirtualMachine
 from vms.domain.windows.guest_systems import system_named
 from vms.forms.machine_summary import present_new_machine
 from vms.forms.new_machine import NewMachineForm, defaults, preselected
@@ -122,3 +122,13 @@ def test_the_vlan_is_read_as_typed(typed, vlan):
     form = NewMachineForm(SIMULATED, ENTERED | {"vlan": typed})
     assert form.is_valid()
     assert form.command().vlan == vlan
+
+
+def test_the_page_proposes_a_disk_that_fits_and_says_no_to_a_larger_one():
+    volumes = (replace(disk, capacity_mb=70 * 1024, used_mb=0) for disk in SIMULATED.all(Disk))
+    small = State.of(item for item in sample_cluster.items() if not isinstance(item, StoredFile))
+    small = having(small, *volumes)
+    assert (preselected(small)["size"], defaults(small)["size"]) == ("35", "80")
+    shown = present_new_machine("ams", NewMachineForm(having(SIMULATED, *small.all(Disk)), ENTERED | {"size": "80"}))
+    assert not shown.fits
+    assert "has only 70 GB free" in shown.answer

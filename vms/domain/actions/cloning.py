@@ -26,6 +26,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.data_losses import data_losses
 from clusters.domain.state import State
 from clusters.domain.values.releases import Release
+from clusters.domain.values.traits import Trait
 from vms.domain.actions.effects import VM, is_machine
 from vms.domain.cloning import plan, refusals, series, unconnected
 from vms.domain.commands import CloneMachine, ResumeMachine, SetMachine
@@ -49,6 +50,8 @@ def _effects(state: State, key: Key) -> tuple[Message, ...]:
     if original is None or refusals.original_refusal(state, key.id):
         return ()
     has_sizes = plan.needed_mb(original) and all(disk.size_mb or disk.used_mb for disk in original.disks)
+    if Trait.MACHINE_FILES in state.cluster.traits:  # the file may be compressed, or only an overlay
+        has_sizes = False
     return (
         *(loss.message for loss in data_losses(state, key.id) if loss.in_failure),
         say("clone-copies-disks"),

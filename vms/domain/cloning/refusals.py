@@ -82,8 +82,9 @@ def _of_original(state: State, original: VirtualMachine) -> Iterator[Message]:
         yield say("machine-not-read")
     if not original.disks:
         yield say("clone-without-disks")
+    is_measured_later = Trait.MACHINE_FILES in state.cluster.traits  # also files without a known ending, and bases
     for disk in original.disks:
-        if not disk.size_mb and disk.used_mb is None:
+        if not disk.size_mb and disk.used_mb is None and not (is_measured_later and disk.volume):
             yield say("clone-size-unknown", name=disk.name)
 
 

@@ -1,11 +1,15 @@
 """A yes means that the machine returns with its current data. A person can stop it all the same."""
 
+from dataclasses import replace
+
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine, plan_for_node
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import FenceNode, PauseNode, StopCluster, StopRole
+from clusters.domain.incidents.problems import find_problems
+from clusters.domain.items import key_of
 from clusters.domain.requests import out_of_service
 from clusters.domain.requests.confirmed import beyond
 from clusters.domain.verdicts.margin import margin
@@ -15,6 +19,7 @@ from clusters.presenters.words.sentences import sentence
 from tests.backends.pacemaker.needs.test_cases import LIVE, MOVE, answers, with_device
 from tests.backends.pacemaker.needs.two_nodes import CASES, DISK, WEB, said
 from tests.backends.pacemaker.pacemaker_programs import needs_pacemaker
+from vms.domain.cloning.refusals import original_refusal
 from vms.domain.commands import (
     CloneMachine,
     CreateCheckpoint,
@@ -23,7 +28,7 @@ from vms.domain.commands import (
     ShutDownMachine,
     TurnOffMachine,
 )
-from vms.domain.items import VirtualMachine
+from vms.domain.items import Power, VirtualMachine
 
 pytestmark = needs_pacemaker
 
@@ -125,6 +130,7 @@ async def test_the_loss_is_remembered_without_the_guest_until_the_definition_is_
     cluster.first.running.clear()
     assert "Correct the definition" in on(await cluster.observe(), FAILURE)
     assert "Correct the definition" in on(cluster.state, CloneMachine("web", "copy"))
+    assert "incident-drift-loses-data" in [problem.summary.code for problem in find_problems(cluster.state)]
     for definition in ("unreadable", WEB):
         for host in cluster.hosts:
             host.files["/srv/vms/web.xml"] = definition
@@ -194,3 +200,10 @@ async def test_a_snapshot_prevents_only_live_migrations(running):
     assert on(await cluster.observe(), LIVE) == "yes"
     cluster.first.reports = False
     assert on(await cluster.observe(), LIVE).startswith("unknown")
+
+
+async def test_an_overlay_without_a_known_ending_can_be_cloned(running):
+    state = await running(ON_OVERLAY, ON_OVERLAY).observe()
+    off = replace(state.find(VirtualMachine, "web"), power=Power.OFF)
+    assert not off.disks[0].size_mb
+    assert not original_refusal(state.with_changes([(key_of(off), off)]), "web")
