@@ -4,6 +4,7 @@ import json
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from xml.etree.ElementTree import Element
 
 import pytest
 
@@ -14,7 +15,7 @@ from clustermgr.backends.pacemaker.libvirt.xml.definition_edits import read_defi
 from clustermgr.backends.pacemaker.libvirt.xml.definition_gaps import find_gaps
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clustermgr.backends.pacemaker.libvirt.xml.new_definition import Platform, adapter_element, new_definition
-from clustermgr.backends.pacemaker.libvirt.xml.pci_places import free_place, put_in_free_place, used_places
+from clustermgr.backends.pacemaker.libvirt.xml.pci_places import free_place, needs_place, put_in_free_place, used_places
 from clustermgr.backends.pacemaker.libvirt.xml.processor_edits import set_processors
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import UefiFiles, common_files, read_uefi_files
 from clusters.contract.ssh.transport import Finished
@@ -166,3 +167,8 @@ async def test_libvirt_accepts_the_requested_adapter(tmp_path, fields, expected)
     assert task.phase is Phase.SUCCEEDED, task
     (adapter,) = read_domain(read(tools.volumes["one"] / "web/web.xml")).hardware.adapters
     assert (adapter.switch, adapter.vlan) == expected
+
+
+@pytest.mark.parametrize(("model", "is_needed"), [("none", False), ("virtio", True)])
+def test_a_device_that_is_switched_off_needs_no_place(model, is_needed):
+    assert needs_place(Element("memballoon", model=model)) is is_needed

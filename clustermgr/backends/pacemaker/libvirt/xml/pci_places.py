@@ -50,6 +50,8 @@ def needs_place(device: Element) -> bool:
     if device.tag == "disk":
         target = device.find("target")
         return target is not None and target.get("bus") == "virtio"
+    if device.get("model") == "none":  # it only keeps libvirt from adding such a device
+        return False
     return device.tag in PLUGGED or (device.tag == "controller" and device.get("type") in PLUGGED_CONTROLLERS)
 
 
