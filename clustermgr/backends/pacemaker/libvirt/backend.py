@@ -28,13 +28,7 @@ from clustermgr.backends.pacemaker.libvirt.checks import migration_addresses
 from clustermgr.backends.pacemaker.libvirt.checks.plans import Plans
 from clustermgr.backends.pacemaker.libvirt.checks.responses import stop_refusal
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
-from clustermgr.backends.pacemaker.libvirt.host_queries import (
-    EVENTS,
-    HostQueries,
-    hosts_by_id,
-    is_relevant,
-    with_present_machines,
-)
+from clustermgr.backends.pacemaker.libvirt.host_queries import EVENTS, HostQueries, is_relevant, with_present_machines
 from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
     Subject,
@@ -42,6 +36,7 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     contradictions,
     definition_files,
     forecast_machines,
+    hosts_by_id,
     machine,
     memory_file,
     memory_of_others,

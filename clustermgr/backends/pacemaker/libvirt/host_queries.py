@@ -142,8 +142,3 @@ async def with_present_machines(host: Host, transport: Transport) -> Host:
     """Return the host with the machines that are running there now. Raises TransportError."""
     finished = await transport.run(DOMSTATS, DEADLINE_SECONDS)
     return replace(host, machines=read_domstats(finished.out)) if finished.code == 0 else host
-
-
-def hosts_by_id(hosts: Mapping[str, Host], ids: Mapping[str, str], since: datetime = LONG_AGO) -> dict[str, Host]:
-    """Return the hosts that were queried since then, by node id."""
-    return {ids[name]: host for name, host in hosts.items() if name in ids and host.at >= since}

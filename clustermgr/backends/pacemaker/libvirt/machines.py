@@ -350,3 +350,8 @@ def source_name(node: str) -> str:
 
 def definition_files(subjects: Iterable[Subject]) -> set[str]:
     return {subject.definition.params.get("config", "") for subject in subjects if subject.definition}
+
+
+def hosts_by_id(hosts: Mapping[str, Host], ids: Mapping[str, str], since: datetime | None = None) -> dict[str, Host]:
+    """Return the hosts that were queried since then, by node id."""
+    return {ids[name]: host for name, host in hosts.items() if name in ids and (since is None or host.at >= since)}
