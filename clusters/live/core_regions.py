@@ -174,7 +174,7 @@ CORE_REGIONS = by_name(
         "handover",
         "clusters/reports/_handover.html",
         EVERY_KIND,
-        presented("sections", present_handover),
+        presented("handover", present_handover),
         personal=True,
     ),
     Region(

@@ -11,7 +11,7 @@ from clusters.domain.times.moments import with_moment
 from clusters.incidents import acknowledging
 from clusters.models import Incident
 from clusters.presenters.as_command.texts import Call
-from clusters.presenters.incidents.listing import PERIODS, earlier_incidents_href, parse_filter, present_incidents
+from clusters.presenters.incidents.listing import PERIODS, parse_filter, present_incidents
 from clusters.presenters.pages.incident import present_incident
 from clusters.presenters.past_records import incident_then
 from clusters.presenters.person_zone import shown_zone
@@ -59,7 +59,6 @@ def incident(request: UserRequest, access: ClusterAccess, number: int) -> HttpRe
     crumbs = Crumb(_("Incidents"), listed), Crumb(_("Incident %(number)s") % {"number": number})
     context = {
         "incident": details,
-        "earlier_href": earlier_incidents_href(access.cluster, details.subject),
         "may_acknowledge": not acknowledging.refusal(row, access.audience),
         "max_note": acknowledging.MAX_NOTE,
     }

@@ -20,7 +20,7 @@ def handover(request: UserRequest) -> HttpResponse:
     """Show what the next shift must know about all clusters. The failures of copies are only rehearsed."""
     clusters, context = context_of_all_clusters(request)
     context |= {
-        "sections": present_handover(all_clusters(clusters)),
+        "handover": present_handover(all_clusters(clusters)),
         "crumbs": (Crumb(_("Handover")),),
     }
     return render(request, "clusters/reports/handover.html", context)

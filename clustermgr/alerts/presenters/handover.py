@@ -18,7 +18,7 @@ def silences_section(clusters: Sequence[Cluster]) -> HandoverSection:
     by_id = {cluster.pk: cluster for cluster in clusters}
     silences = Silence.objects.filter(cluster__in=by_id, ends_at__gt=timezone.now())
     lines = [_line(by_id[silence.cluster_id], silence) for silence in silences]
-    return section("silences", _("Silenced alerts"), _("No alerts are silenced."), lines)
+    return section("silences", _("Silenced alerts"), _("silenced alerts"), lines)
 
 
 def _line(cluster: Cluster, silence: Silence) -> HandoverLine:

@@ -23,7 +23,7 @@ from clusters.ledger import snapshots
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Incident, Source
-from clusters.presenters.incidents.steps import next_steps
+from clusters.presenters.incidents.steps import MAX_STEPS, next_steps
 from clusters.presenters.lists.quorum import quorum_words, with_margin
 from clusters.presenters.moment_urls import record_url
 from clusters.presenters.words.copies import marked_name
@@ -237,7 +237,7 @@ def _others(row: Incident) -> Section:
 
 def _steps(row: Incident, incident: Value, names: Names) -> Section:
     """Return what to do. The reasons why roles do not run are in another section."""
-    steps = next_steps(row.cluster, incident, names)
+    steps = next_steps(row.cluster, incident, names)[:MAX_STEPS]
     rows = [ReportRow(f"{step.title}: {step.text}" if incident.ended_at else step.title) for step in steps]
     return Section(_("Next steps"), tuple(rows), is_numbered=True)
 

@@ -33,7 +33,7 @@ def during_outage(state: State, errors: Errors, reason: Message) -> State:
     changes: list[Item] = [updated(state.cluster, has_quorum=None)]
     for node in state.nodes():
         if is_stopped(node, errors):
-            changes.append(updated(node, state=NodeState.DOWN))
+            changes.append(updated(node, state=NodeState.DOWN, information=errors[node.name.casefold()].message))
             continue
         changes.append(node if node.state is NodeState.DOWN else updated(node, state=NodeState.UNKNOWN))
         if error := errors.get(node.name.casefold()):

@@ -1,6 +1,8 @@
 """The page "Download cluster logs": its periods, and how far each node is."""
 
+import re
 from dataclasses import dataclass
+from datetime import timedelta
 from zlib import crc32
 
 from django.utils.translation import gettext as _
@@ -8,12 +10,15 @@ from django.utils.translation import ngettext, pgettext
 
 from clustermgr.maintenance.domain.log_downloads import ENDED, DownloadStage, LogDownload, NodeLogs
 from clustermgr.maintenance.words import log_notes
+from clusters.ledger import past
+from clusters.models import Cluster, Incident
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
 HOUR = 60
 DAY = 24 * 60
 PERIODS = (15, HOUR, 4 * HOUR, 12 * HOUR, DAY, 3 * DAY, 7 * DAY, 30 * DAY)  # in minutes
+FIRST_SIGNS = timedelta(minutes=10)  # before a failure
 MARKS = {
     DownloadStage.WAITING: ("queued", "calm"),
     DownloadStage.PREPARING: ("moving", "work"),
@@ -44,6 +49,17 @@ class DownloadProgress:
     tone: str
     percent: int
     rows: tuple[NodeRow, ...]
+
+
+def covering_period(cluster: Cluster, incident: str) -> int:
+    """Return the shortest period that includes the first signs of the incident with this number, or else an hour."""
+    is_number = re.fullmatch(r"[0-9]{1,18}", incident)
+    row = Incident.objects.filter(cluster=cluster, pk=int(incident)).first() if is_number else None
+    now = past.present_moment(cluster.pk) if row else None
+    if row is None or now is None:
+        return HOUR
+    needed = now - row.began_at + FIRST_SIGNS
+    return next((minutes for minutes in PERIODS if timedelta(minutes=minutes) >= needed), PERIODS[-1])
 
 
 def periods() -> tuple[tuple[int, str], ...]:

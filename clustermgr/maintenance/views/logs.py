@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from clustermgr.maintenance.presenters.calls import logs_call
-from clustermgr.maintenance.presenters.logs import HOUR, DownloadProgress, periods, present_progress
+from clustermgr.maintenance.presenters.logs import DownloadProgress, covering_period, periods, present_progress
 from clustermgr.maintenance.services.logs import downloads
 from clustermgr.maintenance.services.logs.responses import zip_file
 from clusters.domain.text.amounts import amount
@@ -26,7 +26,7 @@ from clusters.views.frame import Crumb, UserRequest, cluster_page, cluster_view,
 def page(request: UserRequest, access: ClusterAccess) -> HttpResponseBase:
     """Show the periods and the latest download (GET), or respond with the zip file (POST)."""
     error = ""
-    minutes = HOUR
+    minutes = covering_period(access.cluster, request.GET.get("incident", ""))
     if request.method == "POST":
         minutes = _minutes(request.POST.get("minutes", ""))
         try:

@@ -52,7 +52,7 @@ def present_rehearsals(compared: Compared, slug: str, done: Collection[tuple[str
     findings = sorted(present_findings(compared, slug, done), key=_urgency)
     return ShownReport(
         extent=extent % {"count": count, "time": duration(max(report.seconds, 1))},
-        answer=answer_of(compared),
+        answer=answer_of(compared, in_past_tense=True),
         news=_("New since the earlier run: %(loss)s") % {"loss": outcome_sentence(worse[0])} if worse else "",
         gains=_("Better than in the earlier run: %(cases)s.") % {"cases": better} if better else "",
         running=report.running,
@@ -63,19 +63,20 @@ def present_rehearsals(compared: Compared, slug: str, done: Collection[tuple[str
     )
 
 
-def answer_of(compared: Compared) -> str:
-    """Return the result in a few sentences."""
+def answer_of(compared: Compared, *, in_past_tense: bool = False) -> str:
+    """Return the result in a few sentences. On a page, it must not read as a statement about the present."""
     outcomes = compared.report.outcomes
     losses = [outcome for outcome in outcomes if any(harm(outcome))]
     open_losses = [outcome for outcome in losses if not compared.is_accepted(outcome)]
     unknown = sum(outcome.verdict is RehearsalVerdict.UNKNOWN for outcome in outcomes)
     parts = []
     if all(outcome.verdict is RehearsalVerdict.SURVIVES for outcome in outcomes):
-        return _("The cluster survives all rehearsals.")
+        return _("The cluster survived all rehearsals.") if in_past_tense else _("The cluster survives all rehearsals.")
     if all(
         outcome.verdict is RehearsalVerdict.SURVIVES for outcome in outcomes if outcome.case.drill is RehearsalKind.NODE
     ):
-        parts.append(_("The cluster survives the loss of any one node."))
+        survived = _("In this run, the cluster survived the loss of any one node.")
+        parts.append(survived if in_past_tense else _("The cluster survives the loss of any one node."))
     if open_losses:
         parts.append(outcome_sentence(max(open_losses, key=_importance)))
     elif losses:

@@ -1,7 +1,7 @@
 """Recent failures on the board: since when a node is down, and which roles were restarted."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from django.db.models import Q
@@ -9,10 +9,11 @@ from django.urls import reverse
 
 from clusters.domain.incidents.incident import IncidentOutcome
 from clusters.domain.items import Node
-from clusters.incidents.records import affected_roles, incident_of
+from clusters.incidents.records import affected_roles
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, snapshot_of
-from clusters.presenters.incidents.steps import NextStep, repaired_steps
+from clusters.presenters.incidents.moves_back import moves_back
+from clusters.presenters.incidents.steps import NextStep
 from clusters.presenters.past_records import incident_then, may_have_begun
 from clusters.presenters.words.incident_texts import restarted_text, unsettled_text
 
@@ -52,14 +53,14 @@ def recent_failures(cluster: Cluster) -> Failures:
         roles = affected_roles(row)
         if row.acknowledged_at is None:
             restarts |= {(role.id, role.node): role.since for role in roles if role.state is IncidentOutcome.RESTARTED}
-        if row.kind != Node.kind:
-            continue
-        moves_back = () if moment_of(cluster) else tuple(repaired_steps(cluster, incident_of(row)))
-        if row.ended_at is None or moves_back:
+        if row.kind == Node.kind and row.ended_at is None:
             text = " ".join(filter(None, (restarted_text(roles), unsettled_text(roles, snapshot.state))))
-            nodes[row.key] = NodeFailure(
-                row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]), moves_back
-            )
+            nodes[row.key] = NodeFailure(row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]), ())
+    for row, steps in moves_back(cluster).items():
+        failure = nodes.get(row.key) or NodeFailure(
+            row.began_at, "", reverse("incident", args=[cluster.slug, row.pk]), ()
+        )
+        nodes[row.key] = replace(failure, moves_back=(*failure.moves_back, *steps))
     return Failures(nodes, restarts)
 
 

@@ -16,6 +16,7 @@ from clusters.presenters.board.board_facts import BoardFacts
 from clusters.presenters.board.failures import NodeFailure
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.draining import why_it_stayed
+from clusters.presenters.incidents.notes import step_note
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.words import states
 from clusters.presenters.words.sentences import sentence
@@ -49,9 +50,7 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
 
 
 def _after_repair(failure: NodeFailure) -> tuple[Note, ...]:
-    moves = (
-        Note(f"{step.title}.", step.text, action_href=step.href, action_label=step.label) for step in failure.moves_back
-    )
+    moves = map(step_note, failure.moves_back)
     return *moves, Note("", "", action_href=failure.href, action_label=_("Show the incident"), opens_page=True)
 
 

@@ -32,6 +32,8 @@ from clusters.presenters.words.names import names_of, subject_name
 MINUTE = timedelta(minutes=1)
 RECENT = timedelta(days=7)
 MAX_RECENT = 4
+KEPT_INCIDENTS = 2
+"""So many of the recent entries are reserved for incidents, critical ones first."""
 MAX_ROWS = 200
 """Of more incidents or drains in a week, only the newest are marked."""
 
@@ -51,6 +53,7 @@ class Activity:
     until: datetime | None = None
     tone: str = ""
     is_worst: bool = False  # the first cause of its cluster
+    is_critical: bool = False
 
 
 def recent_incidents(clusters: Mapping[int, Cluster], now: datetime) -> list[Activity]:
@@ -73,8 +76,11 @@ def newest(clusters: Mapping[int, Cluster], incidents: Sequence[Activity], now: 
     counted = requests.annotate(shown=shown, subjects=Count("subject", distinct=True)).order_by("-shown")
     subjects = dict(counted.values_list("shown", "subjects")[:MAX_RECENT])
     rows = Operation.objects.filter(cluster__in=clusters, pk__in=subjects)
-    found = [*incidents, *(_request(clusters[row.cluster_id], row, subjects[row.pk]) for row in rows)]
-    return tuple(sorted(found, key=lambda entry: entry.at, reverse=True)[:MAX_RECENT])
+    ranked = sorted(incidents, key=lambda entry: (entry.is_critical, entry.at), reverse=True)
+    others = [*ranked[KEPT_INCIDENTS:], *(_request(clusters[row.cluster_id], row, subjects[row.pk]) for row in rows)]
+    others.sort(key=lambda entry: entry.at, reverse=True)
+    found = [*ranked[:KEPT_INCIDENTS], *others][:MAX_RECENT]
+    return tuple(sorted(found, key=lambda entry: entry.at, reverse=True))
 
 
 def next_planned(clusters: Sequence[Cluster], now: datetime) -> Activity | None:
@@ -103,6 +109,7 @@ def _incident(cluster: Cluster, same: Sequence[Incident], now: datetime) -> Acti
         href=reverse("incident", args=[cluster.slug, row.pk]),
         symbol=f"s-{mark.shape}",
         tone="" if ended or row.acknowledged_at else mark.tone,
+        is_critical=row.highest_level == IncidentLevel.CRITICAL,
         is_worst=any(row in cause.rows for cause in open_causes(cluster)[:1]),
     )
 

@@ -31,7 +31,7 @@ from clusters.presenters.details.readings import readings_url
 from clusters.presenters.details.roles import event_table
 from clusters.presenters.details.tables import FACTS, TABLE, FieldFact, facts_tab, table_tab
 from clusters.presenters.details.usage import usage_url
-from clusters.presenters.incidents.notes import incident_notes
+from clusters.presenters.incidents.notes import incident_notes, move_back_notes
 from clusters.presenters.lists.column_rows import disk_space
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow
@@ -93,6 +93,7 @@ def node_summary(subject: TabSubject) -> NodeSummary:
 
 def _node_notes(subject: TabSubject, node: Node, is_explained: bool) -> tuple[Note, ...]:
     notes = [*incident_notes(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK if is_explained else None)]
+    notes += move_back_notes(subject.cluster, node.id)
     text = sentence(node.information, subject.names)
     if text and not is_explained and states.node_severity(node) >= 2:
         notes.append(Note(states.node_mark(node).word, text, "crit" if node.state == NodeState.DOWN else "warn"))

@@ -10,6 +10,8 @@ from clusters.domain.values.node_states import IN_SERVICE
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import moment_of, state_of
+from clusters.presenters.incidents.moves_back import moves_back
+from clusters.presenters.incidents.steps import NextStep
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.past_records import open_incidents
 from clusters.presenters.words.incident_texts import incident_title, restarted_text, unsettled_text
@@ -19,6 +21,14 @@ def incident_notes(cluster: Cluster, subject: Key, without: RuleCode | None = No
     """Return a note with a link for each open incident of this object, except those of the rule `without`."""
     rows = open_incidents(cluster, Incident.objects.filter(cluster=cluster, kind=subject.kind, key=subject.id))
     return tuple(_note(cluster, row) for row in rows if row.rule != without and not _is_unnoticed(cluster, row))
+
+
+def move_back_notes(cluster: Cluster, node: str) -> tuple[Note, ...]:
+    return tuple(step_note(step) for row, steps in moves_back(cluster).items() if row.key == node for step in steps)
+
+
+def step_note(step: NextStep) -> Note:
+    return Note(f"{step.title}.", step.text, action_href=step.href, action_label=step.label)
 
 
 def incident_url(cluster: Cluster, subject: Key, rule: RuleCode) -> str:

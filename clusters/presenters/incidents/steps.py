@@ -1,18 +1,19 @@
 """What an administrator can do about an incident, most useful first. Steps disappear when they are done."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from itertools import chain, islice
 from urllib.parse import urlencode
 
 from django.urls import reverse
-from django.utils.functional import Promise
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
+from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
@@ -25,12 +26,16 @@ from clusters.presenters.actions.cures import TO_LEAVE, TO_START, cures_for_data
 from clusters.presenters.actions.gentlest_moves import gentlest_move
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
+from clusters.presenters.incidents.advice import ADVICE
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.past_records import happened
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 
-MAX_STEPS = 5
+MAX_STEPS = 5  # in a message, and for the roles that could not leave a node
+MAX_ROLE_STEPS = 12
+SHOWN_STEPS = 3
 PAGES = {"disk": "storage", "network": "networks", "operation": "operations"}
 """The list that shows the details of an object which has no page of its own."""
 
@@ -44,119 +49,30 @@ class NextStep:
     label: str
     href: str
     is_action: bool = False
+    role: str = ""  # whose reason the text gives
 
 
-ADVICE: Mapping[str, tuple[Promise, Promise]] = {
-    RuleCode.QUORUM: (lazy("Start more nodes"), lazy("Each node that returns brings its vote.")),
-    RuleCode.WITNESS: (lazy("Check the witness"), lazy("The cluster can lose fewer nodes without it.")),
-    RuleCode.NODE_DOWN: (lazy("Check the node"), lazy("Look at its last events, its power and its hardware.")),
-    RuleCode.NODE_ISOLATED: (lazy("Check the network of the node"), lazy("It may still be running its roles.")),
-    RuleCode.NODE_QUARANTINED: (
-        lazy("Find out why the node left the cluster"),
-        lazy("Then clear its quarantine, or wait until it ends."),
-    ),
-    RuleCode.NODE_TO_BE_FENCED: (lazy("Check the fencing device"), lazy("Roles start elsewhere only after fencing.")),
-    RuleCode.RUNNING_TWICE: (
-        lazy("Turn off all but one of the machines"),
-        lazy("Two running machines with the same disk destroy its data."),
-    ),
-    RuleCode.REPLICATION: (
-        lazy("Check the connection to the other server, and its free space"),
-        lazy("Then resume or resynchronize the replication, in the menu of the machine."),
-    ),
-    RuleCode.TEST_FORGOTTEN: (
-        lazy("Stop the test failover"),
-        lazy("The action is in the menu of the replica. If the replica shows no test, delete the test machine."),
-    ),
-    RuleCode.DRAIN_STUCK: (lazy("See which roles are still on the node"), lazy("Each has its reason in the list.")),
-    RuleCode.VOLUME_FAILED: (lazy("Check the storage"), lazy("Its roles start when a node reaches it again.")),
-    RuleCode.VOLUME_REDIRECTED: (
-        lazy("Check the storage paths of the nodes"),
-        lazy("Disk access is slower until the paths are back."),
-    ),
-    RuleCode.VOLUME_FULL: (lazy("Make room on the volume"), lazy("Virtual machines pause when it is full.")),
-    RuleCode.MIRROR_DEGRADED: (
-        lazy("Run drbdadm status on the nodes"),
-        lazy("Do not restart the node with the up-to-date copy until the others have caught up."),
-    ),
-    RuleCode.POOL_FAILED: (
-        lazy("Bring back the missing nodes and disks"),
-        lazy("If the pool stays offline, bring it online in Failover Cluster Manager."),
-    ),
-    RuleCode.HYPERVISOR_DOWN: (
-        lazy("Start libvirt on the node"),
-        lazy("If that fails and the node is empty, pause it, so that Pacemaker starts no machine there."),
-    ),
-    RuleCode.NODE_OVERFILLED: (
-        lazy("Move virtual machines to other nodes"),
-        lazy("Otherwise the host may swap, or end a virtual machine."),
-    ),
-    RuleCode.ROLES_TOGETHER: (
-        lazy("Move one of the roles"),
-        lazy("Otherwise the failure of one node stops all of them."),
-    ),
-    RuleCode.POOL_AT_RISK: (
-        lazy("Check the free space and the faults of the pool"),
-        lazy("Add disks or shrink volumes until the space of one disk for each node is free."),
-    ),
-    RuleCode.VOLUME_UNHEALTHY: (
-        lazy("Check the physical disks and the free space of the pool"),
-        lazy("Then run Repair-VirtualDisk. Do not restart a node before the repair ends."),
-    ),
-    RuleCode.DRIVE_FAILED: (
-        lazy("Reconnect or replace the disk"),
-        lazy("Do not restart a node until all volumes are healthy."),
-    ),
-    RuleCode.STORAGE_MAINTENANCE: (
-        lazy("End storage maintenance mode"),
-        lazy("The action is in the menu of the node. Until then, no node can be drained."),
-    ),
-    RuleCode.NETWORK_FAILED: (
-        lazy("Check the cables, the switch and the network adapters"),
-        lazy("Nodes without a network between them cannot stay in the cluster."),
-    ),
-    RuleCode.NO_RESPONSE: (lazy("Check the connection"), lazy("The cluster may be running normally.")),
-    RuleCode.DATA_MISSING: (
-        lazy("Check the connection"),
-        lazy("The console cannot notice problems in data that it lacks."),
-    ),
-    RuleCode.LOGON_REFUSED: (
-        lazy("Check the connection"),
-        lazy("Event 4625 in the Security log of the node gives the reason."),
-    ),
-    RuleCode.DRIFT: (lazy("Compare the settings"), lazy("Refresh the configuration to apply them in the cluster.")),
-    RuleCode.OPERATION_FAILED: (lazy("See why it failed"), lazy("The operation can be repeated there.")),
-    RuleCode.PATCHING_WAITS: (
-        lazy("Open the patching run"),
-        lazy("Its page says what it waits for. You can also stop the run there."),
-    ),
-    RuleCode.PATCHING_LEFT_OFF: (
-        lazy("Open the patching run"),
-        lazy("Put the node back into service, then start the virtual machines."),
-    ),
-    RuleCode.PATCHING_MISSED: (
-        lazy("Open the schedule"),
-        lazy("Correct the cause, then confirm the schedule. A missed window is not made up."),
-    ),
-    RuleCode.REHEARSAL_WORSE: (
-        lazy("Open the rehearsals"),
-        lazy("Correct the cause and run them again, or accept the loss."),
-    ),
-}
-"""The step for the cause itself, by rule: title and text."""
+@dataclass(frozen=True, slots=True)
+class StepList:
+    """The content of `clusters/incidents/incidentsteps.html`."""
+
+    steps: tuple[NextStep, ...]
+
+    @property
+    def shown(self) -> tuple[NextStep, ...]:
+        return self.steps[:SHOWN_STEPS]
+
+    @property
+    def folded(self) -> tuple[NextStep, ...]:
+        return self.steps[SHOWN_STEPS:]
 
 
 def next_steps(cluster: Cluster, incident: Incident, names: Names) -> tuple[NextStep, ...]:
-    """Return at most five steps; none after the end of the incident, except moving roles back."""
-    steps = [*_role_steps(cluster, incident, names), *_cause_steps(cluster, incident)]
-    return (
-        tuple(steps[:MAX_STEPS]) or tuple(repaired_steps(cluster, incident)) or tuple(_return_steps(cluster, incident))
-    )
-
-
-def waits_for_quorum(incident: Incident) -> bool:
-    """Return whether the roles of the incident wait until the cluster has its quorum again."""
-    return incident.summary.code == "incident-no-quorum" and incident.cause_ended_at is None
+    """Return the steps. That for the cause is among those that are shown, however many roles need help."""
+    of_roles = list(islice(_role_steps(cluster, incident, names), MAX_ROLE_STEPS))
+    of_cause = [*_cause_steps(cluster, incident), *repaired_steps(cluster, incident)]
+    steps = (*of_roles[: SHOWN_STEPS - 1], *of_cause, *of_roles[SHOWN_STEPS - 1 :])
+    return steps or tuple(_return_steps(cluster, incident))
 
 
 def subject_href(cluster: Cluster, subject: Key) -> str:
@@ -178,14 +94,13 @@ def subject_href(cluster: Cluster, subject: Key) -> str:
 
 def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[NextStep]:
     """Yield a step for each role that does not start by itself, failed ones first."""
-    # Without quorum no role can start, and all start when it is back.
-    outcomes = (
-        (IncidentOutcome.FAILED,) if waits_for_quorum(incident) else (IncidentOutcome.FAILED, IncidentOutcome.WAITING)
-    )
-    for outcome in outcomes:
+    lacks_volume = incident.rule == RuleCode.VOLUME_FAILED and not incident.cause_ended_at
+    if lacks_volume or waits_for_quorum(incident):  # none of them can start yet
+        return
+    for outcome in (IncidentOutcome.FAILED, IncidentOutcome.WAITING):
         for role in incident.roles:
             if role.state is outcome and incident.ended_at is None:
-                yield _role_step(cluster, role, names)
+                yield replace(_role_step(cluster, role, names), role=role.id)
 
 
 def _role_step(cluster: Cluster, role: AffectedRole, names: Names) -> NextStep:
@@ -193,7 +108,7 @@ def _role_step(cluster: Cluster, role: AffectedRole, names: Names) -> NextStep:
     if role.state is IncidentOutcome.WAITING and role.reason.code != "incident-needs-operator":
         return _look(cluster, role, text)
     if cure := next(possible_cures(state_of(cluster), cluster.slug, role.id, TO_START), None):
-        return NextStep(cure.title, text, f"{cure.title}…", cure.href, is_action=True)
+        return NextStep(cure.title, text, f"{cure.label}…", cure.href, is_action=True)
     return _look(cluster, role, text)
 
 
@@ -223,6 +138,9 @@ def _leaving_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
 def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     if incident.cause_ended_at or incident.ended_at:
         return
+    if waits_for_quorum(incident) or may_lack_quorum(incident, state_of(cluster)):
+        yield from _quorum_steps(cluster)
+        return
     if incident.rule in (RuleCode.DRAIN_STUCK, RuleCode.ROLE_FAILED):
         yield from _leaving_steps(cluster, incident)
     if incident.rule == RuleCode.DRIFT:
@@ -241,6 +159,23 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     title, text = ADVICE[incident.rule]
     label = _("Open %(name)s") % {"name": incident.name}
     yield NextStep(str(title), str(text), label, subject_href(cluster, incident.subject))
+
+
+def _quorum_steps(cluster: Cluster) -> Iterator[NextStep]:
+    text = _("Check their power, their network and their cluster service. With enough votes, the roles start again.")
+    yield NextStep(_("Bring the missing nodes back"), text, _("Open the nodes"), reverse("nodes", args=[cluster.slug]))
+    state = state_of(cluster)
+    action = ACTIONS["force-quorum"]
+    for key in (key_of(node) for node in state.nodes() if not is_missing(node)):
+        if action.applies(state, key) and check_action(action, state, [key], Tier.OPERATOR).accepts:
+            yield NextStep(
+                _("Only if they cannot return, force the quorum"),
+                _("First make sure that they are off: two running halves can destroy data."),
+                _("Force quorum…"),
+                action_url(action, cluster.slug, [key]),
+                is_action=True,
+            )
+            return
 
 
 def repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
@@ -265,14 +200,28 @@ def repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
 
 
 def _failed_over(cluster: Cluster, incident: Incident) -> Iterator[Key]:
-    """Yield the roles that left the node of the incident, and have not been moved since their restart."""
-    moves = Transition.objects.filter(cluster=cluster, kind=Role.kind, what="owner", at__gte=incident.began_at)
-    left = set(moves.filter(before=incident.subject.id).values_list("key", flat=True))
-    for affected in incident.roles:
-        role = state_of(cluster).find(Role, affected.id)
-        is_away = role and role.owner == affected.node != incident.subject.id and not role.target
-        if role and is_away and role.id in left and role.state is RoleState.ONLINE:
-            yield key_of(role)
+    """Yield the roles that left the node of the incident, and have not been moved since their restart.
+
+    Those of earlier failures count, because a node that fails again is usually still empty.
+    """
+    node = incident.subject.id
+    state = state_of(cluster)
+    away = {}
+    for affected in chain(*(failure.roles for failure in incident.earlier), incident.roles):
+        role = state.find(Role, affected.id)
+        if role and role.owner == affected.node != node and not role.target and role.state is RoleState.ONLINE:
+            away[role.id] = affected.since
+    if not away:
+        return
+    began_at = incident.earlier[0].began_at if incident.earlier else incident.began_at
+    moves = Transition.objects.filter(
+        happened(cluster), cluster=cluster, kind=Role.kind, what="owner", at__gte=began_at
+    )
+    left = set(moves.filter(before=node).values_list("key", flat=True))
+    returned_at = dict(moves.filter(after=node).order_by("at").values_list("key", "at"))
+    for identity, restarted_at in away.items():
+        if identity in left and returned_at.get(identity, restarted_at) <= restarted_at:
+            yield Key(Role.kind, identity)
 
 
 def _return_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:

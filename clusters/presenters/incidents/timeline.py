@@ -1,20 +1,25 @@
-"""What happened during an incident, newest first: cluster events, and when roles were running again."""
+"""What happened during an incident, newest first: cluster events, and earlier failures."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import islice
 
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
+from clusters.domain.incidents.incident import Incident, IncidentOutcome
+from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Resource
 from clusters.domain.log import Level
 from clusters.models import Cluster, LogEntry
 from clusters.presenters.current_state import state_of
 from clusters.presenters.past_records import happened
+from clusters.presenters.words.durations import duration
 from clusters.presenters.words.events import event_text
+from clusters.presenters.words.incident_texts import restarted_count
 from clusters.presenters.words.names import Names
+from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import LEVEL, mark
 
 MARGIN = timedelta(minutes=1)  # the first signs come before the failure
@@ -36,8 +41,8 @@ class Happening:
 
 def timeline(cluster: Cluster, incident: Incident, names: Names) -> tuple[Happening, ...]:
     """Return what happened, newest first."""
-    happenings = [*_events(cluster, incident, names), *_restarts(incident, names)]
-    return tuple(sorted(happenings, key=lambda happening: happening.at, reverse=True)[:MAX_EVENTS])
+    happenings = [*islice(_events(cluster, incident, names), MAX_EVENTS), *_earlier_failures(incident, names)]
+    return tuple(sorted(happenings, key=lambda happening: happening.at, reverse=True))
 
 
 def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happening]:
@@ -52,6 +57,8 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
     about |= Q(subject_kind="resource", subject__in=resources, level__gte=Level.WARNING)
     if subject.kind == "node":
         about |= Q(node=subject.id)
+    if incident.rule == RuleCode.QUORUM:
+        about |= Q(subject_kind="node")
     # Earlier routine events of other objects, such as a migration to the node, are no signs of the failure.
     about &= Q(at__gte=incident.began_at) | of_subject | Q(level__gte=Level.WARNING)
     period = Q(at__gte=incident.began_at - MARGIN)
@@ -68,19 +75,8 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
             yield Happening(entry.at, state.shape, state.tone, text)
 
 
-def _restarts(incident: Incident, names: Names) -> Iterator[Happening]:
-    """Yield when the first and the last role were running again, if that is known."""
-    if not incident.is_observed:
-        return
-    running = sorted(
-        (role for role in incident.roles if role.state is IncidentOutcome.RESTARTED), key=lambda role: role.since
-    )
-    if len(running) == 1:
-        yield _restart(running[0], names, _("%(role)s is running again on %(node)s."))
-    elif running:
-        yield _restart(running[0], names, _("The first role is running again: %(role)s on %(node)s."))
-        yield _restart(running[-1], names, _("The last restarted role is running again: %(role)s on %(node)s."))
-
-
-def _restart(role: AffectedRole, names: Names, text: str) -> Happening:
-    return Happening(role.since, "running", "calm", text % {"role": role.name, "node": names.get(role.node, role.node)})
+def _earlier_failures(incident: Incident, names: Names) -> Iterator[Happening]:
+    for failure in incident.earlier:
+        lasted = _("An earlier failure was over after %(time)s.") % {"time": duration(failure.lasted)}
+        outcome = restarted_count(failure.restarted, failure.affected) or sentence(failure.summary, names)
+        yield Happening(failure.began_at, "warn", "warn", f"{lasted} {outcome}")

@@ -56,10 +56,10 @@ def present_start(clusters: list[Cluster]) -> Start:
         counts.count_text("nodes", sum(len(hosts_among(summary.nodes)) for summary in summaries)),
         counts.count_text("roles", sum(summary.roles for summary in summaries)),
     )
-    worst = min(clusters, key=_rank, default=None)
+    worst = min(clusters, key=cluster_rank, default=None)
     return Start(
         totals=" · ".join(totals),
-        health=_health(clusters),
+        health=attention_text(clusters),
         mark=summarize(worst).page_mark if worst else None,
         headline=_headline(worst) if worst and _needs_attention(worst) else "",
         href=page_url("cluster", worst.slug) if worst else "",
@@ -74,7 +74,7 @@ def present_rows(clusters: list[Cluster]) -> ClusterRows:
     form, load_href = RowForm.BARS if len(clusters) <= MAX_WITH_BARS else RowForm.FIGURES, ""
     if len(clusters) <= MAX_DETAILED:
         form, load_href = RowForm.DETAILED, f"{reverse('start-load')}?after={sum(map(situation_stamp, clusters))}"
-    rows = {cluster.pk: present_row(cluster, form) for cluster in sorted(clusters, key=_rank)}
+    rows = {cluster.pk: present_row(cluster, form) for cluster in sorted(clusters, key=cluster_rank)}
     for number, count in count_in_progress(clusters).items():
         rows[number] = rows[number]._replace(operations=count)
     return ClusterRows(tuple(rows.values()), form, load_href)
@@ -85,7 +85,7 @@ def _needs_attention(cluster: Cluster) -> bool:
 
 
 @cached_until_change
-def _rank(cluster: Cluster) -> tuple[bool, Rank, str]:
+def cluster_rank(cluster: Cluster) -> tuple[bool, Rank, str]:
     """Return a key that sorts the worst first. Normal work does not move a cluster."""
     issues = summarize(cluster).issues
     return not issues, issues[0].rank if issues else LAST, cluster.name
@@ -99,7 +99,7 @@ def _headline(cluster: Cluster) -> str:
     return f"{cluster.name}: {down}" if down else cluster.name
 
 
-def _health(clusters: Sequence[Cluster]) -> str:
+def attention_text(clusters: Sequence[Cluster]) -> str:
     count = sum(map(_needs_attention, clusters))
     if not count:
         return _("No cluster needs attention")

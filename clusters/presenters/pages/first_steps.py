@@ -34,6 +34,7 @@ MACHINE = "APP-PROD-07"  # no rule keeps it apart from another machine, so it ma
 DRAINED_NODE = "AMS-HV02"
 FAILING_NODE = "AMS-HV03"
 AFTER_FAILURE = timedelta(minutes=1)  # by then, the roles of the node have restarted
+BEFORE_FAILURE = timedelta(seconds=5)
 WITHOUT_FAILURE = timedelta(minutes=10)
 
 
@@ -119,7 +120,7 @@ def _suitable(name: str, items: Iterable[Item], preferred: str, state: State, ri
 
 
 def _earlier(demo: Cluster, board: str) -> str:
-    """Return the board during the last failure of a node, or else of ten minutes ago; "" without a history."""
+    """Return the board just before the last failure of a node, or else of ten minutes ago; "" without a history."""
     first = past.first_moment(demo.pk)
     now = past.present_moment(demo.pk)
     if first is None or now is None:
@@ -128,4 +129,4 @@ def _earlier(demo: Cluster, board: str) -> str:
         cluster=demo, rule=RuleCode.NODE_DOWN, began_at__range=(first, now - AFTER_FAILURE)
     )
     began = failures.order_by("-began_at").values_list("began_at", flat=True).first()
-    return with_moment(board, began + AFTER_FAILURE if began else max(first, now - WITHOUT_FAILURE))
+    return with_moment(board, max(first, began - BEFORE_FAILURE if began else now - WITHOUT_FAILURE))

@@ -1,10 +1,11 @@
-"""What the next shift must know: what is wrong, open work, silenced alerts, and roles away from their nodes."""
+"""What the next shift must know: what is down, what happened, and what is left to do."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Node
@@ -15,10 +16,14 @@ from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.role_statuses import CRITICAL, role_severity
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.listing import present_cause
-from clusters.presenters.lists.causes import CommonCause, down_roles, open_causes
+from clusters.presenters.incidents.answer import IncidentAnswer
+from clusters.presenters.incidents.shift import Shift, present_shift
+from clusters.presenters.incidents.steps import StepList
+from clusters.presenters.lists.causes import down_roles
+from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.summary import node_mark, shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
+from clusters.presenters.pages.all_clusters import attention_text, cluster_rank
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -44,14 +49,13 @@ class HandoverLine:
 
 @dataclass(frozen=True, slots=True)
 class HandoverSection:
-    """A table of the page. `more` is the number of lines that are not shown."""
+    """A table of the page. `more` counts the lines that are not shown. `empty` completes "There are no"."""
 
     name: str
     title: str
     empty: str
     lines: tuple[HandoverLine, ...]
     more: int
-    who: str  # the heading of the column with people
 
     @property
     def has_people(self) -> bool:
@@ -63,59 +67,79 @@ FURTHER_SECTIONS: ListRegistry[Callable[[Sequence[Cluster]], HandoverSection]] =
 """Functions that return a section for these clusters. It is shown below the open operations."""
 
 
-def present_handover(clusters: Sequence[Cluster]) -> tuple[HandoverSection, ...]:
-    """Return the sections of the page for these clusters."""
-    by_id = {cluster.pk: cluster for cluster in clusters}
-    operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
-    causes = sorted((cause for cluster in clusters for cause in open_causes(cluster)), key=lambda cause: cause.rank)
+@dataclass(frozen=True, slots=True)
+class Handover:
+    """The content of `clusters/reports/_handover.html`. `absent` names the sections without lines."""
 
-    def current(find: Callable[[Cluster], Iterable[HandoverLine]]) -> list[HandoverLine]:
-        return [line for cluster in clusters for line in find(cluster)]
+    answer: IncidentAnswer
+    to_do: StepList
+    shift: Shift
+    verdicts: HandoverSection
+    sections: tuple[HandoverSection, ...]
+    absent: str
 
-    no_failures = _("No role has failed, and all clusters have their quorum.")
-    open_incidents = [_incident(by_id[cause.rows[0].cluster_id], cause) for cause in causes]
-    in_progress = [_operation(by_id[row.cluster_id], row) for row in operations]
-    return (
-        section("verdicts", _("What is down, and what can still fail"), _("No clusters"), current(_verdict)),
-        section("incidents", _("Open incidents"), _("No open incidents"), open_incidents, _("Acknowledged by")),
-        section("failed", _("Failed roles and clusters without quorum"), no_failures, current(_failures)),
-        section("nodes", _("Unavailable and paused nodes"), _("All nodes are up and accept roles."), current(_nodes)),
-        section("operations", _("Open operations"), _("No operations in progress."), in_progress),
-        *(present(clusters) for present in FURTHER_SECTIONS),
-        section(
-            "roles",
-            _("Roles away from their preferred node"),
-            _("All roles are on their preferred nodes."),
-            current(_roles),
-        ),
+
+def present_handover(clusters: Sequence[Cluster]) -> Handover:
+    shift = present_shift({cluster.pk: cluster for cluster in clusters}, timezone.now())
+    sections = _sections(clusters)
+    worst_first = sorted(clusters, key=cluster_rank)
+    return Handover(
+        answer=_answer(worst_first),
+        to_do=StepList(tuple(step for incident in shift.incidents for step in incident.steps)),
+        shift=shift,
+        verdicts=section("verdicts", _("Clusters now"), "", [_verdict(cluster) for cluster in worst_first]),
+        sections=tuple(one for one in sections if one.lines),
+        absent=_absent([one.empty for one in sections if one.empty and not one.lines]),
     )
 
 
-def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine], who: str = "") -> HandoverSection:
+def _answer(worst_first: list[Cluster]) -> IncidentAnswer:
+    if not worst_first:
+        return IncidentAnswer(_("No clusters"))
+    summaries = [summarize(cluster) for cluster in worst_first]
+    roles = down_or_unknown(sum(one.down_roles for one in summaries), sum(one.unknown_roles for one in summaries))
+    worst = summaries[0]
+    shape = worst.mark.shape if worst.issues else ""
+    return IncidentAnswer(roles or worst.headline, f"{attention_text(worst_first)}.", worst.mark.tone, shape)
+
+
+def _absent(things: Sequence[str]) -> str:
+    if len(things) > 1:
+        return _("There are no %(things)s or %(last)s.") % {"things": ", ".join(things[:-1]), "last": things[-1]}
+    return _("There are no %(things)s.") % {"things": things[0]} if things else ""
+
+
+def _sections(clusters: Sequence[Cluster]) -> tuple[HandoverSection, ...]:
+    by_id = {cluster.pk: cluster for cluster in clusters}
+    operations = Operation.objects.filter(cluster__in=by_id, status__in=OPEN).order_by("id")
+    in_progress = [_operation(by_id[row.cluster_id], row) for row in operations]
+    are_current = not any(summary.contact.old or summary.never_responded for summary in map(summarize, clusters))
+
+    def observed(
+        name: str, title: str, empty: str, find: Callable[[Cluster], Iterable[HandoverLine]]
+    ) -> HandoverSection:
+        return section(name, title, empty if are_current else "", [line for one in clusters for line in find(one)])
+
+    return (
+        observed("failed", _("Failed roles and clusters without quorum"), "", _failures),
+        observed("nodes", _("Unavailable and paused nodes"), _("paused nodes"), _nodes),
+        section("operations", _("Open operations"), _("open operations"), in_progress),
+        *(present(clusters) for present in FURTHER_SECTIONS),
+        observed("roles", _("Roles away from their preferred node"), _("roles away from their preferred node"), _roles),
+    )
+
+
+def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine]) -> HandoverSection:
     """Return a section with the first of these lines."""
     more = max(0, len(lines) - MAX_LINES)
-    return HandoverSection(name, title, empty, tuple(lines[:MAX_LINES]), more, who or _("Requested by"))
+    return HandoverSection(name, title, empty, tuple(lines[:MAX_LINES]), more)
 
 
-def _verdict(cluster: Cluster) -> Iterator[HandoverLine]:
+def _verdict(cluster: Cluster) -> HandoverLine:
     summary = summarize(cluster)
     parts = summary.mark_if_old(summary.down), f"{summary.quorum.sentence}.", summary.margin_detail
     href = reverse("cluster", args=[cluster.slug])
-    yield HandoverLine(cluster.name, href, cluster.name, summary.page_mark, " ".join(filter(None, parts)))
-
-
-def _incident(cluster: Cluster, cause: CommonCause) -> HandoverLine:
-    line = present_cause(cluster, cause.rows)
-    return HandoverLine(
-        name=line.title,
-        href=line.href,
-        cluster=cluster.name,
-        mark=line.level,
-        text=line.text,
-        who=cause.seen_by,
-        reason=line.note,
-        at=cause.rows[0].recorded_at,
-    )
+    return HandoverLine(cluster.name, href, cluster.name, summary.page_mark, " ".join(filter(None, parts)))
 
 
 def _failures(cluster: Cluster) -> Iterator[HandoverLine]:

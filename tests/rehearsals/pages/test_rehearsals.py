@@ -139,7 +139,7 @@ def test_cancelling_stops_the_work(cluster, alice, monkeypatch):
 @pytest.mark.slow
 def test_run_of_a_stopped_process_is_taken_over_but_not_without_end(cluster, alice):
     observe(cluster, states.cluster())
-    for attempts, expected in ((1, "survives the loss of any one node"), (3, "stopped three times")):
+    for attempts, expected in ((1, "survived the loss of any one node"), (3, "stopped three times")):
         alice.post(f"{PAGE}start/")
         unfinished = DrillRun.objects.filter(ended_at=None)
         unfinished.update(process="other", attempts=attempts, seen_at=timezone.now(), progress=40)

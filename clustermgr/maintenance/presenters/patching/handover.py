@@ -16,7 +16,7 @@ def patching_section(clusters: Sequence[Cluster]) -> HandoverSection:
     by_id = {cluster.pk: cluster for cluster in clusters}
     rows = PatchingRun.objects.filter(cluster__in=by_id, ended_at=None).order_by("id")
     lines = [_line(by_id[row.cluster_id], row) for row in rows]
-    return section("patching", _("Patching runs"), _("No patching runs in progress."), lines)
+    return section("patching", _("Patching runs"), _("patching runs in progress"), lines)
 
 
 def _line(cluster: Cluster, row: PatchingRun) -> HandoverLine:

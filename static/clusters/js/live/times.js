@@ -172,6 +172,7 @@
 
   window.clusterConsole = Object.assign(window.clusterConsole || {}, {
     now,
+    clusterNow,
     setTime,
     age,
     briefAge,

@@ -1,5 +1,6 @@
 """What the page of an incident offers after a node has failed, and what the board showed before that was noticed."""
 
+from dataclasses import replace
 from datetime import timedelta
 from html import unescape
 
@@ -7,14 +8,17 @@ import pytest
 from django.template.loader import render_to_string
 from django.utils import timezone
 
+from clustermgr.maintenance.presenters.logs import covering_period
 from clusters.domain.incidents.earlier_incident import incident_before
-from clusters.domain.incidents.incident import AffectedRole, IncidentOutcome
+from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, IncidentOutcome
 from clusters.domain.items import ActiveFault
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.domain.times.moments import with_moment
 from clusters.incidents.records import incident_of
+from clusters.ledger import past
 from clusters.models import Incident, Transition
+from clusters.presenters.incidents.steps import repaired_steps
 from clusters.presenters.pages.incident import BEFORE_FAILURE, present_incident
 from clusters.views.moment_urls import keep_moment
 from tests.clusters.domain.verdicts.small_cluster import cluster as small_cluster
@@ -64,12 +68,29 @@ def test_the_switch_between_board_and_list_keeps_the_moment():
 
 
 def test_the_card_of_the_repaired_node_offers_the_move_and_the_incident(alice, cluster, incident):
-    Incident.objects.update(began_at=timezone.now())
+    Incident.objects.update(began_at=timezone.now(), ended_at=timezone.now(), acknowledged_at=timezone.now())
     Transition.objects.filter(at=RESTARTED_AT).update(at=timezone.now())
     [step] = present_incident(cluster, incident).steps
     card = unescape(alice.get("/clusters/ams/nodes/?view=board").text).split('data-node="N2"')[1].split("</section>")[0]
     assert step.href in card
     assert f"/incidents/{incident.pk}/" in card
+    for page in ("/clusters/ams/nodes/N2", "/handover/"):
+        assert step.href in unescape(alice.get(page).text)
+
+
+def test_the_move_is_offered_after_a_second_failure_but_not_once_it_is_done(cluster, incident):
+    first = incident_of(incident)
+    later = NOON + timedelta(minutes=5)
+    second = replace(first, began_at=later, roles=(), earlier=(EarlierFailure(NOON, RESTARTED_AT, roles=first.roles),))
+    assert len(list(repaired_steps(cluster, second))) == 1
+    moved = {"kind": "role", "key": "web", "what": "owner", "before": "N1", "after": "N2"}
+    Transition.objects.create(cluster=cluster, seq=1, at=later, recorded_at=later, **moved)
+    assert not list(repaired_steps(cluster, second))
+
+
+def test_the_download_of_logs_covers_the_failure(cluster, incident):
+    Incident.objects.update(began_at=past.present_moment(cluster.pk) - timedelta(minutes=235))
+    assert [covering_period(cluster, number) for number in (str(incident.pk), "x", "9" * 30)] == [720, 60, 60]
 
 
 def test_the_break_panel_says_that_a_repaired_node_starts(alice, cluster):

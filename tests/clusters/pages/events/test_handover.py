@@ -14,10 +14,14 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.placement.recovery import preferred_node
 from clusters.domain.states import NodeState, RoleState
-from clusters.models import Cluster
+from clusters.models import Cluster, Incident
 from clusters.operations import services
 from clusters.presenters.current_state import state_of
+from clusters.presenters.dashboard.activity import Activity, newest
+from clusters.presenters.pages.handover import present_handover
+from tests.clusters.pages.overview.test_headline import show
 from tests.support import sample_cluster, sample_incident
+from tests.support.responses import text
 
 
 def test_the_preferred_node_is_the_drained_one_or_the_first_owner() -> None:
@@ -29,7 +33,7 @@ def test_the_preferred_node_is_the_drained_one_or_the_first_owner() -> None:
 
 @pytest.mark.slow
 def test_the_page_lists_open_work(bob: Client, charlie: Client, cluster: Cluster) -> None:
-    assert "No operations in progress." in bob.get("/handover/").content.decode()
+    assert "open operations, patching runs in progress" in bob.get("/handover/").content.decode()
     moved = replace(state_of(cluster).find(Role, "dc-01"), preferred_owners=("ams-hv06",), owner="ams-hv02")
     sample_cluster.store(cluster, instead=(moved,))
     services.request(cluster, StopRole("dc-02"), User.objects.create_superuser("root"), "disk change")
@@ -38,8 +42,8 @@ def test_the_page_lists_open_work(bob: Client, charlie: Client, cluster: Cluster
     Silence.objects.create(ends_at=now + timedelta(hours=1), node="ams-hv03", reason="new memory", **facts)
     Silence.objects.create(ends_at=now - timedelta(minutes=1), reason="an expired silence", **facts)
     page = bob.get("/handover/").content.decode()
-    for text in ("DC-02", "disk change", "new memory", "On AMS-HV02 instead of AMS-HV06"):
-        assert text in page
+    for expected in ("DC-02", "disk change", "new memory", "On AMS-HV02 instead of AMS-HV06"):
+        assert expected in page
     assert "an expired silence" not in page
     assert "disk change" not in charlie.get("/handover/").content.decode()
 
@@ -52,13 +56,38 @@ def test_the_page_names_what_is_wrong(bob: Client, cluster: Cluster) -> None:
     page = bob.get("/handover/").content.decode()
     sections = {title: text for title, _, text in (part.partition("</h2>") for part in page.split("<h2")[1:])}
     shown = {title.rpartition(">")[2]: text for title, text in sections.items()}
-    assert "AMS-HV03 is down" in shown["Open incidents"]
+    assert "AMS-HV03 is down" in shown["What happened"]
     assert "CA-01" in shown["Failed roles and clusters without quorum"]
     assert "No quorum" in shown["Failed roles and clusters without quorum"]
     assert "AMS-HV06" in shown["Unavailable and paused nodes"]
     assert "AMS-HV01" not in shown["Unavailable and paused nodes"]
 
 
-def test_the_sections_of_the_features_stand_between_operations_and_roles(bob: Client) -> None:
-    names = [section.name for section in bob.get("/handover/").context["sections"]]
-    assert names == ["verdicts", "incidents", "failed", "nodes", "operations", "patching", "silences", "roles"]
+def test_a_quiet_day_has_no_empty_sections(bob, cluster):
+    show(cluster)
+    page = text(bob.get("/handover/"))
+    assert "Nothing is left to do" in page
+    assert "There are no paused nodes, open operations, patching runs in progress, silenced alerts or roles" in page
+    assert "What happened" not in page
+
+
+@pytest.mark.parametrize(
+    ("hours", "is_acknowledged", "listed", "to_do"),
+    [(5, True, 1, 0), (30, True, 0, 0), (30, False, 1, 1), (200, False, 0, 0)],
+)
+def test_an_ended_incident_stays_for_a_day_or_until_it_is_acknowledged(cluster, hours, is_acknowledged, listed, to_do):
+    at = timezone.now() - timedelta(hours=hours)
+    sample_incident.store(cluster, sample_incident.incident(ended_at=at))
+    Incident.objects.update(changed_at=at, acknowledged_at=at if is_acknowledged else None, acknowledged_by_name="bob")
+    handover = present_handover([cluster])
+    assert (len(handover.shift.incidents), len(handover.to_do.steps)) == (listed, to_do)
+
+
+def test_requests_do_not_push_a_failure_out_of_the_recent_activity(cluster):
+    root = User.objects.create_superuser("root")
+    for role in ("dc-01", "dc-02", "mon-01", "sql-prod-01"):
+        services.request(cluster, StopRole(role), root)
+    now = timezone.now()
+    failure = Activity(at=now - timedelta(hours=5), title="N1 failed", href="", symbol="s-crit", is_critical=True)
+    warnings = [replace(failure, at=now - timedelta(hours=1), is_critical=False)] * 4
+    assert newest({cluster.pk: cluster}, [*warnings, failure], now)[3:] == (failure,)

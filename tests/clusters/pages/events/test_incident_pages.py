@@ -8,8 +8,12 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
+from clustermgr.backends.windows.outage import during_outage
+from clustermgr.backends.windows.remoting.errors import ServiceStopped
 from clusters.domain.commands import StartRole
-from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, IncidentOutcome
+from clusters.domain.incidents.downtimes import down_periods, ended_downtime
+from clusters.domain.incidents.incident import UNOBSERVED, AffectedRole, EarlierFailure, IncidentOutcome
+from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Role
 from clusters.domain.keys import Key
@@ -20,6 +24,7 @@ from clusters.domain.states import RoleState
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Incident
 from clusters.presenters.actions.cures import TO_START, possible_cures
+from clusters.presenters.current_state import state_of
 from clusters.presenters.words.incident_texts import incident_title
 from tests.support import sample_cluster, sample_incident
 from tests.support.sample_cluster import NOON
@@ -42,12 +47,34 @@ def content(browser: Client, address: str) -> str:
 def test_the_page_says_what_happened_to_the_roles(bob: Client, lost_node: Incident) -> None:
     page = content(bob, f"/clusters/ams/incidents/{lost_node.pk}/")
     assert "AMS-HV03 is down" in page
-    assert "3 of 6 affected roles were restarted." in page
-    assert "1 failed" in page
-    assert "2 waiting" in page
-    assert "The first role is running again: DC-02 on AMS-HV01." in page
-    assert "The last restarted role is running again: VDI-02 on AMS-HV02." in page
+    assert "3 roles down" in page
+    assert "3 other roles run again." in page
+    assert "VDI-02 Restarted on AMS-HV02 2 min 29 s MON-01 Restarted on AMS-HV02 1 min 3 s DC-02" in page
     assert "Its priority is No Auto Start." in page
+
+
+def test_a_downtime_is_the_sum_of_the_interruptions_and_never_guessed() -> None:
+    incident = sample_incident.incident()
+    first = incident.roles[0]
+    for second_stop, seconds in ((100, 65), (0, 120)):
+        stopped_at = BEGAN + timedelta(seconds=second_stop)
+        twice = replace(first, former=(first,), stopped_at=stopped_at, since=BEGAN + timedelta(seconds=120))
+        assert ended_downtime(down_periods(incident, twice)) == timedelta(seconds=seconds)
+    assert not down_periods(incident, replace(first, state=IncidentOutcome.UNKNOWN))
+    assert not down_periods(replace(incident, summary=say(UNOBSERVED)), first)
+
+
+def test_a_stopped_service_on_windows_is_not_called_running_normally(bob: Client, cluster: Cluster) -> None:
+    row = sample_incident.add(cluster, "no-response", "self", say("windows-no-node-responds"))
+    url = f"/clusters/ams/incidents/{row.pk}/"
+    assert "may be running normally" in content(bob, url)
+    errors = {"ams-hv02": ServiceStopped(say(SERVICE_STOPPED, node="AMS-HV02"))}
+    state = during_outage(state_of(cluster), errors, say("windows-no-node-responds"))
+    sample_cluster.store(cluster, instead=(state.cluster, *state.nodes()))
+    page = content(bob, url)
+    assert "may be running normally" not in page
+    assert "The quorum may be lost" in page
+    assert "5 of 6 nodes are missing" in page
 
 
 def stop(cluster: Cluster, *names: str, **changes: object) -> None:
@@ -60,8 +87,8 @@ def stop(cluster: Cluster, *names: str, **changes: object) -> None:
 def test_steps_start_failed_roles_first(alice: Client, cluster: Cluster, lost_node: Incident) -> None:
     stop(cluster, "CA-01", "DEV-01")
     page = alice.get(f"/clusters/ams/incidents/{lost_node.pk}/").content.decode()
-    steps = re.findall(r"<h3>(.*?)</h3>", page.partition('class="next"')[2].partition("</ol>")[0])
-    assert steps == ["Start CA-01", "See what SQL-PROD-01 is waiting for", "Start DEV-01", "Check the node"]
+    steps = re.findall(r"<b>(.*?)\.</b>", page.partition('id="steps"')[2].partition("</section>")[0])
+    assert steps == ["Start CA-01", "See what SQL-PROD-01 is waiting for", "Check the node", "Start DEV-01"]
     assert "/clusters/ams/do/start-role?kind=role&amp;key=ca-01" in page
 
 
@@ -81,11 +108,14 @@ def test_without_quorum_the_first_step_is_to_start_nodes(bob: Client, cluster: C
         rule=RuleCode.QUORUM,
         subject=Key("cluster", "self"),
         summary=say("incident-no-quorum", present=1, votes=3),
-        roles=(AffectedRole("dc-02", "DC-02", IncidentOutcome.WAITING, "", NOON),),
+        roles=tuple(
+            AffectedRole(f"dc-{one:02}", f"DC-{one:02}", IncidentOutcome.WAITING, "ams-hv01", NOON) for one in range(13)
+        ),
     )
     page = content(bob, f"/clusters/ams/incidents/{sample_incident.store(cluster, lost).pk}/")
-    assert "This role can start when the cluster has its quorum again." in page
-    assert "Start more nodes" in page
+    assert page.count("No role can start without quorum.") == 1
+    assert "AMS-HV01 Waits for quorum 13 waiting DC-00 DC-01" in page
+    assert "Bring the missing nodes back" in page
     assert "See what DC-02 is waiting for" not in page
 
 
@@ -105,8 +135,7 @@ def test_an_incident_that_is_over_has_no_steps_for_its_cause(bob: Client, cluste
     assert "AMS-HV03 was down" in page
     assert "14 min" in page
     assert "Check the node" not in page
-    assert "Critical" not in page.partition("Running again")[0]
-    assert "An acknowledged incident stays open" not in page
+    assert "Critical" not in page
 
 
 def test_an_operator_acknowledges_an_incident(alice: Client, bob: Client, lost_node: Incident) -> None:
@@ -120,7 +149,7 @@ def test_an_operator_acknowledges_an_incident(alice: Client, bob: Client, lost_n
 
 def test_a_reader_cannot_acknowledge(bob: Client, lost_node: Incident) -> None:
     address = f"/clusters/ams/incidents/{lost_node.pk}/"
-    assert "Acknowledge incident" not in content(bob, address)
+    assert "Acknowledge" not in content(bob, address)
     assert bob.post(f"{address}acknowledge/").status_code == 403
     assert Incident.objects.get().acknowledged_at is None
 
@@ -190,8 +219,8 @@ def test_a_role_that_is_off_has_the_same_word_as_in_the_list_of_roles(bob: Clien
     sample_cluster.store(cluster, instead=(off,))
     found = sample_incident.store(cluster, sample_incident.incident())
     page = content(bob, f"/clusters/ams/incidents/{found.pk}/")
-    assert "SQL-PROD-01 : Off" in page
-    assert "1 waiting" in page  # DEV-01
+    assert "SQL-PROD-01 Off" in page
+    assert "DEV-01 Waiting" in page
     assert "1 waiting, 1 off" in content(bob, "/incidents/").replace("1 off, 1 waiting", "1 waiting, 1 off")
 
 
@@ -199,4 +228,4 @@ def test_the_page_lists_earlier_failures_with_their_own_duration(bob: Client, cl
     first = EarlierFailure(BEGAN, BEGAN + timedelta(seconds=45), affected=3, restarted=3)
     found = replace(sample_incident.incident(), times=2, earlier=(first,))
     page = content(bob, f"/clusters/ams/incidents/{sample_incident.store(cluster, found).pk}/")
-    assert "Over after 45 s. 3 of 3 affected roles were restarted." in page
+    assert "An earlier failure was over after 45 s. 3 of 3 affected roles were restarted." in page

@@ -1,0 +1,27 @@
+"""Whether an incident is about a lost quorum, and which nodes the cluster lacks."""
+
+from clusters.domain.incidents.incident import Incident
+from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.items import Node
+from clusters.domain.state import State
+from clusters.domain.values.node_states import IN_SERVICE
+
+SERVICE_STOPPED = "windows-cluster-service-stopped"
+
+
+def waits_for_quorum(incident: Incident) -> bool:
+    """Return whether the roles of the incident wait until the cluster has its quorum again."""
+    is_lost = incident.summary.code in ("incident-no-quorum", "incident-frozen")
+    return is_lost and incident.is_open and incident.cause_ended_at is None
+
+
+def may_lack_quorum(incident: Incident, state: State) -> bool:
+    """Return whether no node returns the cluster, and some report a stopped service. The others may have quorum."""
+    if incident.rule != RuleCode.NO_RESPONSE or not incident.is_open:
+        return False
+    return any(node.information.code == SERVICE_STOPPED for node in state.nodes())
+
+
+def is_missing(node: Node) -> bool:
+    """Return whether the node neither is a member nor is known to wait for the others."""
+    return node.state not in IN_SERVICE and node.information.code not in (SERVICE_STOPPED, "waiting-for-quorum")
