@@ -39,6 +39,18 @@ class Shift:
     recent: int
     more: int
 
+    @property
+    def steps(self) -> tuple[NextStep, ...]:
+        """Incidents that only lack an acknowledgement come last."""
+        first: list[NextStep] = []
+        last: list[NextStep] = []
+        for incident in self.incidents:
+            if incident.line.lasted and not any(step.is_action for step in incident.steps):
+                last += incident.steps
+            else:
+                first += incident.steps
+        return *first, *last
+
 
 def present_shift(clusters: Mapping[int, Cluster], now: datetime) -> Shift:
     causes = [cause for cluster in clusters.values() for cause in open_causes(cluster)]

@@ -56,7 +56,9 @@ def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happ
         resources.append(subject.id)  # the resource of a disk has the same id
     about |= Q(subject_kind="resource", subject__in=resources, level__gte=Level.WARNING)
     if subject.kind == "node":
-        about |= Q(node=subject.id)
+        # Roles that come back to the repaired node would push its failure out of the list.
+        while_down = Q(at__lte=incident.cause_ended_at) if incident.cause_ended_at else Q()
+        about |= Q(node=subject.id) & while_down
     if incident.rule == RuleCode.QUORUM:
         about |= Q(subject_kind="node")
     # Earlier routine events of other objects, such as a migration to the node, are no signs of the failure.

@@ -85,7 +85,7 @@ def present_handover(clusters: Sequence[Cluster]) -> Handover:
     worst_first = sorted(clusters, key=cluster_rank)
     return Handover(
         answer=_answer(worst_first),
-        to_do=StepList(tuple(step for incident in shift.incidents for step in incident.steps)),
+        to_do=StepList(shift.steps),
         shift=shift,
         verdicts=section("verdicts", _("Clusters now"), "", [_verdict(cluster) for cluster in worst_first]),
         sections=tuple(one for one in sections if one.lines),
