@@ -10,7 +10,7 @@ from django.utils.translation import ngettext, pgettext
 
 from clustermgr.maintenance.domain.log_downloads import ENDED, DownloadStage, LogDownload, NodeLogs
 from clustermgr.maintenance.words import log_notes
-from clusters.ledger import past
+from clusters.ledger.past import states as past
 from clusters.models import Cluster, Incident
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark

@@ -16,7 +16,7 @@ from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.domain.times.moments import with_moment
 from clusters.incidents.records import incident_of
-from clusters.ledger import past
+from clusters.ledger.past import states as past
 from clusters.models import Incident, Transition
 from clusters.presenters.incidents.steps import repaired_steps
 from clusters.presenters.pages.incident import BEFORE_FAILURE, present_incident
