@@ -18,7 +18,7 @@ LOCAL = "local"
 SSH_PORT = 22
 MAX_SHOWN = 100  # characters of a text that a message repeats
 HOST = re.compile(r"[A-Za-z0-9_]([A-Za-z0-9_.-]{0,252})")  # no characters with a meaning for shells or programs
-BULLET = re.compile(r"[-*•·–]\s+")
+BULLET = re.compile(r"(?<!\S)[-*•·–]\s+")
 COMMENT = re.compile(r"(^|\s)#.*")
 INVISIBLE = dict.fromkeys(map(ord, "\ufeff\u200b\u200c\u200d\u2060"))  # byte order mark and spaces without width
 

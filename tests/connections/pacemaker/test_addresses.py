@@ -63,6 +63,7 @@ def read(text: str) -> tuple[dict[str, Any], str]:
 @pytest.mark.slow
 @quick
 @given(LISTS)
+@example("0-")
 @example("0" * 5000)
 @example("n1 a:" + "9" * 5000)
 def test_any_list_is_accepted_or_refused_with_the_invalid_text(text: str) -> None:
