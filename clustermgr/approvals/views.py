@@ -27,6 +27,8 @@ from clusters.models import Approval, Cluster
 from clusters.operations import approvals, inquiries
 from clusters.operations.services import Refused
 from clusters.presenters.as_command.texts import Call, filled
+from clusters.presenters.confirmation.block import present_forecast_alone
+from clusters.presenters.confirmation.sources import Place
 from clusters.presenters.current_state import state_of
 from clusters.presenters.forecasts.forecast import failed_forecast, present_forecast
 from clusters.presenters.words.names import names_of
@@ -184,7 +186,8 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
         )
     except (Denied, Refused) as refused:
         shown, status = failed_forecast(approval.cluster, refused.message), 403 if isinstance(refused, Denied) else 200
-    return render(request, "clusters/forecasts/_forecast.html", {"forecast": shown}, status=status)
+    block = present_forecast_alone(state_of(approval.cluster), shown, Place.PANEL)
+    return render(request, "clusters/confirmation/_block.html", {"confirmation": block}, status=status)
 
 
 @sensitive_post_parameters("password")

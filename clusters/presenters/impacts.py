@@ -1,4 +1,4 @@
-"""Shows an impact in dialogs, previews, approval requests and patching plans: by severity, with names."""
+"""The short form of an impact, for previews, approval requests and schedules, and the field that posts it back."""
 
 import json
 from collections import defaultdict
@@ -37,7 +37,7 @@ class ShownImpact:
     """The content of `clusters/pieces/impact.html` and `clusters/pieces/impactfield.html`."""
 
     confirmed: Impact
-    groups: tuple[ImpactGroup, ...]
+    groups: tuple[ImpactGroup, ...] = ()
 
     @property
     def field(self) -> str:

@@ -17,6 +17,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.presenters.actions.cures import TO_LEAVE, CureText
+from clusters.presenters.actions.dialog_sources import APPLIED_SETTINGS
 from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import PAGES
 from clusters.presenters.actions.list_actions import LIST_ACTIONS
@@ -24,6 +25,7 @@ from clusters.presenters.actions.move_kinds import KINDS
 from clusters.presenters.actions.pages import ObjectPage
 from clusters.presenters.lists.page import CREATION
 from clusters.presenters.operations.details import REMEDIES, Remedy
+from vms.presenters.machine_settings import pending_changes
 from vms.presenters.move_kinds import OF_MACHINES
 from vms.presenters.unfinished_machines import discard_href
 
@@ -88,6 +90,7 @@ LINKS = (
     TO_LEAVE.register(CURES),
     MOVES.register("live-migrate", at=0),
     KINDS.register(OF_MACHINES),
+    APPLIED_SETTINGS.register({"restart-machine": pending_changes}),
     LIST_ACTIONS["role"].register("create-machine", at=0),
     CREATION.register({"role": (format_lazy("{}…", lazy("New virtual machine")), "new-machine")}),
 )

@@ -7,6 +7,9 @@ from django.utils.functional import Promise
 
 from clusters.domain.commands import setting_text
 from clusters.domain.items import Role
+from clusters.domain.keys import Key
+from clusters.domain.state import State
+from clusters.presenters.confirmation.sources import SettingChange
 from vms.domain.hardware import BootDevice
 from vms.domain.items import VirtualMachine
 from vms.domain.setting_specs import MACHINE_SETTINGS, SPECS, Known, MachineSettingSpec
@@ -56,3 +59,12 @@ SETTINGS = tuple(
 )
 """Those that the dialog can change on every kind of cluster."""
 HYPERV_SETTINGS = tuple(setting for setting in BY_NAME.values() if setting.spec.known is Known.ON_HYPERV)
+
+
+def pending_changes(state: State, key: Key) -> list[SettingChange]:
+    """Return the settings that the machine gets at its next start."""
+    machine, role = state.find(VirtualMachine, key.id), state.find(Role, key.id)
+    if machine is None or role is None:
+        return []
+    pending = ((BY_NAME[name], text) for name, text in machine.pending)
+    return [SettingChange(str(one.label), one.show(one.read(machine, role)), one.show(text)) for one, text in pending]

@@ -16,6 +16,7 @@ from vms.words import (
     actions,
     answer_files,
     backups,
+    causes,
     cloning,
     comparison,
     events,
@@ -36,7 +37,7 @@ TEXTS = (
     *register_sentences(
         lifecycle_sentences.SENTENCES, loss_sentences.SENTENCES, needs.SENTENCES, repairs.SENTENCES, sentences.SENTENCES
     ),
-    *register_sentences(backups.SENTENCES, answer_files.SENTENCES, restarts.SENTENCES),
+    *register_sentences(backups.SENTENCES, answer_files.SENTENCES, restarts.SENTENCES, causes.SENTENCES),
     *cloning.TEXTS,
     ACTIONS.register(of_actions.TEXTS),
     OTHER_OPERATIONS.register({"open-screen": OperationText(lazy("Connect to the screen"))}),

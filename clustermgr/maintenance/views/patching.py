@@ -11,13 +11,14 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from clustermgr.maintenance.domain.patching.impacts import RULE, RunAssessment, beyond_plan, planned_impact, with_impact
+from clustermgr.maintenance.domain.patching.impacts import RULE, RunAssessment, beyond_plan, with_impact
 from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine
 from clustermgr.maintenance.forms import REPEATED, ScheduleForm
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.presenters.calls import patching_call, schedule_call
 from clustermgr.maintenance.presenters.patching.cluster_aware_updating import present_updating
+from clustermgr.maintenance.presenters.patching.confirmation import announce_run
 from clustermgr.maintenance.presenters.patching.page import present_run
 from clustermgr.maintenance.presenters.patching.plan import (
     AT_TIME,
@@ -29,7 +30,6 @@ from clustermgr.maintenance.presenters.patching.plan import (
 from clustermgr.maintenance.presenters.patching.schedule import present_schedule, usual_node_minutes
 from clustermgr.maintenance.services import patching as runs
 from clustermgr.maintenance.services import requesters, schedules
-from clustermgr.maintenance.words.run_impact import RunImpact, present_run_impact
 from clusters.domain.values.impact import combined
 from clusters.ledger import clocks
 from clusters.models import Cluster
@@ -77,7 +77,7 @@ def plan(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     crumbs = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug])), Crumb(_("Patch nodes"))
     context = {
         "plan": planned,
-        "run_impact": _announced(run, access),
+        "announced": announce_run(run, planned, access.state),
         "updating": present_updating(access.cluster),
         "error": error,
         "sign_in_warning": sentence(requesters.warning(access.user), access.names),
@@ -100,12 +100,8 @@ def interruptions(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Show the parts of the plan that depend on what is entered."""
     run = _run_from(request.GET, access, timezone.now())
     planned = present_plan(access.cluster, access.state, (), run.may_shut_down)
-    context = {"plan": planned, "run_impact": _announced(run, access), "is_update": True}
+    context = {"plan": planned, "announced": announce_run(run, planned, access.state), "is_update": True}
     return render(request, "maintenance/patching/planupdate.html", context)
-
-
-def _announced(run: Run, access: ClusterAccess) -> RunImpact:
-    return present_run_impact(with_impact(run, planned_impact(run, access.state)), access.state)
 
 
 def _confirmed(run: Run, posted: QueryDict, access: ClusterAccess) -> Run:

@@ -6,6 +6,12 @@ from clusters.domain.values.legible import legible
 from clusters.presenters.words.sentences import Sentences
 
 PATCHING = {
+    "patching-rule": lazy(
+        "If roles are added or changed later, the run may also pause machines that are not live migrated, and restart "
+        "other roles. It refuses any step that would do more."
+    ),
+    "cause-named-to-shut-down": lazy("Cannot leave, and is selected to shut down"),
+    "cause-failback-after-drain": lazy("Failback after an earlier drain, without live migration"),
     "patching-node-not-returned": lazy("%(node)s is not back in service in time. Check its power and its screen."),
     "patching-node-removed": lazy("%(node)s no longer belongs to the cluster."),
     "patching-costs-quorum": lazy("Without %(node)s, the cluster would lose its quorum."),

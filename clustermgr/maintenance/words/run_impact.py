@@ -1,9 +1,8 @@
-"""The interruptions of a run or a schedule: in its plan, and in its request for approval."""
+"""The short form of the interruptions of a run: for its schedule, and for its request for approval."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
 from clustermgr.maintenance.domain.patching.impacts import (
@@ -15,10 +14,12 @@ from clustermgr.maintenance.domain.patching.impacts import (
     without_rule,
 )
 from clustermgr.maintenance.domain.patching.run import Run
+from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Impact, role_key
 from clusters.presenters.impacts import ShownImpact, present_impact
+from clusters.presenters.words.sentences import sentence
 
 FAILBACK_REASONS = {
     FailbackCause.SETTING: lazy(
@@ -46,10 +47,7 @@ def present_run_impact(run: Run, state: State) -> RunImpact:
     if not has_rule(impact):
         return RunImpact(present_impact(impact, state), reasons)
     named = present_impact(without_rule(impact), state)
-    rule = _(
-        "If roles are added or changed later, the run may also pause machines that are not live migrated, and restart "
-        "other roles. The run refuses any step that would do more."
-    )
+    rule = sentence(say("patching-rule"))
     return RunImpact(replace(named, confirmed=impact), reasons, rule)
 
 

@@ -27,6 +27,8 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/css/pages/start.css",
         "clusters/css/forms/plans.css",
         "clusters/css/forms/moves.css",
+        "clusters/css/forms/confirmation.css",
+        "clusters/css/forms/deciding.css",
         "clusters/css/pages/pages.css",
         "clusters/css/lists/readings.css",
         "clusters/css/forms/properties.css",

@@ -63,11 +63,16 @@ class Assessment:
     @cached_property
     def harms(self) -> Impact:
         """The interruptions and the immediate side effects."""
-        interruptions = list(self._interruptions())
-        if len(self.commands) > 1:
-            interruptions += self._joint_interruptions()
         effects = ((key, effect.message.code, int(effect.risk)) for key, effect in self.effects_by_object)
-        return of_entries((*interruption_entries(interruptions), *effects))
+        return of_entries((*interruption_entries(self.interruptions), *effects))
+
+    @cached_property
+    def interruptions(self) -> list[RoleInterruption]:
+        """With their causes. A role can have several."""
+        found = list(self._interruptions())
+        if len(self.commands) > 1:
+            found += self._joint_interruptions()
+        return found
 
     @property
     def effects_by_object(self) -> Iterator[tuple[str, CommandEffect]]:
@@ -170,7 +175,7 @@ class Assessment:
                 yield from find(command, self.state)
         for effect in self.side_effects:
             if effect.down:
-                yield RoleInterruption(role_key(effect.role), effect.down)
+                yield RoleInterruption(role_key(effect.role), effect.down, cause=effect.cause)
 
     def _joint_interruptions(self) -> Iterator[RoleInterruption]:
         """Yield what no command does alone. Otherwise a request would be refused because of its own first commands."""

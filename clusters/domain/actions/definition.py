@@ -149,7 +149,7 @@ class CommandEffect:
     `is_later`: the command only stores a setting, with which another action does this.
     `is_answer`: it only repeats what the person has chosen, whatever the state is.
     `role`: the id of the role that it happens to, if that need not be the object of the command.
-    `down`: how it interrupts that role.
+    `down`, `cause`: how it interrupts that role, and why in that way.
     `is_unread`: it is assumed because a value has not been read, so a later observation may remove it.
     """
 
@@ -160,6 +160,7 @@ class CommandEffect:
     role: str = ""
     down: Down | None = None
     is_unread: bool = False
+    cause: Message = NOTHING
 
 
 Finder = Callable[[Any, State], Iterable[CommandEffect]]

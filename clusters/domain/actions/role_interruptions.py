@@ -14,7 +14,7 @@ from clusters.domain.editing.dependencies import dependents
 from clusters.domain.impacts import stopped_roles
 from clusters.domain.impacts.grades import Treatment, grade_of
 from clusters.domain.items import Disk, Network, Node, Resource, Role, key_of
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.role_needs import way_of_drain
 from clusters.domain.state import State
@@ -81,8 +81,7 @@ def failed_back(command: commands.ResumeNode, state: State) -> Iterator[CommandE
 
 def moved_with_disk(command: commands.MoveDisk, state: State) -> Iterator[CommandEffect]:
     if (role := _role_of_disk(state, command.disk)) and may_run(role):
-        down = grade_of(state, role, Treatment.TAKEN_OFFLINE)
-        yield CommandEffect(Risk.INTERRUPTS, say("roles-restart-elsewhere", names=role.name), role=role.id, down=down)
+        yield _interrupting(state, role, Treatment.TAKEN_OFFLINE, say("roles-restart-elsewhere", names=role.name))
 
 
 def disk_taken_away(command: commands.AssignDisk, state: State) -> Iterator[CommandEffect]:
@@ -198,8 +197,7 @@ def _taken_offline(state: State, roles: Iterable[str]) -> Iterator[CommandEffect
 def _moved(state: State, roles: Iterable[Role]) -> Iterator[CommandEffect]:
     for role in filter(may_run, roles):
         if way_of_drain(state, role) is not ArrivalMethod.LIVE:
-            message = say("roles-restart-elsewhere", names=role.name)
-            yield CommandEffect(Risk.INTERRUPTS, message, role=role.id, down=grade_of(state, role, Treatment.DRAINED))
+            yield _interrupting(state, role, Treatment.DRAINED, say("roles-restart-elsewhere", names=role.name))
 
 
 def _forced_away(
@@ -207,8 +205,12 @@ def _forced_away(
 ) -> Iterator[CommandEffect]:
     """Even a machine that can migrate stops if no other node can take it."""
     for role in roles:
-        down = grade_of(state, role, treatment)
-        yield CommandEffect(Risk.INTERRUPTS, say("roles-must-leave", names=role.name), role=role.id, down=down)
+        yield _interrupting(state, role, treatment, say("roles-must-leave", names=role.name))
+
+
+def _interrupting(state: State, role: Role, treatment: Treatment, message: Message) -> CommandEffect:
+    down, cause = grade_of(state, role, treatment) or (None, NOTHING)
+    return CommandEffect(Risk.INTERRUPTS, message, role=role.id, down=down, cause=cause)
 
 
 def _moved_by_rule(state: State, rule: AffinityRule) -> Iterator[CommandEffect]:

@@ -7,8 +7,9 @@ from clusters.domain import commands
 from clusters.domain.bookings import Bookings
 from clusters.domain.faults import FaultType
 from clusters.domain.impacts import stopped_roles
-from clusters.domain.impacts.grades import Treatment, interrupted
+from clusters.domain.impacts.grades import LOSES_DISK, Treatment, interrupted
 from clusters.domain.items import Role
+from clusters.domain.messages import say
 from clusters.domain.placement.leaving_nodes import stops_cluster
 from clusters.domain.placement.recovery import failback_target
 from clusters.domain.state import State
@@ -22,6 +23,7 @@ from clusters.domain.verdicts.verdict import Limit
 Leaving = commands.StopNode | commands.ShutDownNode | commands.EvictNode | commands.PatchNode
 
 EVERYTHING = RoleInterruption(ANY_ROLE, Down.UNKNOWN, is_lost=True)
+FAILS_BACK = say("cause-failback")
 HARMLESS_FAULTS = frozenset({
     FaultType.STORAGE_MAINTENANCE_FAILS, FaultType.ENDLESS_REPAIR, FaultType.GUEST_DEAF, FaultType.GUEST_SLOW,
     FaultType.MIGRATION_FAILS, FaultType.BACKUP, FaultType.BACKUP_LEFTOVER, FaultType.SLOW_NETWORK,
@@ -89,7 +91,7 @@ def _failing_back(state: State, returning: Collection[str]) -> Iterator[RoleInte
     nodes = [node for node in state.nodes() if node.id not in returning]
     nodes += [replace(node, state=NodeState.UP, paused=False) for node in state.nodes() if node.id in returning]
     roles = (role for role in state.all(Role) if failback_target(role, nodes) in returning)
-    return interrupted(state, roles, Treatment.DRAINED)
+    return interrupted(state, roles, Treatment.DRAINED, cause=FAILS_BACK)
 
 
 def lost_with_nodes(requested: Sequence[commands.Command], state: State) -> Iterator[RoleInterruption]:
@@ -100,11 +102,14 @@ def lost_with_nodes(requested: Sequence[commands.Command], state: State) -> Iter
     analysis = OutageAnalysis(state, counts_votes=False)
     for outage in together(leaving, state):
         for reason in analysis.apply_outage(outage).reasons:
-            treatment = Treatment.CUT_OFF if reason.limit is Limit.STORAGE else Treatment.TAKEN_OFFLINE
-            yield from interrupted(state, map(state.finder(Role), reason.roles), treatment, is_lost=True)
+            roles = map(state.finder(Role), reason.roles)
+            if reason.limit is Limit.STORAGE:
+                yield from interrupted(state, roles, Treatment.CUT_OFF, is_lost=True, cause=LOSES_DISK)
+            else:
+                yield from interrupted(state, roles, Treatment.TAKEN_OFFLINE, is_lost=True)
     for role in map(state.finder(Role), analysis.failover.moved):
         if role and role.owner not in analysis.away:
-            yield from interrupted(state, [role], Treatment.TAKEN_OFFLINE)
+            yield from interrupted(state, [role], Treatment.TAKEN_OFFLINE, cause=say("cause-preempted"))
 
 
 def _stops_everything(command: Leaving, state: State) -> bool:

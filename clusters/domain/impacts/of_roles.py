@@ -5,8 +5,9 @@ from collections.abc import Iterator
 from clusters.domain import commands
 from clusters.domain.editing import disk_changes
 from clusters.domain.impacts import stopped_roles
-from clusters.domain.impacts.grades import Treatment, interrupted
+from clusters.domain.impacts.grades import LOSES_DISK, Treatment, interrupted
 from clusters.domain.items import Disk, Resource, Role
+from clusters.domain.messages import say
 from clusters.domain.placement.dependents import depending_on
 from clusters.domain.placement.role_needs import needed_volumes
 from clusters.domain.state import State
@@ -30,7 +31,9 @@ def moved(command: commands.MoveRole, state: State) -> Iterator[RoleInterruption
 
 def dependents_of(state: State, role: str, *, is_lost: bool) -> Iterator[RoleInterruption]:
     """Yield the roles that the cluster takes offline before this one."""
-    return interrupted(state, depending_on(state, {role}), Treatment.TAKEN_OFFLINE, is_lost=is_lost)
+    needed = state.find(Role, role)
+    cause = say("cause-depends-on", role=needed.name if needed else role)
+    return interrupted(state, depending_on(state, {role}), Treatment.TAKEN_OFFLINE, is_lost=is_lost, cause=cause)
 
 
 def resource_stopped(command: commands.OfResource, state: State) -> Iterator[RoleInterruption]:
@@ -57,7 +60,8 @@ def disk_stopped(command: commands.TakeDiskOffline | commands.SetDisk, state: St
         if role.id in stopping:
             yield from _with_dependents(state, role.id, Treatment.TAKEN_OFFLINE, is_lost=True)
         elif disk.id in needed_volumes(state, role.id):
-            yield from _with_dependents(state, role.id, Treatment.CUT_OFF, is_lost=True)
+            yield from interrupted(state, [role], Treatment.CUT_OFF, is_lost=True, cause=LOSES_DISK)
+            yield from dependents_of(state, role.id, is_lost=True)
 
 
 def _of_resource(state: State, identity: str, treatment: Treatment, *, is_lost: bool) -> Iterator[RoleInterruption]:

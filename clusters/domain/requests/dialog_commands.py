@@ -16,7 +16,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.placement.data_losses import DataLoss
 from clusters.domain.state import State
-from clusters.domain.values.impact import NO_HARM, Down, Impact, of_interruptions
+from clusters.domain.values.impact import NO_HARM, Down, Impact, RoleInterruption, of_interruptions
 from clusters.domain.verdicts.destinations import JointMove
 
 
@@ -28,6 +28,7 @@ class Announcement:
     effects: tuple[Message, ...] = ()
     impact: Impact = NO_HARM
     data_losses: tuple[DataLoss, ...] = ()  # they are among the effects
+    causes: Sequence[RoleInterruption] = ()
 
 
 def commands_of(
@@ -82,7 +83,8 @@ def cuts_power_of_others(impact: Impact, keys: Sequence[Key]) -> bool:
 def announcement_of(assessed: Assessment) -> Announcement:
     effects = assessed.immediate_effects
     losses = tuple(dict.fromkeys(loss for _command, loss in assessed.data_losses))
-    return Announcement(assessed.immediate_risk if effects else Risk.HARMLESS, effects, assessed.impact.harms(), losses)
+    risk = assessed.immediate_risk if effects else Risk.HARMLESS
+    return Announcement(risk, effects, assessed.impact.harms(), losses, assessed.interruptions)
 
 
 def announcement_in_dialog(
@@ -101,5 +103,5 @@ def announcement_in_dialog(
     except ValueError:
         return Announcement()
     if depends_on_answers(action):
-        return Announcement(impact=of_interruptions(unanswered.harms.interruptions()))
+        return Announcement(impact=of_interruptions(unanswered.interruptions), causes=unanswered.interruptions)
     return announcement_of(unanswered)

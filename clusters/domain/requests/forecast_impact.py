@@ -6,7 +6,7 @@ from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.forecast import Forecast
 from clusters.domain.impacts.grades import Treatment, interrupted
 from clusters.domain.items import Role
-from clusters.domain.values.impact import ANY_ROLE, DOWN, LOST, Impact, of_entries
+from clusters.domain.values.impact import ANY_ROLE, DOWN, LOST, Down, Impact, combined, of_entries, role_key
 
 
 def added_by(forecast: Forecast, assessed: Assessment) -> Impact:
@@ -18,9 +18,14 @@ def added_by(forecast: Forecast, assessed: Assessment) -> Impact:
     if ANY_ROLE in own.objects:
         return Impact(has_forecast=True)
     find = state.finder(Role)
+    # A forecast does not say how a role stops. Where the command decides that, the offline action does not apply.
+    decided = {one.role for one in own.interruptions() if one.is_lost}
+    stopping = (role for role in forecast.stopping if role not in decided)
+    decided_or_harsh = decided | {one.role for one in own.interruptions() if one.down >= Down.SHUT_DOWN}
+    restarting = (role for role in forecast.restarting if role not in decided_or_harsh)
     foreseen = (
-        *interrupted(state, map(find, forecast.stopping), Treatment.TAKEN_OFFLINE, is_lost=True),
-        *interrupted(state, map(find, forecast.restarting), Treatment.TAKEN_OFFLINE),
+        *interrupted(state, map(find, stopping), Treatment.TAKEN_OFFLINE, is_lost=True),
+        *interrupted(state, map(find, restarting), Treatment.TAKEN_OFFLINE),
         *interrupted(state, map(find, forecast.pausing), Treatment.SAVED),
     )
     added: list[tuple[str, str, int]] = []
@@ -31,3 +36,9 @@ def added_by(forecast: Forecast, assessed: Assessment) -> Impact:
         if interruption.is_lost and not own.grade(key, LOST):
             added.append((key, LOST, 1))
     return replace(of_entries(added), has_forecast=True)
+
+
+def foreseen_by(forecast: Forecast, assessed: Assessment) -> Impact:
+    """Return how the roles are interrupted that the forecast says are harmed."""
+    harmed = map(role_key, (*forecast.stopping, *forecast.restarting, *forecast.pausing))
+    return combined(assessed.harms.only(harmed), added_by(forecast, assessed))

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from enum import IntEnum
 from typing import Any
 
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.renamed_codes import current_code
 
 VERSION = 1
@@ -40,11 +41,15 @@ class Down(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class RoleInterruption:
-    """`key` is that of a role, or a rule. `is_lost` means that the role does not run afterwards."""
+    """`key` is that of a role, or a rule. `is_lost` means that the role does not run afterwards.
+
+    The `cause` is only shown. An impact does not contain it, because another cause makes nothing worse.
+    """
 
     key: str
     down: Down
     is_lost: bool = False
+    cause: Message = field(default=NOTHING, compare=False)
 
     @property
     def role(self) -> str:

@@ -1,7 +1,8 @@
 """The dialog of an action: what will happen, questions, and confirmations."""
 
-from collections.abc import Container, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
 from hashlib import sha256
 from urllib.parse import urlencode
 
@@ -12,23 +13,19 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
-from clusters.domain.commands import StartRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.requests.dialog_commands import (
-    Announcement,
     announcement_in_dialog,
     cuts_power_of_others,
     joint_move,
 )
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
-from clusters.domain.values.impact import Impact, role_key
-from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.models import Cluster
 from clusters.presenters.actions.cures import Cure, cures_for_data
+from clusters.presenters.actions.dialog_sources import dialog_sources, has_move_table
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
 from clusters.presenters.actions.links import (
     MAX_FORECAST_OBJECTS,
@@ -40,28 +37,21 @@ from clusters.presenters.actions.links import (
 from clusters.presenters.actions.move_kinds import KindOption, kind_of, kind_options
 from clusters.presenters.actions.move_table import MoveTable, move_table
 from clusters.presenters.actions.targets import joint_options
+from clusters.presenters.confirmation.block import Confirmation, present_confirmation
+from clusters.presenters.confirmation.sources import Place
+from clusters.presenters.forecasts.forecast import NO_FORECAST, Foresight
 from clusters.presenters.forecasts.present_verdicts import state_with_age
-from clusters.presenters.impacts import ShownImpact, present_impact
+from clusters.presenters.impacts import ShownImpact
 from clusters.presenters.words import counts, values
 from clusters.presenters.words.actions import ACTIONS
 from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.questions import question_label
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.verdict import NO_SUBJECT, forecast_subject
 
 NODES_SEEN = "nodes-seen"
 
 MAX_CURES = 3
-ABOUT_BACKUPS = ("will-wait-for-backup", "drain-may-miss-backups")
-SAID_BY_IMPACT = frozenset({"drain-low-priority-saved", "roles-fail-over", "disk-roles-stop"})
-"""Effects that only say in general what the list of interruptions says for each role."""
-
-
-@dataclass(frozen=True, slots=True)
-class DialogObject:
-    """An object of the action, with the reason if it is refused."""
-
-    name: str
-    reason: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,8 +65,7 @@ class Dialog:
     command_href: str
     keys: tuple[str, ...]  # posted with the answers, so that the action is for the objects that were shown
     token: str
-    effects: tuple[str, ...]
-    objects: tuple[DialogObject, ...]
+    confirmation: Confirmation
     fields: tuple[Field, ...]
     risk: int
     name_to_type: str  # what the user has to type to confirm, or ""
@@ -84,13 +73,11 @@ class Dialog:
     error: str = ""
     accepted_count: int = 1
     forecast_href: str = ""  # empty if this action has no forecast
-    no_forecast_reason: str = ""  # why there is no forecast, if there would be one for fewer objects
     reason: str = ""  # as entered, if the dialog is shown again
     typed_name: str = ""  # likewise
     needs_password: bool = False
-    failure_effects: tuple[str, ...] = ()  # the effects that occur only if the action fails
-    raised_effects: tuple[str, ...] = ()  # those that come from the answers or the state
-    plan_notes: tuple[str, ...] = ()  # the effects of a drain that its forecast does not show
+    effects: tuple[str, ...] = ()  # for the forms that show them without the confirmation
+    can_fail: bool = False  # some of them occur only if the action fails
     cancel_label: str = ""  # label of the button that closes the dialog, if "Cancel" could be misunderstood
     has_target: bool = False  # whether the node was selected before, so that Enter confirms
     nodes_href: str = ""  # returns the dialog again as soon as other nodes accept roles
@@ -99,13 +86,6 @@ class Dialog:
     table: MoveTable | None = None  # likewise
     left_out: str = ""  # says which of the selected objects do not have the action
     cures: tuple[Cure, ...] = ()  # that prevent a loss of data
-    warnings: tuple[str, ...] = ()  # about the selection as a whole
-
-    @property
-    def usual_effects(self) -> str:
-        """What the action always does. That is one risk, so it has one warning sign."""
-        others = {*self.warnings, *self.raised_effects, *self.failure_effects}
-        return " ".join(effect for effect in self.effects if effect not in others)
 
 
 def dialog(
@@ -117,6 +97,7 @@ def dialog(
     error: str = "",
     answers: Mapping[str, str] | None = None,
     target: str = "",
+    place: Place = Place.DIALOG,
 ) -> Dialog:
     """Return the dialog of an action: objects, cluster, effects and possible losses, also those of its `answers`.
 
@@ -125,21 +106,21 @@ def dialog(
     state = state_with_age(cluster)
     entry = registry.check_action(action, state, keys, rights)
     names = names_of(state)
-    titles = {key: name_of(state, key) for key in keys}
     text = ACTIONS.get(action.name)
     affected = entry.accepts or keys
-    title = action_title(action, titles[keys[0]] if len(keys) == 1 else selection_text(state, affected))
+    title = action_title(action, name_of(state, keys[0]) if len(keys) == 1 else selection_text(state, affected))
     raised = announcement_in_dialog(action, state, entry.accepts, answers)
     risk = max(action.risk, raised.risk)
     wants_name = risk is Risk.DESTROYS or cuts_power_of_others(raised.impact, keys)
     effects = dict.fromkeys((*raised.effects, *registry.consequences(action, state, affected)))
-    has_table = action.sends.moves_role and (len(keys) > 1 or not action.questions)
-    said = _said_elsewhere(action, raised, has_table)
-    are_in_impact = not entry.refuses and all(raised.impact.interruption_of(str(key)) for key in keys)
-    named = () if len(keys) == 1 or has_table or are_in_impact else keys
+    has_table = has_move_table(action, keys)
+    kind = kind_of(action)
+    said = kind.repeated(raised.risk, has_table=has_table) if kind else frozenset()
+    foresight = _before_forecast(entry, keys)
+    sources = dialog_sources(entry, state, keys, raised, place=place, held=raised.impact, foresight=foresight)
     return Dialog(
         title=title,
-        subtitle=_with_memory(cluster.name, state, affected) if has_table else cluster.name,
+        subtitle=(_with_memory if has_table else _with_owner)(cluster.name, state, affected),
         icon=action.icon,
         href=reverse("do", args=[cluster.slug, action.name]) + "?" + urlencode({"kind": keys[0].kind}),
         command_href=command_url(action, cluster.slug, keys[0].kind),
@@ -149,14 +130,11 @@ def dialog(
         effects=tuple(sentence(effect, names) for effect in effects if effect.code not in said),
         kinds=kind_options(entry, state, keys, rights, raised.impact),
         table=move_table(entry, state, raised.impact, target) if has_table else None,
-        impact=_impact_without(raised.impact, state, keys if has_table or kind_of(action) else ()),
-        failure_effects=tuple(sentence(effect, names) for effect in registry.failure_effects(action, state, affected)),
-        raised_effects=tuple(sentence(effect, names) for effect in raised.effects),
-        plan_notes=tuple(sentence(effect, names) for effect in effects if effect.code in ABOUT_BACKUPS),
-        objects=tuple(DialogObject(titles[key], _reason(entry, key, names)) for key in named),
+        impact=ShownImpact(raised.impact),
+        confirmation=present_confirmation(sources),
+        can_fail=bool(registry.failure_effects(action, state, affected)),
         fields=_fields(entry, state, keys, cluster.time_zone),
         cures=tuple(cures_for_data(state, cluster.slug, raised.data_losses[:MAX_CURES])),
-        warnings=(*_start_warnings(entry, state, effects), *_joint_warnings(action, state, affected, raised)),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, keys) if wants_name else "",
         button=str(text.button) if text and text.button else title,
@@ -164,47 +142,28 @@ def dialog(
         error=error or (sentence(entry.refusal, names) if not entry.accepts else ""),
         accepted_count=len(entry.accepts),
         forecast_href=forecast_url(action, cluster.slug, keys) if entry.accepts else "",
-        no_forecast_reason=_why_no_forecast(action, keys),
     )
 
 
-def _why_no_forecast(action: Action, keys: Sequence[Key]) -> str:
-    if not action.has_forecast or len(keys) <= MAX_FORECAST_OBJECTS:
-        return ""
-    return _("The console makes a forecast for at most %(count)s items at a time.") % {"count": MAX_FORECAST_OBJECTS}
+def _before_forecast(entry: OfferedAction, keys: Sequence[Key]) -> Foresight:
+    action = entry.action
+    if not action.has_forecast or not entry.accepts:
+        return NO_FORECAST
+    if len(keys) > MAX_FORECAST_OBJECTS:
+        text = _("The console makes a forecast for at most %(count)s items at a time.")
+        return Foresight(error=text % {"count": MAX_FORECAST_OBJECTS})
+    subject = NO_SUBJECT
+    with suppress(ValueError):
+        subject = forecast_subject([registry.command(action, key, {}) for key in entry.accepts])
+    return Foresight(subject=subject, is_awaited=True)
 
 
-def _joint_warnings(action: Action, state: State, keys: Sequence[Key], raised: Announcement) -> list[str]:
-    effects = action.joint_effects(state, keys)
-    return [sentence(effect, names_of(state)) for effect in effects if effect not in raised.effects]
-
-
-def _start_warnings(entry: OfferedAction, state: State, said: Container[Message]) -> tuple[str, ...]:
-    """A start has no forecast, and Pacemaker carries it out even if no node has room."""
-    if entry.action.command is not StartRole:
-        return ()
-    verdict = verdict_on(state, [StartRole(key.id) for key in entry.accepts])
-    names = names_of(state)
-    warnings = []
-    for reason in verdict.reasons:
-        if reason.message not in said:
-            roles = listed([role for identity in reason.roles if (role := state.find(Role, identity))])
-            text = sentence(reason.cause, names)
-            warnings.append(f"{roles}: {text}" if roles else text)
-    return tuple(warnings)
-
-
-def _said_elsewhere(action: Action, raised: Announcement, has_table: bool) -> frozenset[str]:
-    if kind := kind_of(action):
-        return kind.repeated(raised.risk, has_table=has_table)
-    names_roles = any(interruption.role for interruption in raised.impact.interruptions())
-    return SAID_BY_IMPACT if names_roles else frozenset()
-
-
-def _impact_without(impact: Impact, state: State, moved: Sequence[Key]) -> ShownImpact:
-    """Confirm the whole impact, but do not list the roles whose interruption the dialog of a move shows itself."""
-    others = set(impact.objects) - {role_key(key.id) for key in moved}
-    return replace(present_impact(impact.only(others), state), confirmed=impact)
+def _with_owner(subtitle: str, state: State, keys: Sequence[Key]) -> str:
+    role = state.find(Role, keys[0].id) if len(keys) == 1 and keys[0].kind in ("role", "vm") else None
+    if role is None or not role.owner:
+        return subtitle
+    owner = _("on %(node)s") % {"node": names_of(state).get(role.owner, role.owner)}
+    return f"{subtitle} · {owner}"
 
 
 def _fields(entry: OfferedAction, state: State, keys: Sequence[Key], zone: str) -> tuple[Field, ...]:
@@ -256,10 +215,6 @@ def confirming_text(cluster: Cluster, state: State, keys: Sequence[Key]) -> str:
     if keys[0].kind == "cluster":
         return cluster.name
     return name_of(state, keys[0]) if len(keys) == 1 else str(len(keys))
-
-
-def _reason(entry: OfferedAction, key: Key, names: dict[str, str]) -> str:
-    return next((sentence(reason, names) for refused, reason in entry.refuses if refused == key), "")
 
 
 def selection_text(state: State, keys: Sequence[Key]) -> str:

@@ -43,7 +43,7 @@ def estimate(cluster: Cluster, node: str) -> Forecast:
 
 
 def _method(state: State, role: Role) -> Method:
-    down = grade_of(state, role, Treatment.DRAINED)
-    if down is None:
+    grade = grade_of(state, role, Treatment.DRAINED)
+    if grade is None:
         return Method.LIVE
-    return Method.QUICK if down is Down.PAUSED else Method.MOVE
+    return Method.QUICK if grade.down is Down.PAUSED else Method.MOVE

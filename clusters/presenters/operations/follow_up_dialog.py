@@ -7,13 +7,16 @@ from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Risk
 from clusters.domain.commands import Command, target_in
+from clusters.domain.requests.dialog_commands import announcement_of
 from clusters.domain.state import State
 from clusters.models import Cluster, Operation
-from clusters.presenters.actions.dialog import Dialog, DialogObject, confirming_text
-from clusters.presenters.impacts import present_impact
+from clusters.presenters.actions.dialog import Dialog, confirming_text
+from clusters.presenters.actions.dialog_sources import TONES, usual_tone
+from clusters.presenters.confirmation.block import present_confirmation
+from clusters.presenters.confirmation.sources import Effect, Place, Sources
+from clusters.presenters.impacts import ShownImpact
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import name_of, names_of
-from clusters.presenters.words.sentences import sentence
 
 
 def readable_commands(stored: Mapping[str, codec.Json]) -> dict[str, Command]:
@@ -37,21 +40,26 @@ def follow_up_dialog(
     keys = list(dict.fromkeys(command.subject for command in commands))
     names = names_of(state)
     assessed = Assessment(commands, state)
-    risk, effects = max(Risk.INTERRUPTS, assessed.immediate_risk), (*assessed.meetings, *assessed.effects)
-    targets = {command.subject: target_in(command) for command in commands}
-    objects = [_with_target(name_of(state, key), names.get(targets[key], targets[key])) for key in keys]
+    risk = max(Risk.INTERRUPTS, assessed.immediate_risk)
+    targets = {command.subject.id: target_in(command) for command in commands}
+    first = _with_target(name_of(state, keys[0]), names.get(targets[keys[0].id], targets[keys[0].id]))
     title = f"{button}: {operation_label(operation.action, operation.command)}"
+    raised = announcement_of(assessed)
+    effects = (
+        *(Effect(effect, TONES[risk]) for effect in (*assessed.meetings, *assessed.content_effects)),
+        *(Effect(effect, usual_tone(risk, raised), is_usual=True) for effect in assessed.effects),
+    )
+    sources = Sources(state, Place.DIALOG, raised.impact, raised.causes, keys, targets=targets, effects=effects)
     return Dialog(
-        title=title if len(keys) > 1 else f"{title}, {objects[0]}",
+        title=title if len(keys) > 1 else f"{title}, {first}",
         subtitle=cluster.name,
         icon="alert-triangle",
         href=href,
         command_href="",
         keys=(),
         token="",
-        effects=tuple(sentence(effect, names) for effect in effects),
-        impact=present_impact(assessed.impact, state),
-        objects=tuple(map(DialogObject, objects)) if len(keys) > 1 else (),
+        confirmation=present_confirmation(sources),
+        impact=ShownImpact(assessed.impact),
         fields=(),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",

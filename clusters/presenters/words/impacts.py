@@ -5,7 +5,6 @@ from collections.abc import Callable
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import pgettext_lazy
 
 from clusters.domain.values.impact import Down
 from clusters.domain.values.registries import Registry
@@ -14,7 +13,7 @@ from clusters.presenters.words.references import field_with_names
 from clusters.presenters.words.sentences import Sentences
 
 RETURNING = {
-    Down.PAUSED: pgettext_lazy("interruption", "Paused"),
+    Down.PAUSED: lazy("Pause, resume"),
     Down.SHUT_DOWN: lazy("Shutdown, restart"),
     Down.FORCED: lazy("Forced shutdown, restart"),
     Down.POWER_CUT: lazy("Power cut, restart"),
@@ -58,6 +57,12 @@ SENTENCES = Sentences(
         "more-than-confirmed": lazy("This is not carried out, because it would do more than was confirmed. %(why)s"),
         "interruption-is-worse": lazy("%(names)s: “%(now)s” instead of “%(confirmed)s”."),
         "any-role-can-stop": lazy("Any role of the cluster can be interrupted."),
+        "about-objects": lazy("%(names)s: %(why)s"),
+        "cause-loses-disk": lazy("Loses a disk while it runs"),
+        "cause-is-no-machine": lazy("Only virtual machines can migrate"),
+        "cause-preempted": lazy("Makes room for other roles"),
+        "cause-depends-on": lazy("Depends on %(role)s"),
+        "cause-failback": lazy("Failback to a preferred owner, without live migration"),
         "value-has-changed": lazy(
             "%(setting)s: the value has changed from “%(confirmed)s” to “%(now)s”, and would be overwritten."
         ),

@@ -3,11 +3,12 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
+from enum import Enum, auto
 
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import ngettext
+from django.utils.translation import ngettext, pgettext_lazy
 
 from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast, RoleEffect
@@ -25,7 +26,38 @@ METHODS: dict[str, tuple[str, Promise]] = {
     Method.UNKNOWN: ("arrow-right", lazy("Moved by the cluster")),
 }
 
+EFFECTS: dict[str, tuple[str, str, Promise]] = {
+    RoleEffect.STOPS: ("warn", "warn", pgettext_lazy("forecast", "Stops")),
+    RoleEffect.UNWATCHED: ("unknown", "warn", pgettext_lazy("forecast", "Not monitored")),
+    RoleEffect.STAYS: ("crit", "crit", pgettext_lazy("forecast", "Cannot leave")),
+    RoleEffect.WAITS: ("queued", "warn", pgettext_lazy("forecast", "Still leaving")),
+    RoleEffect.RESTARTS: ("warn", "warn", pgettext_lazy("forecast", "Restarts")),
+    RoleEffect.MOVES: ("moving", "work", pgettext_lazy("forecast", "Moves")),
+}
 MAX_NAMES = 3
+
+
+class DrainVerdict(Enum):
+    STOPS_CLUSTER = auto()
+    STOPS_ROLES = auto()
+    BLOCKED = auto()
+    NOT_SAFE = auto()
+    MEMORY_UNKNOWN = auto()
+    UNKNOWN = auto()
+    EMPTY = auto()
+    SLOW = auto()
+    YES = auto()
+
+
+DRAIN_ANSWERS = {
+    DrainVerdict.STOPS_CLUSTER: lazy("No: the cluster would stop."),
+    DrainVerdict.NOT_SAFE: lazy("No: this is not safe."),
+    DrainVerdict.MEMORY_UNKNOWN: lazy("Unknown whether all roles fit on the other nodes."),
+    DrainVerdict.UNKNOWN: lazy("Unknown whether this is safe."),
+    DrainVerdict.EMPTY: lazy("No roles are on this node."),
+    DrainVerdict.SLOW: lazy("Yes, but the drain will take a long time."),
+    DrainVerdict.YES: lazy("Yes, all roles fit on the other nodes."),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,30 +91,36 @@ def verdict(forecast: Forecast, subject: ForecastSubject) -> tuple[str, str]:
     return _drain_answer(forecast), _drain_summary(forecast, subject.node)
 
 
-def _drain_answer(forecast: Forecast) -> str:
+def drain_verdict(forecast: Forecast) -> DrainVerdict:
+    """Return the worst that applies."""
     codes = {finding.code for finding in forecast.findings}
     if QUORUM_LOST.code in codes:
-        return _("No: the cluster would stop.")
+        return DrainVerdict.STOPS_CLUSTER
+    if any(role.effect is RoleEffect.STOPS for role in forecast.outcomes):
+        return DrainVerdict.STOPS_ROLES
+    if forecast.count(RoleEffect.STAYS):
+        return DrainVerdict.BLOCKED
+    if codes & {NOT_SAFE, WOULD_BE_REFUSED}:
+        return DrainVerdict.NOT_SAFE
+    if _depends_on_unknown_memory(forecast):
+        return DrainVerdict.MEMORY_UNKNOWN
+    if SAFETY_UNKNOWN in codes:
+        return DrainVerdict.UNKNOWN
+    if not forecast.counts:
+        return DrainVerdict.EMPTY
+    return DrainVerdict.SLOW if forecast.count(RoleEffect.WAITS) else DrainVerdict.YES
+
+
+def _drain_answer(forecast: Forecast) -> str:
+    judged = drain_verdict(forecast)
+    if judged in DRAIN_ANSWERS:
+        return str(DRAIN_ANSWERS[judged])
     stopped = [role.name for role in forecast.outcomes if role.effect is RoleEffect.STOPS]
     if len(stopped) > MAX_NAMES:
         return _("No: this would stop %(count)s roles.") % {"count": len(stopped)}
     if stopped:
         return _("No: this would stop %(roles)s.") % {"roles": ", ".join(stopped)}
     stuck = forecast.count(RoleEffect.STAYS)
-    if not stuck and codes & {NOT_SAFE, WOULD_BE_REFUSED}:
-        return _("No: this is not safe.")
-    if not stuck and _depends_on_unknown_memory(forecast):
-        return _("Unknown whether all roles fit on the other nodes.")
-    if not stuck and SAFETY_UNKNOWN in codes:
-        return _("Unknown whether this is safe.")
-    if not forecast.counts:
-        return _("No roles are on this node.")
-    if not stuck:
-        return (
-            _("Yes, but the drain will take a long time.")
-            if forecast.count(RoleEffect.WAITS)
-            else _("Yes, all roles fit on the other nodes.")
-        )
     text = ngettext("No: %(count)s role cannot leave this node.", "No: %(count)s roles cannot leave this node.", stuck)
     return text % {"count": stuck}
 

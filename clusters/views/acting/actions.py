@@ -18,6 +18,7 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.questions import LISTS, AnswerKind
 from clusters.domain.keys import Key
+from clusters.domain.requests.dialog_commands import depends_on_answers
 from clusters.models import Cluster
 from clusters.presenters.actions.conflicts import changed_meanwhile, resolve_conflicts, with_values
 from clusters.presenters.actions.dialog import NODES_SEEN, Dialog, dialog, left_out_text, nodes_digest
@@ -26,6 +27,7 @@ from clusters.presenters.actions.move_kinds import KIND, alternatives
 from clusters.presenters.actions.move_table import present_routes
 from clusters.presenters.actions.node_menu import node_menu
 from clusters.presenters.actions.refill import prefill, refill, reordered
+from clusters.presenters.confirmation.sources import Place
 from clusters.presenters.current_state import state_of
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.words.actions import action_label
@@ -71,6 +73,8 @@ def perform(request: UserRequest, access: ClusterAccess, action: str) -> HttpRes
     if request.POST.get("only-show") == "routes" and requested.sends.moves_role:
         return _routes(request, access, requested, keys)
     chosen = alternatives(requested).get(request.POST.get(KIND, ""), requested)
+    if "only-show" in request.POST and depends_on_answers(requested):
+        return _dialog_again(request, access, requested, keys, "")
     # The form may be sent before the dialog of the newly chosen kind has arrived.
     if chosen is not requested or "only-show" in request.POST:
         return _dialog_of_kind(request, access, chosen, keys)
@@ -160,7 +164,8 @@ def plan(request: UserRequest, access: ClusterAccess, action: str) -> HttpRespon
         raise Http404
     node = access.names.get(keys[0].id, keys[0].id)
     page = Crumb(_("Nodes"), reverse("nodes", args=[access.cluster.slug]))
-    context = {"node": node, "dialog": dialog(access.cluster, requested, keys, access.rights, token=uuid4().hex)}
+    shown = dialog(access.cluster, requested, keys, access.rights, token=uuid4().hex, place=Place.DRAIN)
+    context = {"node": node, "dialog": shown}
     return render_page(
         request, access, "clusters/actions/plan.html", (page, Crumb(action_title(requested, node))), context
     )

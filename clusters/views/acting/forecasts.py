@@ -4,7 +4,7 @@ The request is stored as an inquiry. The process that controls the cluster answe
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from dataclasses import replace
 from functools import wraps
 from urllib.parse import urlencode
 
@@ -27,10 +27,11 @@ from clusters.domain.state import State
 from clusters.models import Inquiry
 from clusters.operations import inquiries, services
 from clusters.presenters.actions.links import MAX_FORECAST_OBJECTS
-from clusters.presenters.forecasts.forecast import ForecastPanel, failed_forecast, present_forecast
+from clusters.presenters.forecasts.forecast import Foresight, failed_forecast, present_forecast
 from clusters.presenters.forecasts.placement_reasons import placement_reasons
 from clusters.presenters.words.verdict import forecast_subject
 from clusters.views.acting.actions import action_for_selection, answers_of, requested_action
+from clusters.views.acting.forecast_blocks import INQUIRY, place_of, render_forecast, render_in_form
 from clusters.views.acting.posted_destinations import posted_destinations
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_page, cluster_view
@@ -43,8 +44,21 @@ def action_forecast(request: UserRequest, access: ClusterAccess, action: str) ->
     requested, keys = requested_action(request, access.cluster, action)
     if not requested.has_forecast or len(keys) > MAX_FORECAST_OBJECTS:
         raise Http404
-    state = access.state
     answers = answers_of(requested, request.POST)
+    if INQUIRY in request.POST:
+        foresight, status = _stored_forecast(access, request.POST[INQUIRY])
+    else:
+        foresight, status = _new_forecast(request, access, requested, keys, answers)
+    if not place_of(request).holds_impact:
+        return render_forecast(request, access, foresight, status)
+    return render_in_form(request, access, requested, keys, answers, foresight, status)
+
+
+def _new_forecast(
+    request: UserRequest, access: ClusterAccess, requested: Action, keys: Sequence[Key], answers: Mapping[str, str]
+) -> tuple[Foresight, int]:
+    """Return the forecast, and the status of the response."""
+    state = access.state
     requested = action_for_selection(requested, keys, answers)
     entry = registry.check_action(requested, state, keys, access.rights)
     try:
@@ -53,14 +67,12 @@ def action_forecast(request: UserRequest, access: ClusterAccess, action: str) ->
     except ValueError:
         commands = []
     if not commands or _is_incomplete(requested, commands, request.POST, state):
-        return _render_forecast(request, failed_forecast(access.cluster, _("Enter the settings to see the forecast.")))
+        return failed_forecast(access.cluster, _("Enter the settings to see the forecast.")), 200
     if all(denials := [access.action_refusal(requested.name, key) for key in keys]):
-        return _render_forecast(
-            request, failed_forecast(access.cluster, denials[0], forecast_subject(commands)), status=403
-        )
+        return failed_forecast(access.cluster, denials[0], forecast_subject(commands)), 403
     if not entry.accepts:
-        return _render_forecast(request, failed_forecast(access.cluster, entry.refusal, forecast_subject(commands)))
-    return _request_forecast(request, access, commands)
+        return failed_forecast(access.cluster, entry.refusal, forecast_subject(commands)), 200
+    return _request_forecast(access, commands)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -73,11 +85,25 @@ def node_failure(request: UserRequest, access: ClusterAccess, key: str) -> HttpR
     if request.method != "POST":
         return redirect(f"{reverse('capacity', args=[access.cluster.slug])}?{urlencode({'lost': node.id})}")
     if denied := access.refusal:
-        return _render_forecast(request, failed_forecast(access.cluster, denied), status=403)
+        return render_forecast(request, access, failed_forecast(access.cluster, denied), 403)
     failure = inquiries.failure_of(node)
     if isinstance(failure, Message):
-        return _render_forecast(request, failed_forecast(access.cluster, failure))
-    return _request_forecast(request, access, [failure])
+        return render_forecast(request, access, failed_forecast(access.cluster, failure))
+    return render_forecast(request, access, *_request_forecast(access, [failure]))
+
+
+def _find(access: ClusterAccess, key: str) -> Inquiry | tuple[Foresight, int]:
+    """Return the inquiry, or why the user gets none."""
+    try:
+        stored = inquiries.find(access.cluster, key, access.user, timezone.now())
+    except Denied as denied:
+        return failed_forecast(access.cluster, denied.message), 403
+    return stored or (failed_forecast(access.cluster, _("This forecast has expired. Request a new forecast.")), 404)
+
+
+def _stored_forecast(access: ClusterAccess, key: str) -> tuple[Foresight, int]:
+    found = _find(access, key)
+    return (present_forecast(access.cluster, found, timezone.now()), 200) if isinstance(found, Inquiry) else found
 
 
 def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponseBase]:
@@ -86,14 +112,16 @@ def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpRespon
     @cluster_view
     @wraps(view)
     def guarded(request: UserRequest, access: ClusterAccess, key: str, **kwargs: str) -> HttpResponse:
-        try:
-            stored = inquiries.find(access.cluster, key, access.user, timezone.now())
-        except Denied as denied:
-            return _render_forecast(request, failed_forecast(access.cluster, denied.message, key=key), status=403)
-        if stored:
-            return view(request, access, stored, **kwargs)
-        expired = _("This forecast has expired. Request a new forecast.")
-        return _render_forecast(request, failed_forecast(access.cluster, expired, key=key), status=404)
+        found = _find(access, key)
+        if isinstance(found, Inquiry):
+            return view(request, access, found, **kwargs)
+        if not place_of(request).holds_impact:
+            return render_forecast(request, access, *found)
+        if request.method == "POST":
+            return _asks_form_again()
+        # The block of a form must not lose its impact.
+        context = {"forecast": replace(found[0], key=key, is_outdated=True)}
+        return render(request, "clusters/confirmation/_source.html", context, status=found[1])
 
     return guarded
 
@@ -102,7 +130,7 @@ def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpRespon
 @_inquiry_view
 def inquiry(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Return the forecast, or a fragment that requests it again until it is ready."""
-    return _render_forecast(request, _panel(request, access, stored, timezone.now()))
+    return render_forecast(request, access, present_forecast(access.cluster, stored, timezone.now()))
 
 
 @require_safe
@@ -113,24 +141,29 @@ def next_loss(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> H
     if inquiries.is_next_loss_pending(stored, now):
         # Not status 204, which closes a dialog, because its action has then been requested.
         return HttpResponse(headers={"HX-Reswap": "none"})
-    return _render_forecast(request, _panel(request, access, stored, now))
+    return render_forecast(request, access, present_forecast(access.cluster, stored, now))
 
 
 @require_safe
 @_inquiry_view
 def age(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Show whether the forecast is still valid."""
-    forecast = _panel(request, access, stored, timezone.now())
-    return render(request, "clusters/forecasts/_forecastage.html", {"forecast": forecast})
+    forecast = present_forecast(access.cluster, stored, timezone.now())
+    return render(request, "clusters/confirmation/_source.html", {"forecast": forecast})
 
 
 @require_POST
 @_inquiry_view
 def repeat(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
-    """Request the same forecast again. A person has asked for it, so the form also shows its present impact."""
-    response = _request_forecast(request, access, inquiries.commands_of(stored))
-    response["HX-Trigger"] = "forecast-repeated"
-    return response
+    """Request the same forecast again."""
+    if place_of(request).holds_impact:
+        return _asks_form_again()
+    return render_forecast(request, access, *_request_forecast(access, inquiries.commands_of(stored)))
+
+
+def _asks_form_again() -> HttpResponse:
+    """The form then shows its present impact, and requests the forecast itself."""
+    return HttpResponse(headers={"HX-Reswap": "none", "HX-Trigger": "forecast-repeated"})
 
 
 @require_safe
@@ -155,28 +188,19 @@ def _commands(
     return [command for key, command in wanted if key not in staying]
 
 
-def _panel(request: UserRequest, access: ClusterAccess, stored: Inquiry, now: datetime) -> ForecastPanel:
-    is_in_move = "in-move" in request.GET or "in-move" in request.POST
-    return present_forecast(access.cluster, stored, now, is_in_move=is_in_move)
-
-
 def _is_incomplete(action: Action, commands: Sequence[Command], answers: Mapping[str, str], state: State) -> bool:
     """Return whether the commands are refused while a field is still empty, as in a dialog that was just opened."""
     has_empty_field = any(not answers.get(question.name) for question in action.questions)
     return has_empty_field and any(action.refuses(state, command) for command in commands)
 
 
-def _request_forecast(request: UserRequest, access: ClusterAccess, commands: Sequence[Command]) -> HttpResponse:
+def _request_forecast(access: ClusterAccess, commands: Sequence[Command]) -> tuple[Foresight, int]:
     now = timezone.now()
     subject = forecast_subject(commands)
     try:
         requested = inquiries.request_forecast(access.cluster, commands, access.user, now)
-        return _render_forecast(request, _panel(request, access, requested, now))
     except Denied as denied:
-        return _render_forecast(request, failed_forecast(access.cluster, denied.message, subject), status=403)
+        return failed_forecast(access.cluster, denied.message, subject), 403
     except services.Refused as refused:
-        return _render_forecast(request, failed_forecast(access.cluster, refused.message, subject))
-
-
-def _render_forecast(request: UserRequest, forecast: ForecastPanel, status: int = 200) -> HttpResponse:
-    return render(request, "clusters/forecasts/_forecast.html", {"forecast": forecast}, status=status)
+        return failed_forecast(access.cluster, refused.message, subject), 200
+    return present_forecast(access.cluster, requested, now), 200

@@ -6,7 +6,7 @@ from contextlib import suppress
 from django.http import QueryDict
 
 from clusters.domain.actions.command_risks import Assessment
-from clusters.domain.values.impact import Impact, combined, of_interruptions, read_impact
+from clusters.domain.values.impact import NO_HARM, Impact, combined, of_interruptions, read_impact
 from clusters.presenters.impacts import IMPACT, RELEASED_FIELD, digest_of
 
 
@@ -20,6 +20,13 @@ def posted_impact(posted: QueryDict, assessed: Assessment) -> Impact | None:
         with suppress(ValueError, RecursionError):
             parts.append(read_impact(json.loads(text)))
     return combined(*parts)
+
+
+def held_impact(posted: QueryDict) -> Impact:
+    """Return the form's own impact, without what an earlier forecast has added. A damaged one confirms nothing."""
+    with suppress(ValueError, RecursionError, IndexError):
+        return read_impact(json.loads(posted.getlist(IMPACT)[0]))
+    return NO_HARM
 
 
 def confirmed_impact(posted: QueryDict, assessed: Assessment, *, asks_about_effects: bool = False) -> Impact:

@@ -24,6 +24,7 @@ from clusters.domain.requests.dialog_commands import (
     depends_on_answers,
 )
 from clusters.domain.requests.form_tokens import form_token
+from clusters.domain.values.impact import combined
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation
 from clusters.operations import batches, inquiries
@@ -68,7 +69,8 @@ class SentDialog:
         if (unread := self._unread()) and not self._is_repeated():
             return unread
         # Programs that post the form of a released version have no such field for a side effect.
-        is_asked = "typed" in request.POST and cuts_power_of_others(self._assessed.harms, self._keys)
+        harms = combined(self._assessed.harms, self._confirmed)
+        is_asked = "typed" in request.POST and cuts_power_of_others(harms, self._keys)
         if not (self._destroys or is_asked):
             return ""
         # The name first, because each check of the password counts as an attempt.

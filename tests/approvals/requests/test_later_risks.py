@@ -19,6 +19,7 @@ from clusters.operations.controller import Controller
 from clusters.presenters.words.sentences import sentence
 from tests.approvals.requests.conftest import confirmed, with_hardware
 from tests.approvals.requests.test_risks import hidden
+from tests.clusters.confirmation.reading import Block
 from tests.clusters.ledger.test_identities import Showing
 from tests.fixtures.api import user_with
 from tests.support import sample_cluster
@@ -136,7 +137,7 @@ def test_an_undo_says_that_the_machine_will_be_turned_off_later(cluster, user, a
     with_hardware(cluster, offline_action=OfflineAction.SAVE)
     asked = alice.post(f"/clusters/ams/undo/{operation.key}")
     assert (asked.status_code, 'name="typed"' in asked.text) == (422, False)
-    assert asked.context["dialog"].effects[0] == sentence(say("offline-action-will-turn-off", names="DC-02"))
+    assert Block(asked.text).warnings[0] == sentence(say("offline-action-will-turn-off", names="DC-02"))
 
 
 def test_an_undo_that_destroys_needs_the_name_and_the_password(cluster, user, alice, bob, monkeypatch):

@@ -150,7 +150,8 @@ def test_the_settings_stay_after_an_error(alice: Client, nodes: list[str]) -> No
     entered = {"how": "restart", "at_once": "2", "unattended": "on", "return_minutes": "30", "delay": "8"}
     page = alice.post(PLAN, {**entered, "reason": "December"}).content.decode()
     chosen = re.findall(r'(?:name="(?:how|at_once)" value|name|value)="(\w+)" (?:checked|selected)', page)
-    assert chosen[chosen.index("restart") :][:5] == ["restart", "2", "unattended", "30", "8"]
+    assert chosen[chosen.index("restart") :][:4] == ["restart", "2", "30", "unattended"]
+    assert chosen[-1] == "8"
     assert 'value="December"' in page
 
 
@@ -210,7 +211,7 @@ def test_the_plan_says_where_the_patch_command_is_set(alice: Client, cluster: Cl
     assert "/connection/#patch-command" not in page
     refused = alice.post(PLAN, {"node": nodes, "how": "command"})
     assert refused.status_code == 409
-    assert re.search(r'value="wait" checked>', refused.content.decode())
+    assert re.search(r'value="wait" selected>', refused.content.decode())
     assert not PatchingRun.objects.exists()
     User.objects.filter(username="alice").update(is_superuser=True)
     assert "/connection/#patch-command" in alice.get(PLAN).content.decode()

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from clusters.domain.bookings import may_run
 from clusters.domain.commands import Command, OfRole
-from clusters.domain.impacts.grades import Treatment, interrupted
+from clusters.domain.impacts.grades import LOSES_DISK, Grade, Treatment, interrupted
 from clusters.domain.impacts.of_roles import dependents_of
 from clusters.domain.items import Role, key_of
 from clusters.domain.limits import Refusals
@@ -14,11 +14,12 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.dependents import moving_with
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.state import State
+from clusters.domain.states import Priority
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.impact import Down, RoleInterruption, role_key
 from clusters.domain.values.traits import Trait
 from vms.domain import commands
-from vms.domain.actions.machine_losses import is_drained_live
+from vms.domain.actions.machine_losses import is_drained_live, method_of_drain
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 from vms.domain.setting_specs import READERS
 
@@ -35,28 +36,30 @@ STOPPING_MOVES = {
 }
 RUNS_SOON = (Power.RUNNING, Power.STARTING, Power.RESTORING)
 FROZEN = (Power.PAUSED, Power.PAUSED_CRITICAL)
+UNREAD = Grade(Down.UNKNOWN, say("cause-state-unread"))
 
 
-def grade_of_machine(state: State, role: Role, treatment: Treatment) -> Down | None:
+def grade_of_machine(state: State, role: Role, treatment: Treatment) -> Grade | None:
     machine = state.find(VirtualMachine, role.id)
     # A guest can outlive the failure of its role.
     if not may_run(role) and (machine is None or machine.power not in (*RUNS_SOON, *FROZEN)):
         return None
     if treatment is Treatment.CUT_OFF:
-        return Down.POWER_CUT
+        return Grade(Down.POWER_CUT)
     if treatment is Treatment.SAVED:
-        return Down.PAUSED
+        return Grade(Down.PAUSED)
     if machine is None:
-        return Down.UNKNOWN
+        return UNREAD
     if machine.power is Power.PAUSED_CRITICAL:  # without its storage, it can neither be saved nor shut down
-        return Down.POWER_CUT
+        return Grade(Down.POWER_CUT, LOSES_DISK)
     if treatment is Treatment.DRAINED:
         return _by_drain(state, role, machine)
     return _by_offline_action(machine)
 
 
 def is_saved(state: State, role: Role, is_drained: bool) -> bool:
-    return grade_of_machine(state, role, Treatment.DRAINED if is_drained else Treatment.TAKEN_OFFLINE) is Down.PAUSED
+    grade = grade_of_machine(state, role, Treatment.DRAINED if is_drained else Treatment.TAKEN_OFFLINE)
+    return grade is not None and grade.down is Down.PAUSED
 
 
 def stopped_by_drain(state: State, node: str) -> Message:
@@ -66,18 +69,29 @@ def stopped_by_drain(state: State, node: str) -> Message:
     return say("default-move-stops", roles=listed(stopped)) if stopped else NOTHING
 
 
-def _by_drain(state: State, role: Role, machine: VirtualMachine) -> Down | None:
+def _by_drain(state: State, role: Role, machine: VirtualMachine) -> Grade | None:
     """A drain waits for a machine that is starting or moving."""
     if machine.power is Power.UNKNOWN:
-        return Down.UNKNOWN
+        return UNREAD
     if Trait.MACHINE_FILES in state.cluster.traits:  # Pacemaker has no quick migration, and also migrates paused guests
         is_live = is_drained_live(state, role) or _migrates_when_settled(state, role)
         return None if is_live else _by_offline_action(machine)
     if machine.default_move in STOPPING_MOVES:
-        return _by_action(machine, STOPPING_MOVES[machine.default_move])
+        action = STOPPING_MOVES[machine.default_move]
+        return _by_action(machine, action, say("cause-default-move", action=action.name.lower()))
     if machine.power in FROZEN or machine.default_move is MoveMethod.MOVE:
         return _by_offline_action(machine)
-    return None if is_drained_live(state, role) else Down.PAUSED
+    if is_drained_live(state, role):
+        return None
+    return Grade(Down.PAUSED, _why_quick(state, role, machine))
+
+
+def _why_quick(state: State, role: Role, machine: VirtualMachine) -> Message:
+    if method_of_drain(state, role) is MoveMethod.LIVE:
+        return Refusals(state).reason(commands.LiveMigrate, key_of(role))
+    if machine.default_move is not None:
+        return say("cause-default-is-quick")
+    return say("cause-low-priority") if role.priority <= Priority.LOW else say("cause-below-threshold")
 
 
 def _migrates_when_settled(state: State, role: Role) -> bool:
@@ -85,16 +99,19 @@ def _migrates_when_settled(state: State, role: Role) -> bool:
     return Refusals(state).reason(commands.LiveMigrate, key_of(role)).code in ("role-is-moving", "role-not-running")
 
 
-def _by_offline_action(machine: VirtualMachine) -> Down:
-    return _by_action(machine, machine.offline_action) if machine.is_offline_action_known else Down.UNKNOWN
+def _by_offline_action(machine: VirtualMachine) -> Grade:
+    if not machine.is_offline_action_known:
+        return Grade(Down.UNKNOWN, say("cause-offline-action-unread"))
+    action = machine.offline_action
+    return _by_action(machine, action, say("cause-offline-action", action=action.name.lower()))
 
 
-def _by_action(machine: VirtualMachine, action: OfflineAction) -> Down:
+def _by_action(machine: VirtualMachine, action: OfflineAction, cause: Message) -> Grade:
     """A guest that cannot be asked to shut down is turned off."""
     cannot_be_asked = machine.guest_shutdown is False or machine.power in FROZEN
-    if cannot_be_asked and action is not OfflineAction.SAVE:
-        return Down.POWER_CUT
-    return BY_OFFLINE_ACTION[action]
+    if cannot_be_asked and action in (OfflineAction.SHUT_DOWN, OfflineAction.SHUT_DOWN_FORCED):
+        return Grade(Down.POWER_CUT, say("cause-guest-cannot-shut-down"))
+    return Grade(BY_OFFLINE_ACTION[action], cause)
 
 
 def with_offline_actions(requested: Sequence[Command], state: State) -> Iterator[VirtualMachine]:

@@ -17,10 +17,10 @@ from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import ActionContext, Risk
 from clusters.domain.commands import PauseNode
 from clusters.domain.impacts.grades import Treatment, interrupted
-from clusters.domain.impacts.of_nodes import drained
+from clusters.domain.impacts.of_nodes import FAILS_BACK, drained
 from clusters.domain.impacts.of_roles import dependents_of
 from clusters.domain.items import Role
-from clusters.domain.messages import Message
+from clusters.domain.messages import Message, say
 from clusters.domain.requests.confirmed import beyond
 from clusters.domain.state import State
 from clusters.domain.values.impact import (
@@ -62,13 +62,17 @@ class RunAssessment(Assessment):
 
     @cached_property
     def harms(self) -> Impact:
+        return of_interruptions(self.interruptions)
+
+    @cached_property
+    def interruptions(self) -> list[RoleInterruption]:
         found = [*_shutdowns(self.run), *_of_drains(self.run, self.state)]
         if self.with_failback:
             found += _of_failback(self.run, self.state)
         if Trait.PLACES_CONTINUOUSLY in self.state.cluster.traits:
             for role in {interruption.role for interruption in found}:
                 found += dependents_of(self.state, role, is_lost=False)
-        return of_interruptions(found)
+        return found
 
 
 def planned_impact(run: Run, state: State) -> Impact:
@@ -119,7 +123,8 @@ def impact_of_step(run: Run, request: Request) -> Impact | None:
 
 
 def _shutdowns(run: Run) -> list[RoleInterruption]:
-    return [RoleInterruption(role_key(machine.role), Down.SHUT_DOWN) for machine in run.may_shut_down]
+    cause = say("cause-named-to-shut-down")
+    return [RoleInterruption(role_key(machine.role), Down.SHUT_DOWN, cause=cause) for machine in run.may_shut_down]
 
 
 def _of_drains(run: Run, state: State) -> Iterator[RoleInterruption]:
@@ -132,8 +137,9 @@ def _of_drains(run: Run, state: State) -> Iterator[RoleInterruption]:
 
 
 def _of_failback(run: Run, state: State) -> Iterator[RoleInterruption]:
-    for role, _cause in _returning_roles(run, state):
-        yield from interrupted(state, [role], Treatment.DRAINED)
+    for role, why in _returning_roles(run, state):
+        cause = FAILS_BACK if why is FailbackCause.SETTING else say("cause-failback-after-drain")
+        yield from interrupted(state, [role], Treatment.DRAINED, cause=cause)
 
 
 def _returning_roles(run: Run, state: State) -> Iterator[tuple[Role, FailbackCause]]:

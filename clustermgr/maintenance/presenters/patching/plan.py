@@ -92,7 +92,6 @@ class Plan:
     lacks_command: bool
     uses_windows_update: bool
     earlier: tuple[EarlierRun, ...]
-    answer: str
     usual: str
     has_pool: bool
     drains_by_priority: bool
@@ -136,7 +135,6 @@ def present_plan(
             for node in nodes
             for role, why in tied_machines(state, node.id, analysis=analysis).items()
         ),
-        answer=_answer(planned),
         usual=_("A node usually takes %(time)s.") % {"time": duration(before.usual)} if before.usual else "",
     )  # fmt: skip
 
@@ -156,16 +154,6 @@ def can_restart(state: State) -> bool:
     context = ActionContext(state)
     check = ACTIONS["restart-node"].check
     return any(check(context, Key("node", node.id)) == NOTHING for node in state.nodes())
-
-
-def _answer(nodes: tuple[PlannedNode, ...]) -> str:
-    """Return how many nodes could be drained now."""
-    if not nodes:
-        return ""
-    ready = sum(not node.problem for node in nodes)
-    if ready == len(nodes):
-        return _("All nodes can be drained now.")
-    return _("%(ready)s of %(count)s nodes can be drained now.") % {"ready": ready, "count": len(nodes)}
 
 
 def _planned(

@@ -41,6 +41,7 @@ class ScheduleDetails:
     problems: tuple[str, ...]
     can_confirm: bool
     impact: RunImpact
+    interrupted: int  # roles
     excess: str  # what its next run would do beyond that
 
 
@@ -54,6 +55,7 @@ def present_schedule(cluster: Cluster, state: State) -> ScheduleDetails | None:
     zone, second = ZoneInfo(cluster.time_zone), schedule.for_next_window()
     run = replace(schedule.routine.run, nodes=tuple(map(NodeWork, nodes)))
     excess = beyond_plan(run, state)
+    impact = present_run_impact(run, state)
     return ScheduleDetails(
         number=row.pk,
         repetition=repetition_text(schedule.routine.repetition, cluster.time_zone),
@@ -66,7 +68,8 @@ def present_schedule(cluster: Cluster, state: State) -> ScheduleDetails | None:
         settings=tuple(routine_settings(schedule.routine)),
         problems=tuple(sentence(why, names) for why in (schedule.obstacle, schedule.delay, schedule.shortfall) if why),
         can_confirm=bool(schedule.obstacle or schedule.shortfall),
-        impact=present_run_impact(run, state),
+        impact=impact,
+        interrupted=sum(len(group.names) + len(group.further_names) for group in impact.named.groups),
         excess=sentence(say("schedule-does-more", why=dict(excess.params)["why"]), names) if excess else "",
     )
 

@@ -12,6 +12,9 @@ NODES = {
     "drain-low-priority-saved": lazy(
         "Virtual machines with low priority leave by quick migration, so their clients lose the connection."
     ),
+    "drain-leaves-the-rest": lazy(
+        "The node accepts no new roles after the drain starts. Roles that cannot leave keep running on it."
+    ),
     "drain-on-shutdown": lazy("The node is drained before it shuts down."),
     "roles-stay": ngettext_lazy(
         "%(count)s role stays where it is and keeps running.",

@@ -14,7 +14,7 @@ from clusters.models import Inquiry
 from clusters.operations import services
 from clusters.operations.planner import Planner
 from clusters.presenters.forecasts.forecast import failed_forecast
-from clusters.presenters.words.verdict import ForecastSubject
+from clusters.presenters.words.verdict import DrainVerdict, ForecastSubject, drain_verdict
 from tests.backends.windows.forecasts.comparing import id_of
 from tests.backends.windows.lab_reader import LabReader
 from tests.winlab.lab import Lab
@@ -45,7 +45,7 @@ def answered(client, cluster, address):
 def test_a_read_only_cluster_has_a_forecast_that_names_its_source(admin_client, reader):
     reader.read_everything()
     shown = answered(admin_client, stored(reader.state), f"/clusters/lab/lost/{id_of(reader.state, 'N1')}")
-    assert "1 role will restart" in shown
+    assert "1 machine will restart" in shown
     assert "simulator from the observed state" in shown
     assert "assumes that each may run on every node" not in shown
 
@@ -57,7 +57,7 @@ def test_a_drain_has_neither_forecast_nor_estimate_while_memory_is_unknown(admin
     address = f"/clusters/lab/forecast/pause-drain?kind=node&key={id_of(reader.state, 'N1')}"
     shown = answered(admin_client, stored(reader.state), address)
     assert "The console cannot make a forecast now. The free memory of N2 is not known yet" in shown
-    assert "all roles fit" not in shown
+    assert "Unknown whether all roles can leave" in shown
 
 
 def test_an_estimate_does_not_say_that_roles_fit_into_unknown_memory(reader):
@@ -65,4 +65,4 @@ def test_an_estimate_does_not_say_that_roles_fit_into_unknown_memory(reader):
         reader.mirror.take(reader.reply_to(Read(part)))
     cluster = stored(reader.state)
     panel = failed_forecast(cluster, say("cluster-read-only"), ForecastSubject(id_of(reader.state, "N1")))
-    assert panel.estimate.answer == "Unknown whether all roles fit on the other nodes."
+    assert drain_verdict(panel.forecast) is DrainVerdict.MEMORY_UNKNOWN

@@ -66,7 +66,7 @@ def test_only_the_affected_role_is_refused_and_a_new_check_gets_past(api, reader
     assert refusals(reader.post(MOVE, body, check="yes")) == {"web": MORE}
     first = api.post(MOVE, body, KEY)
     assert refusals(first) == {"web": MORE}
-    assert "“Power cut, restart” instead of “Paused”" in first.json()["refused"][0]["detail"]
+    assert "“Power cut, restart” instead of “Pause, resume”" in first.json()["refused"][0]["detail"]
     (moved,) = first.json()["operations"]
     assert json.loads(moved["impact"])["objects"] == {"role/db": {"down": 1}}
     again = api.post(MOVE, checked(reader, MOVE, body), KEY).json()

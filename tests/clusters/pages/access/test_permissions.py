@@ -245,7 +245,7 @@ def test_a_reader_sees_that_actions_are_disabled(alice: Client, bob: Client) -> 
         page = browser.get("/clusters/ams/break/").content.decode()
         assert ('data-tier="reader"' in page) is tier
         assert ('id="readers-why"' in page) is tier
-        count = page[: page.index('id="menu"')].count("hx-post=") - page.count('class="forecast-panel"')
+        count = page[: page.index('id="menu"')].count("hx-post=") - page.count(' forecast-panel"')
         assert page.count("data-operator hx-post") == count
 
 

@@ -21,6 +21,7 @@ from clusters.ledger import snapshots
 from clusters.models import Cluster, Inquiry, Operation, Role
 from clusters.operations import inquiries
 from clusters.presenters.words.sentences import sentence
+from tests.clusters.confirmation.reading import Block
 from tests.support import sample_cluster
 from tests.support.menus import whole_menu
 from vms.domain.commands import LiveMigrate
@@ -82,20 +83,19 @@ def test_a_forecast_starts_no_operation(alice: Client) -> None:
 
 def test_the_answer_is_shown_in_words(alice: Client) -> None:
     shown = read(alice)
-    assert "Yes, all roles fit on the other nodes." in shown
-    assert "1 role will leave within about 12 s: 1\xa0× live migration." in shown
+    assert Block(shown).answer == "The role can leave without interruption"
+    assert Block(shown).detail == "This would take about 12 s."
     assert "load delay" not in shown
 
 
 def test_every_role_is_shown_with_its_method_and_target(alice: Client) -> None:
-    shown = re.sub(r"<[^>]+>", " ", read(alice))
-    assert re.search(r"DC-01\s+Live migration\s+AMS-HV01 → AMS-HV02", shown)
+    assert Block(read(alice)).rows["DC-01"] == ["No interruption", "Live migration", "AMS-HV02"]
 
 
 def test_durations_are_shown_only_if_the_cluster_forecasts_them(alice: Client) -> None:
     assert "Takes" not in read(alice)
     Inquiry.objects.all().delete()
-    assert 'class="nowrap">13 s</td>' in read(alice, replace(GOOD, outcomes=(replace(MOVES, seconds=13),)))
+    assert ">13 s</td>" in read(alice, replace(GOOD, outcomes=(replace(MOVES, seconds=13),)))
 
 
 def test_a_drain_that_would_stop_a_machine_is_shown_as_impossible(alice: Client) -> None:
@@ -104,16 +104,17 @@ def test_a_drain_that_would_stop_a_machine_is_shown_as_impossible(alice: Client)
         MOVES, role="dc-02", name="DC-02", effect=RoleEffect.STOPS, method=Method.UNKNOWN, target="", reason=why
     )
     shown = read(alice, replace(GOOD, outcomes=(off, MOVES), counts=(("stops", 1), ("moves", 1))))
-    assert "No: this would stop DC-02." in shown
-    assert "Yes" not in shown
+    assert (Block(shown).tone, Block(shown).answer) == ("crit", "Not safe: 1 machine will stop")
     assert "No other node can run the role. Too many failures on AMS-HV02" in shown
 
 
 def test_the_state_of_the_cluster_after_the_drain_is_shown(alice: Client) -> None:
     shown = read(alice, replace(GOOD, afterwards=RemainingCluster(7, 4, 3, None, "AMS-HV02", 60_000, 65_536)))
     assert "7 votes, 4 needed" in shown
-    assert "The cluster stops without this node." in shown
-    assert "AMS-HV02, 92 %" in shown
+    assert Block(shown).warnings == [
+        "A reboot of the node would stop the cluster.",
+        "AMS-HV02 would use 92 % of its memory.",
+    ]
 
 
 AFTER = RemainingCluster(7, 4, 3, 2)
@@ -123,23 +124,18 @@ def test_moves_between_other_nodes_are_not_counted(alice: Client) -> None:
     other = replace(MOVES, role="dc-02", name="DC-02", source="ams-hv04")
     two = replace(GOOD, outcomes=(MOVES, other), counts=(("moves", 2),), afterwards=AFTER)
     shown = read(alice, two)
-    assert "1 role will leave within about 12 s: 1\xa0× live migration." in shown
-    assert "1 role can return when the node is resumed" in shown
+    assert Block(shown).answer == "The role can leave without interruption"
+    assert "1 role can return" in shown
 
 
 @pytest.mark.slow_variants
 @pytest.mark.parametrize(
-    ("finding", "shown"),
-    [
-        (say("forecast-next-failure", count=2, node="ams-hv05"), "2 roles would not restart (worst case: AMS-HV05)"),
-        (say("forecast-next-failure-fits"), "all roles restart on other nodes"),
-        (UNKNOWN, "could not be calculated"),
-        (say("forecast-nothing"), "not in the forecast"),
-    ],
+    "finding", [say("forecast-next-failure", count=2, node="AMS-HV05"), say("forecast-next-failure-fits"), UNKNOWN]
 )
-def test_the_effect_of_another_node_failure_is_shown(alice: Client, finding: Message, shown: str) -> None:
-    page = re.sub(r"<[^>]+>", " ", read(alice, replace(GOOD, findings=(finding,), afterwards=AFTER)))
-    assert re.search(rf"If one more node fails\s+{re.escape(shown)}", page)
+def test_the_effect_of_another_node_failure_is_shown_once(alice: Client, finding: Message) -> None:
+    page = read(alice, replace(GOOD, findings=(finding,), afterwards=AFTER))
+    assert page.count(sentence(finding)) == 1
+    assert (sentence(finding) in Block(page).warnings) is (finding.code == "forecast-next-failure")
 
 
 LOST = "/clusters/ams/lost/ams-hv01"
@@ -154,21 +150,20 @@ def loss(browser: Client, forecast: Forecast) -> str:
 
 def test_the_loss_of_a_node_begins_with_a_summary(alice: Client) -> None:
     shown = loss(alice, replace(GOOD, outcomes=(STARTS,), interrupted=1, afterwards=GONE))
-    assert "The cluster continues to run." in shown
-    assert "1 role will restart within about 12 s." in shown
-    assert "After the drain" not in shown
-    assert "During the reboot" not in shown
+    assert Block(shown).answer == "The cluster continues to run"
+    assert Block(shown).detail == "1 machine will restart. Clients lose the connection. This would take about 12 s."
+    assert "reboot" not in shown
 
 
 def test_the_summary_counts_roles_that_would_not_restart(alice: Client) -> None:
     stopped = replace(MOVES, effect=RoleEffect.STOPS, method=Method.UNKNOWN, target="")
-    assert "1 role would not restart on another node." in loss(
+    assert "1 role would not restart on another node" in loss(
         alice, Forecast((), (stopped,), (("stops", 1),), afterwards=GONE)
     )
 
 
 def test_the_summary_says_if_the_cluster_would_stop(alice: Client) -> None:
-    assert "The cluster would stop." in loss(alice, Forecast((say("forecast-quorum-lost"),)))
+    assert "the cluster will lose quorum, and stop" in loss(alice, Forecast((say("forecast-quorum-lost"),)))
 
 
 def test_a_lost_node_shows_no_free_memory(alice: Client) -> None:
@@ -191,7 +186,7 @@ def test_each_role_shows_why_its_target_was_chosen(alice: Client, cluster: Clust
 def test_roles_that_cannot_be_moved_come_first_with_the_reason(alice: Client) -> None:
     stuck = Forecast((say("forecast-roles-stay", count=1),), (STAYS, MOVES), (("stays", 1), ("moves", 1)))
     shown = read(alice, stuck)
-    assert "No: 1 role cannot leave this node." in shown
+    assert (Block(shown).tone, Block(shown).answer) == ("crit", "1 machine cannot leave")
     assert shown.index("DC-02") < shown.index("DC-01")
     assert "memory" in shown
 
@@ -309,7 +304,7 @@ def test_names_in_a_forecast_are_escaped(alice: Client) -> None:
 def test_a_forecast_is_translated_into_dutch(alice: Client) -> None:
     ask(alice)
     shown = alice.get(answer(GOOD), headers={"accept-language": "nl"}).content.decode()
-    assert "Ja, alle rollen passen op de andere knooppunten." in shown
+    assert "De rol kan weg zonder onderbreking" in shown
 
 
 def test_a_forecast_needs_a_csrf_token(alice: Client) -> None:

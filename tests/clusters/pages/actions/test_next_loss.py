@@ -29,7 +29,7 @@ def forecast(browser: Client, afterwards: RemainingCluster | None = AFTERWARDS) 
 def test_only_its_own_line_is_replaced_when_it_is_known(alice: Client, afterwards: RemainingCluster | None) -> None:
     address = forecast(alice, afterwards)
     shown = alice.get(address).content.decode()
-    assert "The cluster continues to run." in shown
+    assert "The cluster continues to run" in shown
     assert "still being calculated" in shown
     line = f"next-loss-{address.rpartition('/')[2]}"
     assert f'hx-get="{address}/next-loss" hx-trigger="every 1s" hx-select="#{line}" hx-target="#{line}"' in shown
@@ -37,9 +37,18 @@ def test_only_its_own_line_is_replaced_when_it_is_known(alice: Client, afterward
     assert (waiting.status_code, waiting.headers["HX-Reswap"]) == (200, "none")  # status 204 would close a dialog
     inquiries.record_next_loss(Inquiry.objects.get(), say("forecast-next-failure-fits"))
     after = alice.get(f"{address}/next-loss").content.decode()
-    (added,) = re.findall(f'<(?:div|li) id="{line}">.*?</(?:div|li)>', after)
+    (added,) = re.findall(f'<p class="next-loss" id="{line}">.*?</p>', after)
     assert re.search("all (its )?roles (re)?start on other nodes", added)
     assert "hx-get" not in added
+
+
+def test_a_loss_that_is_known_later_becomes_a_warning(alice: Client) -> None:
+    address = forecast(alice)
+    slot = f"next-loss-warning-{address.rpartition('/')[2]}"
+    assert f'<li id="{slot}" hidden>' in alice.get(address).text
+    assert f'hx-select-oob="#{slot}:outerHTML"' in alice.get(address).text
+    inquiries.record_next_loss(Inquiry.objects.get(), say("forecast-next-failure", count=2, node="ams-hv05"))
+    assert f'<li id="{slot}" class="warn">' in alice.get(f"{address}/next-loss").text
 
 
 def test_the_page_does_not_wait_for_a_calculation_that_has_stopped(alice: Client) -> None:

@@ -60,7 +60,7 @@ def test_a_disk_outside_the_cluster_that_is_gone_is_refused(alice: Client, clust
 def test_the_dialog_names_what_stops_with_a_volume(alice: Client, cluster: Cluster) -> None:
     address = "/clusters/ams/do/take-disk-offline?kind=disk&key=csv-02"
     page = alice.get(address).content.decode()
-    assert "Saved or paused, stays unavailable:" in page
+    assert "Saved or paused, stays unavailable" in page
     alice.post(address, {"token": "t", "reason": "firmware"})
     assert commands() == [TakeDiskOffline("csv-02")]
 
