@@ -178,7 +178,7 @@ class Administrator:
         """Drain a node after its forecast by the scheduler of Pacemaker is shown."""
         self.opens_dialog("nodes/?view=list", node, "pause-drain")
         expect(self.page.locator(".forecast-panel")).to_contain_text("Pacemaker's scheduler", timeout=MAX_WAIT_MS)
-        expect(self.page.locator(".plan")).to_contain_text("If one more node fails", timeout=MAX_WAIT_MS)
+        expect(self.page.locator(".forecast-panel")).to_contain_text("one more node", timeout=MAX_WAIT_MS)
         refused = self.submits(".action-bar button.primary")
         assert not refused, refused
         expect(self.page.locator("#details")).to_contain_text("Paused, drained", timeout=MAX_WAIT_MS)

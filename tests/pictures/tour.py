@@ -20,7 +20,7 @@ def follow_tour(page):
     _bulk_edit(page)
     _wall(page)
     _first_step(page, "Drain a node")
-    expect(page.get_by_role("button", name="Start draining")).to_be_visible()
+    expect(page.locator(".margin-left")).to_be_visible()
     page.wait_for_load_state("networkidle")
     photograph(page, "drain")
     page.locator("#tree").get_by_role("link", name="What if?").or_(

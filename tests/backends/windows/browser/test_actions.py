@@ -155,7 +155,7 @@ def test_a_drain_follows_its_forecast(admin, lab):
     admin.begins_at("/clusters/rtm/nodes/?view=list")
     admin.opens_menu_of("N1")
     admin.chooses("Pause, drain roles")
-    shows(admin.page, "drain-forecast", "all roles fit", "simulator")
+    shows(admin.page, "drain-forecast", "can leave", "Forecast of", "simulator")
     lab.follow_real_time(0)
     admin.presses("Start draining")
     wait_until(admin, lambda: lab.commands.count("Suspend-ClusterNode"))

@@ -1,3 +1,4 @@
+import re
 from collections.abc import Callable
 
 import pytest
@@ -17,9 +18,8 @@ def test_the_accessible_description_of_a_dialog_is_its_effect(sign_in: Callable[
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/MON-02")
     choose(page, "save")
-    effects = page.locator("#dialog-effects li")  # the forecast has a list too, which arrives later
-    effects.first.wait_for()
-    expect(page.locator("#dialog")).to_have_accessible_description(" ".join(effects.all_inner_texts()))
+    described = re.compile("The machine will be saved or paused, and stay unavailable Clients lose the connection")
+    expect(page.locator("#dialog")).to_have_accessible_description(described)
 
 
 def test_a_tall_dialog_has_one_scroll_bar(sign_in: Callable[..., Page]) -> None:
@@ -34,7 +34,7 @@ def test_a_poll_without_news_leaves_the_dialog_open(sign_in: Callable[..., Page]
     page = sign_in()
     page.goto("/clusters/amsterdam/roles/MON-02")
     choose(page, "save")
-    page.locator("#dialog .effects li").first.wait_for()
+    page.locator("#dialog .confirm-answer").wait_for()
     page.route("**/no-news", lambda route: route.fulfill(status=204))
-    page.evaluate("htmx.ajax('GET', '/no-news', {source: '#dialog .effects', target: '#dialog .effects'})")
+    page.evaluate("htmx.ajax('GET', '/no-news', {source: '#dialog-title', target: '#dialog-title'})")
     expect(page.locator("#dialog")).to_be_visible()

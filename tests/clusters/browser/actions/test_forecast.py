@@ -34,8 +34,7 @@ def test_a_drain_agrees_with_its_forecast(page: Page) -> None:
     choose(page, "pause-drain")
     page.wait_for_url(f"**{PLAN}{NODE}")
     lines = page.locator(".forecast-panel tbody tr")
-    expect(lines.first).to_be_visible()
-    expect(page.locator(".forecast-panel")).to_contain_text("Yes, all roles fit on the other nodes.")
+    expect(page.locator(".confirm-answer")).to_contain_text(re.compile(r"All \d+ roles can leave"))
     expect(page.locator(".forecast-panel")).to_contain_text("cluster (simulator)")
     assert not Axe().run(page).response["violations"]
     expected = {line.locator("th").inner_text(): line.locator("td").last.inner_text() for line in lines.all()}
@@ -46,14 +45,13 @@ def test_a_drain_agrees_with_its_forecast(page: Page) -> None:
     expect(page.locator(f'#rows [data-name="{NODE}"]')).to_contain_text("drained")
     for role, move in expected.items():
         page.goto(f"{CLUSTER}/roles/{role}")
-        assert move.startswith(f"{NODE} → ")
-        expect(page.locator("#main")).to_contain_text(move.rpartition(" → ")[2])
+        expect(page.locator("#main")).to_contain_text(move)
 
 
 def test_a_forecast_shows_duration_and_reason_for_each_role(page: Page) -> None:
     page.goto(PLAN + "AMS-HV06")
-    expect(page.locator(".forecast-panel thead")).to_contain_text("Duration")
-    expect(page.locator(".forecast-panel .aside")).to_contain_text("During the reboot")
+    expect(page.locator(".forecast-panel thead")).to_contain_text("Takes")
+    expect(page.locator(".margin-left")).to_contain_text("while this node reboots")
     page.locator(".forecast-panel .why summary").first.click()
     nodes = page.locator(".forecast-panel .placement-reasons li")
     expect(nodes.first).to_contain_text("free afterwards")
@@ -64,18 +62,27 @@ def test_a_forecast_shows_duration_and_reason_for_each_role(page: Page) -> None:
 @pytest.mark.thorough
 def test_a_forecast_says_that_the_cluster_has_changed(page: Page, sign_in: Callable[..., Page]) -> None:
     page.goto(PLAN + "AMS-HV06")
-    expect(page.locator(".forecast-panel tbody tr").first).to_be_visible()
+    expect(page.locator(".forecast-panel")).to_contain_text("cluster (simulator)")
     other = sign_in()
     other.goto(f"{CLUSTER}/nodes/{OTHER}")
     choose(other, "pause")
     other.locator("#ask button.primary").click()
     expect(page.locator(".forecast-panel")).to_contain_text("changed since then")
-    impact = page.locator("#plan-impact [name=impact]")
+    impact = page.locator("#plan-impact > [name=impact]")
     impact.evaluate("field => { field.value = 'earlier' }")
     page.locator(".forecast-panel").get_by_role("button", name="Update forecast").click()
     expect(impact).to_have_value(re.compile("objects"))
     expect(page.locator(".forecast-panel")).not_to_contain_text("changed since then")
-    expect(page.locator(".forecast-panel tbody")).not_to_contain_text(f"→ {OTHER}")
+    expect(page.locator(".forecast-panel")).to_contain_text("cluster (simulator)")
+    expect(page.locator(".forecast-panel tbody")).not_to_contain_text(OTHER)
+
+
+def test_the_target_of_a_drain_changes_its_forecast(page: Page) -> None:
+    page.goto(PLAN + "AMS-HV06")
+    expect(page.locator(".forecast-panel")).to_contain_text("cluster (simulator)")
+    page.get_by_label("To", exact=False).and_(page.locator("select")).select_option("AMS-HV01")
+    targets = page.locator(".forecast-panel .why summary")
+    expect(targets).to_have_text(["AMS-HV01"] * targets.count())
 
 
 def test_choosing_another_target_updates_the_forecast(page: Page) -> None:

@@ -95,8 +95,8 @@ def test_a_dialog_with_refused_objects_is_accessible(sign_in: Callable[..., Page
     page.goto("/clusters/amsterdam/roles/?sel=SQL-PROD-01&sel=SQL-PROD-02&sel=LAB-01")
     page.locator("#details").get_by_text("3 selected").wait_for()
     _open_dialog(page, "save")
-    assert page.locator("#dialog .names li").count() == 3
-    assert page.locator("#dialog .names small").count() == 1  # why a machine that is off cannot be saved
+    expect(page.locator("#dialog .confirm tbody tr")).to_have_count(3)
+    expect(page.locator("#dialog .confirm tbody tr").last).to_contain_text("Left out")
     assert not _violations(page)
 
 

@@ -87,19 +87,19 @@ def test_entries_stay_while_a_page_follows_the_cluster(
     names = [line.get_attribute("data-name") for line in lines.all()]
     lines.nth(1).get_by_role("button", name="Up").click()
     lines.nth(2).locator("[type=checkbox]").uncheck()
-    page.get_by_label("Run the patch command").check()
+    page.get_by_label("When a node is drained").select_option("command")
     page.get_by_label("Reason").fill("December updates")
     page.get_by_role("button", name="Show as command").click()
     command = page.locator(".command-text code").first
     expect(command).to_contain_text("December updates")
     fail_node()
-    expect(page.locator("#main .answer")).to_contain_text("of 6 nodes can be drained now")
+    expect(page.locator("#main .confirm-answer")).to_contain_text("The 4 selected nodes can be drained now")
     expect(page.locator("#turns").locator(f'[data-name="{NODE}"]')).to_contain_text("Down")
     order = [line.get_attribute("data-name") for line in lines.all()]
     assert order == [names[1], names[0], *names[3:], names[2]]
     checked = [line.locator("[type=checkbox]").is_checked() for line in lines.all()]
     assert checked == [name not in (names[2], NODE) for name in order]  # a node that is down is not proposed
-    expect(page.get_by_label("Run the patch command")).to_be_checked()
+    expect(page.get_by_label("When a node is drained")).to_have_value("command")
     expect(page.get_by_label("Reason")).to_have_value("December updates")
     expect(page.locator("[data-counts]")).to_have_text("Start patching 4 nodes")
     expect(command).to_be_visible()

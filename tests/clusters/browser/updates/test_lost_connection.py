@@ -52,7 +52,7 @@ def test_a_forecast_disappears_when_the_connection_is_lost(sign_in: Callable[...
     page = sign_in()
     connection = Connection(page)
     page.goto(f"/clusters/amsterdam/{path}")
-    answer = page.locator(".forecast-panel .answer")
+    answer = page.locator(".forecast-panel .confirm-answer:not(.uncertain)")
     expect(answer).to_be_visible()
     expect(page.locator("[data-live-word]")).to_have_text("Live")
     assert "Unknown" not in answer.inner_text()

@@ -98,7 +98,7 @@ def test_a_disk_cannot_be_moved_to_its_own_node(alice: Client) -> None:
 def test_a_refused_action_gives_its_reason_once_and_no_forecast(alice: Client) -> None:
     dialog = _dialog(alice, "force-quorum", "node", "ams-hv01")
     assert dialog.count("The Cluster service is already running.") == 1
-    assert 'class="forecast-panel"' not in dialog
+    assert "forecast-panel" not in dialog
 
 
 def test_a_simulated_outside_change_begins_with_the_current_values(alice: Client, cluster: Cluster) -> None:

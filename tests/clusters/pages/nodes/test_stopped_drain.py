@@ -59,7 +59,7 @@ def test_a_new_drain_is_offered_when_the_causes_are_gone(stopped, alice):
     sample_cluster.store(stopped, instead=(STOPPED, *cured))
     page = alice.get("/clusters/ams/nodes/ams-hv03").content.decode()
     (href,) = re.findall(r'href="([^"]*)">Drain again…', page)
-    assert "Plan: drain AMS-HV03" in text(alice, href.replace("&amp;", "&"))
+    assert "Start draining AMS-HV03" in text(alice, href.replace("&amp;", "&"))
 
 
 @pytest.mark.slow
