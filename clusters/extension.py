@@ -25,8 +25,10 @@ from clusters.presenters.actions import command_lines
 from clusters.presenters.actions.critical_events import CRITICAL_EVENTS
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.board import processors, tiles
+from clusters.presenters.dashboard.shares import OF_DISKS
 from clusters.presenters.details import places, roles
 from clusters.presenters.lists import margins, moves, role_counts
+from clusters.presenters.lists.extras import EXTRAS
 from clusters.presenters.operations import details as operations
 from clusters.presenters.words import catalogue, impacts, of_actions, setting_limits
 from clusters.presenters.words.actions import ACTIONS
@@ -56,6 +58,7 @@ EXTENSION = Extension(
     pages=(
         REGIONS.register_unique(CORE_REGIONS),
         REGIONS.register_unique(BOARD_REGIONS),
+        EXTRAS.register_unique({"disk": OF_DISKS}),
         *roles.TABS,
         *places.TABS,
         *operations.TABS,

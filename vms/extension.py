@@ -16,6 +16,7 @@ from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.presenters.actions.current_values import UNREAD
 from clusters.presenters.actions.pages import OBJECT_PAGES
+from clusters.presenters.lists.extras import EXTRAS
 from clusters.presenters.pages import overview
 from clusters.presenters.properties.edits import OWN_FIELDS
 from clusters.presenters.words.impacts import SETTING_TEXTS
@@ -36,7 +37,16 @@ from vms.domain.rules import RULES, STORED_CLASSES
 from vms.forms.dialog.own_fields import own_fields
 from vms.forms.dialog.times import time_of_answer
 from vms.forms.dialog.unread import has_unread_adapters
-from vms.presenters import action_pages, balancing, checkpoints, command_lines, details, screen
+from vms.presenters import (
+    action_pages,
+    balancing,
+    checkpoints,
+    command_lines,
+    details,
+    listed_machines,
+    screen,
+    volume_summary,
+)
 from vms.presenters.machine_settings import BY_NAME
 from vms.services import failover_tests
 
@@ -85,6 +95,8 @@ EXTENSION = Extension(
         REGIONS.register_unique(live.REGIONS),
         *checkpoints.TABS,
         *details.TABS,
+        *volume_summary.TABS,
+        EXTRAS.register_unique({"role": listed_machines.OF_ROLES}),
         *action_pages.LINKS,
         UNREAD.register({("set-monitoring", "protected_network"): has_unread_adapters}),
         OWN_FIELDS.register(own_fields),

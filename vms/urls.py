@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from vms.views import balancing, capacity, checkpoints, evacuation, new_machine, screen, settings
+from vms.views import balancing, capacity, checkpoints, evacuation, new_machine, screen, settings, volume_sizes
 
 urlpatterns = [
     path("clusters/<slug:slug>/machines/new/", new_machine.page, name="new-machine"),
@@ -11,6 +11,7 @@ urlpatterns = [
     path("clusters/<slug:slug>/capacity/", capacity.page, name="capacity"),
     path("clusters/<slug:slug>/balancing/", balancing.panel, name="balancing"),
     path("clusters/<slug:slug>/evacuate/<key:key>", evacuation.page, name="evacuation"),
+    path("clusters/<slug:slug>/read-sizes/<key:key>", volume_sizes.read, name="read-sizes"),
     path("clusters/<slug:slug>/settings/<key:key>", settings.page, name="machine-settings"),
     path("clusters/<slug:slug>/changes/<key:key>", settings.changes, name="machine-changes"),
     path("clusters/<slug:slug>/roles/<key:key>/screen/", screen.page, name="machine-screen"),

@@ -30,7 +30,7 @@ def live_address(port: int, page: str, cookie: str) -> str:
     with urlopen(request, timeout=LOAD_WITHIN_SECONDS) as answer:  # noqa: S310  # our own server
         found = POSITION.search(answer.read().decode())
     assert found is not None, page
-    return f"/live/?page={quote(page)}&lang=en&at={quote(found[1])}&list={quote(found[2])}&closed=1"
+    return f"/live/?page={quote(page)}&lang=en&at={quote(found[1])}&list={quote(found[2])}&closed=1&use=1"
 
 
 class Crowd:

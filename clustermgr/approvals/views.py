@@ -187,7 +187,7 @@ def forecast(request: UserRequest, key: str) -> HttpResponse:
     except (Denied, Refused) as refused:
         shown, status = failed_forecast(approval.cluster, refused.message), 403 if isinstance(refused, Denied) else 200
     block = present_forecast_alone(state_of(approval.cluster), shown, Place.PANEL)
-    return render(request, "clusters/confirmation/_block.html", {"confirmation": block}, status=status)
+    return render(request, "clusters/confirmation/block.html", {"confirmation": block}, status=status)
 
 
 @sensitive_post_parameters("password")

@@ -30,7 +30,7 @@ from clusters.presenters.lists.conditions import Conditions, problem
 from clusters.presenters.sheets.sheets import csv_text
 from clusters.presenters.words.sentences import sentence
 from clusters.views.access_frame import render_access_page
-from clusters.views.frame import UserRequest
+from clusters.views.frame import UserRequest, context_of_all_clusters
 from clusters.views.sheets import separator_of, streamed
 from clusters.views.superusers import superusers_only
 
@@ -55,6 +55,7 @@ def page(request: UserRequest) -> HttpResponse:
     clusters = dict(Cluster.objects.values_list("slug", "name"))
     if "cluster" in asked:  # a removed cluster still has entries
         clusters.setdefault(asked["cluster"], asked["cluster"])
+    _readable, frame = context_of_all_clusters(request)
     content = {
         "seal": states.seal_state(now),
         "receivers": states.receiver_states(now),
@@ -70,7 +71,7 @@ def page(request: UserRequest) -> HttpResponse:
         "is_unfinished": found.rest is not None and len(found.entries) < PAGE_SIZE,
         "is_continued": before is not None,
     }
-    return render_access_page(request, "auditlog/page.html", _("Audit log"), content)
+    return render_access_page(request, "auditlog/page.html", _("Audit log"), frame | content)
 
 
 @require_safe

@@ -7,15 +7,14 @@ from django.contrib.auth.models import User
 from clusters.models import HiddenColumns
 
 
-def hidden_columns(user: User, kind: str) -> frozenset[str]:
-    """Return the names of the columns that the user has hidden in lists of that kind."""
-    stored = HiddenColumns.objects.filter(user=user, kind=kind).values_list("names", flat=True).first()
-    return frozenset(stored or ())
+def chosen_columns(user: User, kind: str) -> tuple[Collection[str], Collection[str]]:
+    """Return the names of the columns that the user has hidden, and switched on, in lists of that kind."""
+    return HiddenColumns.objects.filter(user=user, kind=kind).values_list("names", "shown").first() or ((), ())
 
 
-def hide_columns(user: User, kind: str, names: Collection[str]) -> None:
-    """Store the names of the hidden columns in place of the former ones."""
-    HiddenColumns.objects.update_or_create(user=user, kind=kind, defaults={"names": list(names)})
+def choose_columns(user: User, kind: str, hidden: Collection[str], shown: Collection[str]) -> None:
+    """Store the names in place of the former ones."""
+    HiddenColumns.objects.update_or_create(user=user, kind=kind, defaults={"names": list(hidden), "shown": list(shown)})
 
 
 def chosen_view(user: User, kind: str) -> str:

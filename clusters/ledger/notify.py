@@ -73,6 +73,11 @@ def role_opened(cluster_id: int, role: str, *, asks_guest: bool = False) -> None
     async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": role, "asks_guest": asks_guest})
 
 
+def roles_opened(cluster_id: int, roles: list[str]) -> None:
+    """Do the same for several roles with one message. A process of an earlier version reads only the first."""
+    async_to_sync(_send)(CONTROLLERS, {"type": "opened", "cluster": cluster_id, "role": roles[0], "roles": roles})
+
+
 def patching_opened(cluster_id: int) -> None:
     """Make the controller read whether Cluster-Aware Updating is at work."""
     async_to_sync(_send)(CONTROLLERS, {"type": "updating", "cluster": cluster_id})

@@ -23,6 +23,7 @@ from clusters.live import page_limit, page_views, updates
 from clusters.live.frames import local_frames
 from clusters.live.hub import local_hub
 from clusters.live.regions import View
+from clusters.live.role_use import USE_PARAMETER, following_use
 from clusters.live.updates import Frame, Page
 from clusters.live.viewers import PACE_SECONDS, WAITING_PARAMETER, Viewers, Write, join_viewers
 from clusters.live.visitors import Scope, find_account, find_view
@@ -149,14 +150,25 @@ class PageSocket:
                 # After a process has failed, hundreds of pages are behind. The group renders one frame for equal ones.
                 if self._is_behind() and not self.is_check_due():
                     await self._sleep(viewers, list_pending=False)
-                while True:
-                    await self._check_permissions()
-                    list_pending = await self._update()
-                    # Permissions may have changed meanwhile, and nothing else would wake this task.
-                    if not self.is_check_due():
-                        await self._sleep(viewers, list_pending)
+                async with following_use(self, is_wanted=USE_PARAMETER in self._query):
+                    await self._follow(viewers)
         finally:
             checking.cancel()
+
+    async def _follow(self, viewers: Viewers) -> NoReturn:
+        while True:
+            await self._check_permissions()
+            list_pending = await self._update()
+            # Permissions may have changed meanwhile, and nothing else would wake this task.
+            if not self.is_check_due():
+                await self._sleep(viewers, list_pending)
+
+    async def offer(self, text: str) -> bool:
+        """Send a text that a slow browser can do without. Return whether it was sent."""
+        if WRITE_EXTENSION in self._scope.get("extensions", {}):
+            return self.write(text)
+        await self._send_text(text)
+        return True
 
     def wake(self) -> None:
         """Wake the task of this websocket."""

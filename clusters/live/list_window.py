@@ -58,6 +58,8 @@ def merge_rows(shown: tuple[str, ...], window: Window, page_list: PageList) -> M
     """Add new rows at the end. All others stay where they are, so that nothing moves under the mouse pointer."""
     present = frozenset(shown)
     new = [key for key in window.keys if key not in present]
+    if page_list.spec.column.is_measured and window.matching > len(window.keys):
+        new = []  # they have only become busier
     room = page_list.spec.limit + MAX_ADDED_ROWS - len(shown) if page_list.spec.kind in APPENDED_KINDS else 0
     added = tuple(new[: max(0, room)])
     after = shown + added

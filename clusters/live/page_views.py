@@ -72,7 +72,7 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     if name == "start":
         around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-clusters"))
         return View(with_copies, (*around, *tree, *notices_of_all), None, language, audience)
-    if name in ("housekeeping", "replication", "failover-steps"):
+    if name in ("housekeeping", "replication", "failover-steps", "audit-log"):
         strip = PageRegion("start-strip", ALL_CLUSTERS)
         return View(clusters, (strip, *tree, *notices_of_all), None, language, audience)
     if name in ("incidents", "handover"):
@@ -179,6 +179,7 @@ LIVE_PAGES: Registry[str, LivePage] = Registry(
         "dependencies": LivePage(report_page("dependency-report", "key"), framed=False),
         "placement": LivePage(_regions_page("rules", "sites", "start-sets", "strip"), framed=False),
         "configuration": ONLY_STRIP,
+        "connection": ONLY_STRIP,
         **dict.fromkeys(("plan", "add-disk", "add-node", "new-role", "network-settings", "quorum"), ONLY_STRIP),
     }
 )

@@ -30,7 +30,9 @@ from clusters.models import Cluster, Ledger, LogEntry, Operation
 from clusters.presenters import current_state
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists import listing
+from clusters.presenters.lists.extras import extras_of
 from clusters.presenters.lists.page import edge, list_page
+from clusters.presenters.lists.ranked_objects import forget_use
 from clusters.presenters.lists.rows import present_row
 from clusters.presenters.words.names import names_of
 
@@ -202,6 +204,7 @@ def clear_caches() -> None:
     loaded_changes.clear_cache()
     _load_all.cache_clear()
     _ROWS.clear()
+    forget_use()
 
 
 def _is_reachable(old: LedgerMark, ledger: Ledger) -> bool:
@@ -224,7 +227,7 @@ def _render_list_changes(
         return render_list(cluster, page_list)
     is_gone = changed.get(page_list.spec.kind, {})  # True: deleted, False: changed; unchanged objects are missing
     removed = [key for key in shown if is_gone.get(key)]
-    updated = [key for key in shown if is_gone.get(key) is False]
+    updated = [key for key in shown if not is_gone.get(key) and _is_changed(page_list.spec.kind, key, changed)]
     after = tuple(key for key in shown if not is_gone.get(key))
     added: tuple[str, ...] = ()
     edges: list[str] = []
@@ -243,6 +246,11 @@ def _render_list_changes(
     return [*html, *edges], ROW_TOKENS.store(after)
 
 
+def _is_changed(kind: str, key: str, changed: Changed) -> bool:
+    extras = extras_of(kind)
+    return key in changed.get(kind, ()) or key in changed.get(extras.twin, ()) or any(map(changed.get, extras.shared))
+
+
 def render_list(cluster: Cluster, page_list: PageList) -> tuple[list[str], str]:
     """Return the whole list as a new page shows it, and the token of its rows."""
     listed = list_page(cluster, page_list.spec)
@@ -257,14 +265,17 @@ def _render_rows(view: View, cluster: Cluster, kind: str, keys: list[str]) -> di
     names = names_of(state_of(cluster))
     names_digest = hash(frozenset(names.items()))
 
-    def render(row: Any) -> str:
-        return render_cached("clusters/lists/_row.html", "row", present_row(kind, row, names, cluster.slug))
+    extra_of = extras_of(kind).finder(cluster)
+
+    def render(row: Any, extra: Any) -> str:
+        return render_cached("clusters/lists/_row.html", "row", present_row(kind, row, names, cluster.slug, extra))
 
     rendered = {}
     for key, row in listing.rows(cluster, kind, keys).items():
         content = (row.pk, row.seq) if isinstance(row, LogEntry | Operation) else row
-        cache_key = (cluster.pk, kind, content, names_digest, view.language)
-        rendered[key] = _ROWS.get(cache_key, partial(render, row))
+        extra = extra_of(row)
+        cache_key = (cluster.pk, kind, content, extra, names_digest, view.language)
+        rendered[key] = _ROWS.get(cache_key, partial(render, row, extra))
     return rendered
 
 
@@ -272,4 +283,6 @@ def _render_list_edges(cluster: Cluster, page_list: PageList, window: Window, me
     """Return what surrounds the rows: quick filters with counts, the number of matches, and hints about the order."""
     around = edge(cluster, page_list.spec, window.matching, len(window.keys))
     context = {"cluster": cluster, "list": around, "merged": merged}
-    return [render_to_string(f"clusters/lists/_{name}.html", context) for name in ("chips", "count", "resort", "more")]
+    # A list that is sorted by readings keeps saying when that was.
+    names = ("chips", "count", "more") if page_list.spec.column.is_measured else ("chips", "count", "resort", "more")
+    return [render_to_string(f"clusters/lists/_{name}.html", context) for name in names]

@@ -7,7 +7,7 @@ from clusters.models.cluster import Cluster
 
 
 class HiddenColumns(models.Model):
-    """The columns that a user has hidden in lists of one kind. Without a row, all columns are shown.
+    """The columns that a user has hidden (`names`) and switched on in lists of one kind. All others have their default.
 
     `view` is "list" or "board", for the board with the size of its tiles, such as "board squares". "" is the default.
     """
@@ -15,6 +15,7 @@ class HiddenColumns(models.Model):
     user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="hidden_columns")
     kind = models.CharField(max_length=40)
     names = models.JSONField(default=list)
+    shown = models.JSONField(default=list, db_default=models.Value([], models.JSONField()), blank=True)
     view = models.CharField(max_length=20, default="", blank=True)
 
     class Meta:

@@ -260,9 +260,8 @@ class Supervisor:
                 while True:
                     message = await layer.receive(channel)
                     if message.get("type") == "opened":
-                        await _read_details(
-                            message["cluster"], message["role"], asks_guest=message.get("asks_guest", False)
-                        )
+                        for role in message.get("roles", [message["role"]]):
+                            await _read_details(message["cluster"], role, asks_guest=message.get("asks_guest", False))
                     elif message.get("type") == "updating":
                         await connections.check_updating(message["cluster"])
                     elif message.get("cluster") not in self._held_by_others:

@@ -16,6 +16,15 @@ def choose(request: UserRequest, kind: str) -> HttpResponse:
     """Store the selected columns. The page hides the others without reloading."""
     if kind not in KINDS:
         raise Http404
-    shown = request.POST.getlist("column")
-    columns.hide_columns(request.user, kind, [choice.name for choice in choices(kind, ()) if choice.name not in shown])
+    names = [] if "defaults" in request.POST else [choice.name for choice in choices(kind)]
+    ticked = set(request.POST.getlist("column"))
+    hidden, shown = columns.chosen_columns(request.user, kind)
+    # The page of a cluster without readings has no box for their column, which keeps its choice.
+    kept = set(request.POST.getlist("not-offered"))
+    columns.choose_columns(
+        request.user,
+        kind,
+        hidden=[name for name in names if (name in hidden if name in kept else name not in ticked)],
+        shown=[name for name in names if (name in shown if name in kept else name in ticked)],
+    )
     return HttpResponse(status=204)

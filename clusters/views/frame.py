@@ -171,6 +171,14 @@ def context_of_all_clusters(request: UserRequest) -> tuple[list[Cluster], dict[s
     }
 
 
+def strip_context(request: UserRequest, cluster: Cluster) -> dict[str, Any]:
+    """Return the live status strip for a page that also shows disabled clusters, which have none."""
+    at = read_position(request, permissions.audience(request.user))
+    if not at:
+        return {}
+    return {"strip": present_strip(load_state_once(cluster)), "live": True, "at": render_position(at)}
+
+
 def read_position(request: UserRequest, audience: Audience) -> positions.Position:
     """Return the position of this page. Call this before reading anything that the page shows."""
     # `page_views` also decides which clusters the page's websocket reports.

@@ -13,6 +13,7 @@ from clusters.ledger import positions
 from clusters.models.cluster import all_clusters
 from clusters.presenters.actions.list_actions import list_actions
 from clusters.presenters.current_state import load_state_once
+from clusters.presenters.dashboard.processors import is_measured
 from clusters.presenters.details import details as detail
 from clusters.presenters.lists.column_choices import choices
 from clusters.presenters.lists.kinds import KINDS
@@ -70,6 +71,7 @@ def listing(request: UserRequest, access: ClusterAccess, kind: str) -> HttpRespo
     content = list_page(access.cluster, parse_spec(kind, request.GET))
     selected = request.GET.getlist("sel")
     tab = request.GET.get("tab", "")
+    has_readings = kind == "role" and is_measured(access.cluster)
     context = {
         "list": content,
         "kind": kind,
@@ -78,7 +80,8 @@ def listing(request: UserRequest, access: ClusterAccess, kind: str) -> HttpRespo
         "menu": actions_of(request, access, kind, selected),
         "list_title": content.title,
         "list_actions": list_actions(access.cluster, kind, access.rights),
-        "columns": choices(kind, columns.hidden_columns(access.user, kind)),
+        "columns": choices(kind, *columns.chosen_columns(access.user, kind), is_measured=has_readings),
+        "has_readings": has_readings,
     }
     if kind == "event":
         context["saved_queries"] = saved_queries(access.user, access.cluster)

@@ -11,7 +11,11 @@ from vms.domain.items import Power, UnclusteredMachine, VirtualMachine
 def volumes_of_role(state: State, role: str) -> list[str]:
     """Return the volumes that contain a disk of the role's machine, beginning with that of its first disk."""
     machine = state.find(VirtualMachine, role)
-    return sorted(volumes_of(machine), key=lambda volume: volume != machine.disk) if machine else []
+    return list(volumes_in_order(machine)) if machine else []
+
+
+def volumes_in_order(machine: VirtualMachine) -> tuple[str, ...]:
+    return tuple(sorted(volumes_of(machine), key=lambda volume: (volume != machine.disk, volume)))
 
 
 def volumes_of(machine: VirtualMachine) -> set[str]:
@@ -34,12 +38,6 @@ def working_volumes(state: State, machine: VirtualMachine) -> set[str]:
     if machine.files or machine.parent_disks:
         volumes.update(_places(state, (*machine.files, *machine.parent_disks)))
     return volumes
-
-
-def used_mb_on(machine: VirtualMachine, volume: str) -> int | None:
-    """Return the space that the machine's disks take on a volume, or None if it is unknown or no disk is there."""
-    sizes = [disk.used_mb for disk in machine.disks if (disk.volume or machine.disk) == volume]
-    return sum(filter(None, sizes)) if sizes and None not in sizes else None
 
 
 def needed_volumes(state: State, role: str) -> Collection[str]:

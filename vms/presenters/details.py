@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 
-from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
@@ -31,7 +30,7 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.sentences import drift_text, sentence
 from vms.domain.items import SERVICES_UNREAD, GuestService, Heartbeat, Power, VirtualMachine
 from vms.domain.needs.current_data import REFRESH
-from vms.domain.volumes import cluster_disks, used_mb_on, working_volumes
+from vms.domain.volumes import cluster_disks
 from vms.domain.windows.windows_paths import unmerged_disks
 from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import hardware_facts, pending_notes
@@ -216,32 +215,8 @@ def _name(subject: TabSubject, role: str) -> str:
     return found.name if found else role
 
 
-# Machines on a volume
-
-
-def machines_on(subject: TabSubject) -> FactTable:
-    """Return the virtual machines with files on the disk, beginning with those that take most space there."""
-    machines = [vm for vm in subject.state.all(VirtualMachine) if subject.id in working_volumes(subject.state, vm)]
-    machines.sort(key=lambda vm: (-(used_mb_on(vm, subject.id) or 0), vm.name))
-    rows = []
-    for vm in machines[:200]:
-        role = subject.state.find(Role, vm.role)
-        state = states.role_mark(role) if role else states.mark(states.ROLE, vm.power)
-        used_mb = used_mb_on(vm, subject.id)
-        cells = (
-            Cell(vm.name, "name"),
-            Cell(mark=state),
-            Cell(subject.names.get(vm.owner, vm.owner)),
-            Cell("–" if used_mb is None else values.size(used_mb), "num"),
-        )
-        rows.append(TableRow(cells, reverse("role", args=[subject.slug, vm.role])))
-    heads = (_("Name"), _("Status"), _("Owner Node"), _("Disk space here"))
-    return FactTable(_("Virtual machines"), heads, tuple(rows), _("No machine's files lie here."))
-
-
 SUMMARY = TabSpec("summary", lazy("Summary"), "vms/_summary.html", machine_summary, is_machine)
 TABS = (
     register_tabs("role", SUMMARY, before="summary"),
     register_tabs("role", TabSpec(SERVICES_TAB, lazy("Services inside"), TABLE, guests, has_guests), before="history"),
-    register_tabs("disk", TabSpec("machines", lazy("Virtual machines"), TABLE, machines_on), before="events"),
 )

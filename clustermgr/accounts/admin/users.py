@@ -173,7 +173,7 @@ class RefusedSignInAdmin(ConsoleRecords):
 
 @admin.register(HiddenColumns)
 class HiddenColumnsAdmin(ConsoleRecords):
-    """The columns that users have hidden. Deleting a row shows all columns again."""
+    """The columns that users have hidden or switched on. Deleting a row restores the defaults."""
 
     list_display = ("user", "kind", "names")
     list_filter = ("kind",)

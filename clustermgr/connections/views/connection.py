@@ -36,7 +36,7 @@ from clusters.operations import connections, services
 from clusters.presenters.current_state import state_of
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.confirmation import password_error
-from clusters.views.frame import Crumb, UserRequest, themes
+from clusters.views.frame import Crumb, UserRequest, strip_context, themes
 
 
 @require_safe
@@ -209,6 +209,7 @@ def _missing_confirmation(request: UserRequest, cluster: Cluster) -> str:
 def _show(request: UserRequest, cluster: Cluster, extra: Mapping[str, object], status: int = 200) -> HttpResponse:
     context = {
         **page_context(cluster, _("Connection")),
+        **strip_context(request, cluster),
         "entered_name": cluster.name,
         "actions_allowed": registration.allows_actions(cluster),
         "time_zones": zones_with(cluster.time_zone),

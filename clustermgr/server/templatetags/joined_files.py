@@ -31,6 +31,7 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/css/forms/deciding.css",
         "clusters/css/pages/pages.css",
         "clusters/css/lists/readings.css",
+        "clusters/css/lists/shares.css",
         "clusters/css/forms/properties.css",
         "clusters/css/forms/propertyfields.css",
         "clusters/css/forms/command.css",

@@ -17,18 +17,20 @@ from clusters.models import Gauge, Sample
 MAX_AGE = timedelta(minutes=3)
 
 
-def latest_use(cluster_id: int, now: datetime, kinds: Collection[str]) -> dict[Key, int]:
+def latest_use(cluster_id: int, now: datetime, kinds: Collection[str], max_age: timedelta = MAX_AGE) -> dict[Key, int]:
     """Return the latest use of the objects of these kinds; nothing if it is old."""
-    return latest_use_by_cluster([cluster_id], now, kinds).get(cluster_id, {})
+    return latest_use_by_cluster([cluster_id], now, kinds, max_age).get(cluster_id, {})
 
 
-def latest_use_by_cluster(ids: Collection[int], now: datetime, kinds: Collection[str]) -> dict[int, dict[Key, int]]:
+def latest_use_by_cluster(
+    ids: Collection[int], now: datetime, kinds: Collection[str], max_age: timedelta = MAX_AGE
+) -> dict[int, dict[Key, int]]:
     """Return the same for several clusters, with two queries."""
     samples = Sample.objects.filter(cluster_id__in=ids, minute=Sample.NOW).values_list("cluster_id", "at", "body")
     fresh = {
         cluster: (at, bytes(body)[:: USE.size])
         for cluster, at, body in samples
-        if at > now or not pauses.is_over(MAX_AGE, at, now)
+        if at > now or not pauses.is_over(max_age, at, now)
     }
     found: dict[int, dict[Key, int]] = {cluster: {} for cluster in fresh}
     if not fresh:

@@ -12,7 +12,7 @@ from clusters.domain.commands import CLUSTER
 from clusters.domain.items import ClusterInfo
 from clusters.domain.state import State
 from clusters.domain.versions.properties import can_be_set, has_effect
-from clusters.presenters.words.cluster_properties import GROUPS, OTHERS, PropertyGroup
+from clusters.presenters.words.cluster_properties.groups import GROUPS, OTHERS, PropertyGroup
 
 
 def property_actions(state: State) -> Iterator[tuple[PropertyGroup, Action]]:

@@ -16,7 +16,7 @@ from clusters.presenters.actions.cluster_settings import property_actions
 from clusters.presenters.actions.conflicts import SEEN, UNCOMPARED, changed_meanwhile
 from clusters.presenters.actions.current_values import KNOWN
 from clusters.presenters.actions.links import PAGES
-from clusters.presenters.words.cluster_properties import PropertyGroup
+from clusters.presenters.words.cluster_properties.groups import PropertyGroup
 
 EMPTIED = "empty-"
 """Begins the name of the check box that removes different values from all objects."""

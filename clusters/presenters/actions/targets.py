@@ -161,8 +161,9 @@ def _already_here(roles: Sequence[Role], node: Node) -> str:
 
 def _meeting(state: State, moved: Mapping[str, str]) -> str:
     """Return the roles that would share the node although they belong apart, or ""."""
-    first = meetings(state, moved)[:MAX_MEETINGS]
-    return " · ".join(_("%(roles)s should run apart") % dict(meeting.params) for meeting in first)
+    # Two rules can be about the same roles.
+    texts = dict.fromkeys(_("%(roles)s should run apart") % dict(one.params) for one in meetings(state, moved))
+    return " · ".join(list(texts)[:MAX_MEETINGS])
 
 
 def _refused(node: str, reason: Message, names: dict[str, str]) -> TargetOption:

@@ -101,7 +101,7 @@ def _of_drain(sources: Sources, lines: Sequence[Line], harm: str, tone: str) -> 
     if judged is DrainVerdict.EMPTY:
         return Answer(capfirst(harm) or _("No roles are on this node"), tone)
     count = sum(line.outcome is None or line.outcome.source == sources.drained_node for line in lines)
-    text = ngettext("The role can leave", "All %(count)s roles can leave", count) % {"count": count}
+    text = ngettext("%(count)s role can leave", "All %(count)s roles can leave", count) % {"count": count}
     if not harm and all(line.fate is Fate.UNHARMED for line in lines):
         return Answer(_("%(leave)s without interruption") % {"leave": text}, "")
     return Answer(phrases.but(text, phrases.harm(lines, is_continued=True)), tone or "unk")

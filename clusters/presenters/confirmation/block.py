@@ -47,7 +47,7 @@ class RoleTable:
 
 @dataclass(frozen=True, slots=True)
 class Confirmation:
-    """The content of `clusters/confirmation/_block.html`."""
+    """The content of `clusters/confirmation/block.html`."""
 
     place: Place
     answer: Answer | None

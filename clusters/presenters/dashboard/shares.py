@@ -1,5 +1,6 @@
 """How full something is, as a figure and a bar."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -7,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.incidents.harm import SEVERITIES
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import Disk
+from clusters.domain.items import Disk, Node, key_of
 from clusters.domain.keys import Key
 from clusters.domain.states import DiskState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -15,6 +16,7 @@ from clusters.domain.verdicts.totals import volumes_by_fullness
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.extras import Extras, Find, ListedSpace
 from clusters.presenters.words.states import TONES
 from clusters.presenters.words.values import percentage
 
@@ -58,10 +60,20 @@ def full_objects(cluster: Cluster) -> dict[Key, str]:
 
 
 def present_volumes(cluster: Cluster) -> list[Disk]:
-    """Return the volumes, the fullest first. The last figure of one that no node can read is not the present one."""
-    state = state_of(cluster)
-    has_nodes = any(node.state in IN_SERVICE for node in state.nodes())
+    """Return the volumes, the fullest first."""
+    return volumes_by_fullness(map(_as_readable(cluster), state_of(cluster).all(Disk)))
+
+
+def _as_readable(cluster: Cluster) -> Callable[[Disk], Disk]:
+    """The last figure of a volume that no node can read is not the present one."""
+    has_nodes = any(node.state in IN_SERVICE for node in state_of(cluster).nodes())
     unreadable = (DiskState.FAILED, DiskState.UNKNOWN)
-    return volumes_by_fullness(
-        disk if has_nodes and disk.state not in unreadable else replace(disk, used_mb=None) for disk in state.all(Disk)
-    )
+    return lambda disk: disk if has_nodes and disk.state not in unreadable else replace(disk, used_mb=None)
+
+
+def _space_finder(cluster: Cluster) -> Find:
+    readable, tones = _as_readable(cluster), full_objects(cluster)
+    return lambda disk: ListedSpace(readable(disk).space, disk.capacity_mb, tones.get(key_of(disk), ""))
+
+
+OF_DISKS = Extras(_space_finder, shared=("incident", Node.kind))

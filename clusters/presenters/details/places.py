@@ -195,20 +195,23 @@ def disk_facts(subject: TabSubject) -> Facts:
     disk: Disk = subject.item
     shared = disk.use == DiskUse.SHARED_VOLUME
     owner = Fact(_("Coordinator") if shared else _("Owner Node"), subject.names.get(disk.owner, disk.owner) or "–")
-    access_text = _shared_access(subject) if shared else _("only the owner node can read and write")
+    use = Fact(_("Assigned To"), values.word(values.DISK_USES, disk.use))
     space = Meter(_("Space"), disk_space(disk), round(disk.space.percent) if disk.space else 0)
-    return Facts(
-        (
-            (owner, Fact(_("Assigned To"), values.word(values.DISK_USES, disk.use)), Fact(_("Access"), access_text)),
-            (
-                Fact(_("Disk Number"), str(disk.number or "–")),
-                Fact(_("Path"), disk.path or "–"),
-                Fact(_("File system"), disk.file_system or "–"),
-            ),
-        ),
-        _disk_notes(subject, disk),
-        () if disk.capacity_mb == 0 else (space,),
+    columns = (owner, use, access_fact(subject)), location_facts(disk)
+    return Facts(columns, disk_notes(subject), () if disk.capacity_mb == 0 else (space,))
+
+
+def location_facts(disk: Disk) -> tuple[Fact, ...]:
+    return (
+        Fact(_("Path"), disk.path or "–"),
+        Fact(_("File system"), disk.file_system or "–"),
+        Fact(_("Disk Number"), str(disk.number or "–")),
     )
+
+
+def access_fact(subject: TabSubject) -> Fact:
+    text = _shared_access(subject) if _is_shared(subject) else _("only the owner node can read and write")
+    return Fact(_("Access"), text)
 
 
 def _shared_access(subject: TabSubject) -> str:
@@ -219,7 +222,8 @@ def _shared_access(subject: TabSubject) -> str:
     return _("%(count)s of %(all)s nodes can read and write") % {"count": sum(usable), "all": len(usable)}
 
 
-def _disk_notes(subject: TabSubject, disk: Disk) -> tuple[Note, ...]:
+def disk_notes(subject: TabSubject) -> tuple[Note, ...]:
+    disk: Disk = subject.item
     mark = states.mark(states.DISK, disk.state)
     text = sentence(disk.information, subject.names)
     if mark.tone in ("warn", "crit"):

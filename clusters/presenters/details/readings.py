@@ -5,7 +5,7 @@ Missing readings are gaps in the curve, and old readings show their age.
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -22,9 +22,9 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import curves
 from clusters.presenters.lists.facts import Fact
+from clusters.presenters.lists.ranked_objects import CURRENT_FOR
 from clusters.presenters.words import values
 
-OLD = timedelta(seconds=45)  # the largest cluster is read every ten seconds
 RESTS = frozenset({RoleState.OFFLINE, RoleState.FAILED})
 
 
@@ -49,6 +49,7 @@ class Readings:
     curves: tuple[Curve, ...]
     facts: tuple[Fact, ...]
     old_since: datetime | None
+    page: str  # with the curves of longer periods
 
 
 def readings_url(slug: str, key: Key, item: Role | Node | None = None) -> str:
@@ -64,7 +65,7 @@ def is_stopped(item: Role | Node | None) -> bool:
 
 def is_old(at: datetime, now: datetime) -> bool:
     """Return whether a reading of that time is too old to show as current."""
-    return pauses.is_over(OLD, at, now)
+    return pauses.is_over(CURRENT_FOR, at, now)
 
 
 def measured_item(cluster: Cluster, key: Key) -> Role | Node | None:
@@ -92,7 +93,9 @@ def readings(cluster: Cluster, key: Key, now: datetime) -> Readings | None:
     all_mb = item.memory_mb or max(filter(None, used), default=0)
     memory = _curve(label, latest.memory_mb, used, all_mb, values.memory, without_value)
     old = last_hour.at if last_hour.at and is_old(last_hour.at, now) else None
-    return Readings((processor, memory), () if old else _facts(item, latest), old)
+    return Readings(
+        (processor, memory), () if old else _facts(item, latest), old, reverse(key.kind, args=[cluster.slug, key.id])
+    )
 
 
 def _facts(item: Role | Node, latest: Reading) -> tuple[Fact, ...]:

@@ -1,4 +1,4 @@
-"""The preferred owners of one role on the page "Placement and start order"."""
+"""The editor of preferred owners that the released URL `placement/?role=` shows. Pages lead to *Settings* instead."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -39,11 +39,9 @@ class PreferredOwners:
 
 
 def chosen_role(state: State, text: str) -> Role | None:
-    """Return the role with that id or name. Without a text, return the first one that has preferred owners."""
+    """Return the role with that id or name."""
     roles = sorted(shown_roles(state), key=lambda role: role.name)
     wanted = text.strip()
-    if not wanted:
-        return next((role for role in roles if role.preferred_owners), roles[0] if roles else None)
     exact = next((role for role in roles if wanted in (role.id, role.name)), None)
     return exact or next((role for role in roles if role.name.casefold() == wanted.casefold()), None)
 

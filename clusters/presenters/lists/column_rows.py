@@ -11,7 +11,8 @@ from clusters.domain.events.logs import log_of
 from clusters.domain.values.legible import legible
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Operation
-from clusters.presenters.lists.definition import STATE, Cell, Column, Width
+from clusters.presenters.lists import extra_columns
+from clusters.presenters.lists.definition import BESIDE_PANES, STATE, Cell, Column, Width
 from clusters.presenters.words import events, states, values
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
@@ -96,21 +97,17 @@ def _information(width: Width) -> Column:
     )
 
 
-BESIDE_PANES = 1700
-"""Up to this width of the window, the tree and the actions leave no room for columns that the details also show."""
-
-
 NODE_NAME = "node_name"  # to sort by; it is no field of events
 
 
-ROLE_COLUMNS = (
+ROLE_FILE_COLUMNS = (
     Column(
         "name",
         lazy("Name"),
         lambda role, names: Cell(legible(role.name), "name", values.ROLE_ICONS.get(role.type, "box")),
         ("name", "id"),
         "name",
-        width=Width("minmax(146px, 0.6fr)"),
+        width=Width("minmax(142px, 0.6fr)"),
     ),
     Column(
         "status",
@@ -119,7 +116,7 @@ ROLE_COLUMNS = (
         ("-severity", *_by(STATE)),
         "cell-state",
         ("status", "progress", "severity"),
-        width=Width("minmax(170px, 196px)", dutch="minmax(160px, 208px)"),
+        width=Width("minmax(164px, 0.5fr)", dutch="minmax(160px, 0.6fr)"),
     ),
     Column(
         "type",
@@ -127,7 +124,7 @@ ROLE_COLUMNS = (
         lambda role, names: values.word(values.ROLE_TYPES, role.type),
         _by("type"),
         fields=("type",),
-        width=Width("minmax(112px, 122px)", dutch="124px"),
+        width=Width("110px", dutch="124px", dutch_default_above=BESIDE_PANES),
     ),
     Column(
         "owner",
@@ -136,7 +133,7 @@ ROLE_COLUMNS = (
         _by("owner"),
         "cell-node",
         ("owner",),
-        width=Width("minmax(94px, 106px)", dutch="144px"),
+        width=Width("minmax(92px, 106px)", dutch="138px"),
     ),
     Column(
         "priority",
@@ -144,7 +141,7 @@ ROLE_COLUMNS = (
         lambda role, names: values.word(values.PRIORITIES, role.priority),
         _by("-priority"),
         fields=("priority",),
-        width=Width("104px", dutch="171px"),
+        width=Width("98px", dutch="165px"),
     ),
     Column(
         "memory",
@@ -153,7 +150,7 @@ ROLE_COLUMNS = (
         _by("-memory_mb"),
         "num",
         ("memory_mb",),
-        width=Width("80px"),
+        width=Width("74px", dutch="80px"),
     ),
     Column(
         "information",
@@ -162,7 +159,7 @@ ROLE_COLUMNS = (
         (),
         "info",
         ("information", "target", "drift", "backup", "replication_mode", "replication_health"),
-        width=Width("minmax(160px, 1.4fr)", dutch="minmax(70px, 1.2fr)"),
+        width=Width("minmax(104px, 1.4fr)", dutch="minmax(92px, 1.2fr)"),
     ),
     Column(
         "tags",
@@ -170,12 +167,16 @@ ROLE_COLUMNS = (
         lambda role, names: ", ".join(role.tags),
         _by("tags"),
         "tags",
-        width=Width("minmax(80px, 0.5fr)", hidden_up_to=BESIDE_PANES),
+        width=Width("minmax(80px, 0.5fr)", default_above=BESIDE_PANES),
     ),
 )
+*_OF_FCM, _MEMORY, _INFORMATION, _TAGS = ROLE_FILE_COLUMNS
+ROLE_COLUMNS = (
+    *_OF_FCM, extra_columns.PROCESSOR, _MEMORY, *extra_columns.OF_MACHINE, _TAGS, extra_columns.NOTES, _INFORMATION,
+)  # fmt: skip
 
 
-NODE_COLUMNS = (
+NODE_FILE_COLUMNS = (
     _name("server", Width("minmax(118px, 0.4fr)")),
     _status(states.node_mark, Width("minmax(142px, 170px)")),
     Column(
@@ -203,43 +204,42 @@ NODE_COLUMNS = (
         "num cell-node",
         width=Width("144px"),
     ),
-    _information(Width("minmax(110px, 2fr)", is_last=True)),
-    Column("processor-use", lazy("Processor Use"), _processor_use, css="gauge", is_measured=True, width=Width("138px")),
+    _information(Width("minmax(110px, 2fr)")),
+)
+NODE_COLUMNS = (
+    *NODE_FILE_COLUMNS[:-1],
+    Column("processor-use", lazy("Processor Use"), _processor_use, css="gauge", width=Width("138px")),
+    NODE_FILE_COLUMNS[-1],
 )
 
 
-DISK_COLUMNS = (
-    _name("database", Width("minmax(140px, 0.7fr)")),
+DISK_FILE_COLUMNS = (
+    _name("database", Width("minmax(136px, 0.7fr)")),
     _status(
-        lambda disk: states.mark(states.DISK, disk.state), Width("minmax(160px, 204px)", dutch="minmax(150px, 190px)")
+        lambda disk: states.mark(states.DISK, disk.state), Width("minmax(116px, 170px)", dutch="minmax(96px, 170px)")
     ),
-    Column("use", lazy("Assigned To"), _disk_use, _by("use"), width=Width("minmax(150px, 190px)")),
+    Column("use", lazy("Assigned To"), _disk_use, _by("use"), width=Width("minmax(160px, 190px)")),
     Column(
         "owner",
         lazy("Owner Node"),
         _owner,
         _by("owner"),
         "cell-node",
-        width=Width("minmax(94px, 140px)", dutch="156px"),
+        width=Width("minmax(92px, 120px)", dutch="138px"),
     ),
-    Column(
-        "capacity",
-        lazy("Space"),
-        lambda disk, names: disk_space(disk),
-        _by("-capacity_mb"),
-        "num",
-        width=Width("minmax(170px, 230px)"),
-    ),
-    _information(Width("minmax(140px, 1fr)", is_last=True)),
+    Column("capacity", lazy("Space"), lambda disk, names: disk_space(disk)),
+    _information(Width("minmax(100px, 1fr)", dutch="minmax(84px, 1fr)")),
     Column(
         "number",
         lazy("Disk Number"),
         lambda disk, names: str(disk.number or "–"),
         _by("number"),
         "num number",
-        width=Width("100px"),
+        width=Width("100px", default_above=BESIDE_PANES),
     ),
 )
+*_OF_DISK, _SPACE, _DISK_INFORMATION, _NUMBER = DISK_FILE_COLUMNS
+DISK_COLUMNS = (*_OF_DISK, *extra_columns.OF_SPACE, _NUMBER, _DISK_INFORMATION)
 
 
 NETWORK_COLUMNS = (
@@ -329,7 +329,7 @@ EVENT_COLUMNS = (
         lambda event, names: events.category_name(event.code),
         css="category",
         fields=("code",),
-        width=Width("146px", dutch="150px", hidden_up_to=BESIDE_PANES),
+        width=Width("146px", dutch="150px", default_above=BESIDE_PANES),
     ),
     Column(
         "source",
@@ -337,7 +337,7 @@ EVENT_COLUMNS = (
         lambda event, names: events.source_name(event.code),
         css="source",
         fields=("code",),
-        width=Width("124px", hidden_up_to=BESIDE_PANES),
+        width=Width("124px", default_above=BESIDE_PANES),
     ),
 )
 

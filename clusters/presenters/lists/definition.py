@@ -27,7 +27,12 @@ class Cell:
     show: str = "clock"  # "wall" if the time is by the console's clock, not by the cluster's
     processors: str = ""  # the id of a node whose processor use the page requests
     slug: str = ""  # in tables: the time leads to its moment in this cluster
-    href: str = ""  # only in rows of lists
+    href: str = ""  # this and the following only in rows of lists
+    title: str = ""
+    percent: int | None = None  # of a bar in `tone`
+    tone: str = ""
+    shows_use: bool = False  # the page fills in the processor use of the row's machine
+    since: datetime | None = None  # the page counts the time since then
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,10 +42,13 @@ class Width:
     track: str
     _: KW_ONLY
     dutch: str = ""  # if the Dutch texts need another one
-    hidden_up_to: int = 0  # the width of the window, in pixels
-    is_last: bool = False  # the page shows it at the end, although files have newer columns after it
+    default_above: int = 0  # in a narrower window, the user has to switch it on; in pixels
+    dutch_default_above: int = 0
+    is_optional: bool = False  # the user has to switch it on in every window
 
 
+BESIDE_PANES = 1700
+"""Up to this width of the window, the tree and the actions leave no room for columns that the details also show."""
 ANY_WIDTH = Width("minmax(100px, 1fr)")
 
 
@@ -50,7 +58,10 @@ class Column:
 
     `content` gets the object and the names of nodes, and returns a text, a state, or a whole Cell. `order` names the
     fields to sort by, with "-" for descending; without it, users cannot sort by the column. `fields` names all fields
-    that the cell depends on, if many objects have the same values there: files compute such a cell only once."""
+    that the cell depends on, if many objects have the same values there: files compute such a cell only once.
+
+    With `of_extras`, the functions get the value from `extras` instead of the object. Such a column is sorted by
+    `rank`, which returns None for an unknown value, or by its readings. Its `order` is then only "+" or "-"."""
 
     name: str
     label: Promise
@@ -58,12 +69,15 @@ class Column:
     order: tuple[str, ...] = ()
     css: str = ""
     fields: tuple[str, ...] = ()
-    is_measured: bool = False  # the page requests the figures, so files do not contain them
+    is_measured: bool = False  # its figures are readings, which rows do not contain
+    of_extras: bool = False
+    rank: Callable[[Any, Names], Any] | None = None
+    part_of: str = ""  # the column of released versions that it was split from
     width: Width = ANY_WIDTH  # tables in details do not use it
 
     def cell(self, item: Any, names: Names) -> Cell:
         """Return the cell of this object."""
-        content = self.content(item, names)
+        content = "" if item is None else self.content(item, names)
         if isinstance(content, str):
             return Cell(content, self.css)
         return Cell(css=self.css, mark=content) if isinstance(content, StateMark) else content
@@ -114,3 +128,4 @@ class ListKind:
     combines_chips: bool = False  # whether several quick filters can be selected together
     key: str = "id"  # field that identifies a row
     name: Callable[[Any, Names], str] = _name
+    file_columns: tuple[Column, ...] = ()  # of CSV files, if those are not the columns of the page

@@ -22,6 +22,7 @@ from clusters.presenters.lists.conditions import NO_CONDITIONS
 from clusters.presenters.lists.definition import Chip
 from clusters.presenters.lists.event_objects import naming
 from clusters.presenters.lists.kinds import KINDS
+from clusters.presenters.lists.ranked_objects import rank_objects
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.sorted_objects import SORTED_LISTS, SortedObjects, sort_objects
 from clusters.presenters.lists.specification import ListSpec
@@ -143,6 +144,8 @@ def total(cluster: Cluster, kind: str) -> int:
 
 
 def _sorted(cluster: Cluster, spec: ListSpec) -> SortedObjects:
+    if spec.column.rank or spec.column.is_measured:
+        return rank_objects(cluster, spec)
     state = state_of(cluster)
     return sort_objects(spec, state) if moment_of(cluster) else SORTED_LISTS.of(cluster.pk, spec, state)
 

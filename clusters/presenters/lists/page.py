@@ -1,8 +1,10 @@
 """A list page: column heads, quick filters, rows and paging."""
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
@@ -13,6 +15,7 @@ from clusters.presenters import editable_csv
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists import listing, specification
 from clusters.presenters.lists.definition import Column
+from clusters.presenters.lists.extras import extras_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.query_form import QueryForm, present_form
 from clusters.presenters.lists.role_counts import role_counts
@@ -90,6 +93,11 @@ class ListPage:
     creation: tuple[str, str] = ("", "")  # label and URL of the page that creates an object of this list
 
     @property
+    def sorted_at(self) -> datetime | None:
+        """The present time if the list is sorted by readings, whose order does not follow them."""
+        return timezone.now() if self.spec.column.is_measured and not self.has_until else None
+
+    @property
     def has_until(self) -> bool:
         """Whether the list has the column "Until" of an earlier moment."""
         return any(head.css == UNTIL for head in self.heads)
@@ -108,7 +116,9 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
         spec = replace(spec, offset=0)
     names = names_of(state_of(cluster))
     rows = listing.rows(cluster, spec.kind, found.keys)
-    shown = tuple(present_row(spec.kind, rows[key], names, cluster.slug) for key in found.keys if key in rows)
+    extra_of = extras_of(spec.kind).finder(cluster)
+    listed = (rows[key] for key in found.keys if key in rows)
+    shown = tuple(present_row(spec.kind, item, names, cluster.slug, extra_of(item)) for item in listed)
     heads = tuple(_head(spec, path, column) for column in kind.columns)
     if has_until(cluster, spec.kind):
         shown = with_until(cluster, spec, shown, rows)

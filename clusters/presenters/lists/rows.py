@@ -1,6 +1,6 @@
 """Rows of lists: the smallest part of a page that is sent to browsers when it changes.
 
-A row depends only on the object, the names of the nodes and the language, so that all browsers can share it.
+A row depends only on the object, its extra, the names of the nodes and the language, so all browsers can share it.
 """
 
 from dataclasses import dataclass
@@ -28,11 +28,11 @@ class Row:
     slug: str
 
 
-def present_row(kind: str, item: Any, names: Names, slug: str) -> Row:
+def present_row(kind: str, item: Any, names: Names, slug: str, extra: Any = None) -> Row:
     """Return the row of an item of the domain, a LogEntry or an Operation. Raises KeyError if the kind has no list."""
     list_kind = KINDS[kind]
     key = str(getattr(item, list_kind.key))
-    cells = tuple([column.cell(item, names) for column in list_kind.columns])
+    cells = tuple([column.cell(extra if column.of_extras else item, names) for column in list_kind.columns])
     name = list_kind.name(item, names)
     is_calm = list_kind.is_calm(item)
     return Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells, slug)

@@ -41,22 +41,29 @@ class SortedObjects:
     nodes: Nodes
     observation: int
     ranks: list[Rank]
+    unknown: int = 0  # how many are at the end in both directions
 
     def keys(self, spec: ListSpec) -> tuple[str, ...]:
         """Return the ids in the window of the list."""
         first = spec.offset
         last = spec.offset + spec.limit
+        if spec.is_reversed and self.unknown:
+            ranks = [*reversed(self.ranks[: -self.unknown]), *self.ranks[-self.unknown :]]
+            return tuple(rank[-1] for rank in ranks[first:last])
         if spec.is_reversed:
             count = len(self.ranks)
             return tuple(rank[-1] for rank in reversed(self.ranks[max(0, count - last) : max(0, count - first)]))
         return tuple(rank[-1] for rank in self.ranks[first:last])
 
 
+def matching(spec: ListSpec, state: State) -> list[Any]:
+    return list(filter(_filter(spec, _nodes(state)), state.kinds.get(spec.kind, {}).values()))
+
+
 def sort_objects(spec: ListSpec, state: State, observation: int = NEVER) -> SortedObjects:
     """Filter and sort all objects. Direction and window of the specification do not matter."""
     nodes = _nodes(state)
-    items = state.kinds.get(spec.kind, {})
-    found = list(filter(_filter(spec, nodes), items.values()))
+    found = matching(spec, state)
     # The same as `_ranking`, but field by field, which is faster.
     ranks = zip(*(map(_part(spec.kind, field, nodes), found) for field in spec.order), strict=True)
     return SortedObjects(spec, nodes, observation, sorted(ranks))

@@ -6,7 +6,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 from clusters.presenters.lists.conditions import NO_CONDITIONS, Conditions, parse_conditions
-from clusters.presenters.lists.definition import Chip
+from clusters.presenters.lists.definition import Chip, Column
 from clusters.presenters.lists.kinds import KINDS
 
 LIMIT = 100
@@ -41,7 +41,12 @@ class ListSpec:
     @property
     def order(self) -> tuple[str, ...]:
         """The fields to sort by, in the default direction of the column."""
-        return next(column.order for column in KINDS[self.kind].columns if column.name == self.sort.removeprefix("-"))
+        return self.column.order
+
+    @property
+    def column(self) -> Column:
+        """The column to sort by."""
+        return next(column for column in KINDS[self.kind].columns if column.name == self.sort.removeprefix("-"))
 
     @property
     def is_reversed(self) -> bool:

@@ -92,7 +92,7 @@ def list_sheet(cluster: Cluster, spec: ListSpec) -> Iterator[Line]:
     # New columns come last, because programs may find the others by their position.
     changes = changesheet.HEADS if spec.kind == "operation" else ()
     headings = HEADINGS.get(spec.kind, {})
-    columns = [column for column in KINDS[spec.kind].columns if not column.is_measured]
+    columns = KINDS[spec.kind].file_columns or KINDS[spec.kind].columns
     yield [*(str(headings.get(column.name, column.label)) for column in columns), *map(str, (*extra, *changes, *last))]
     names = names_of(state_of(cluster))
     rest = iter(_all(cluster, spec))

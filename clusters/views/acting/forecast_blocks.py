@@ -22,7 +22,7 @@ from clusters.views.frame import UserRequest
 
 INQUIRY = "inquiry"
 """The parameter with which a form asks whether its forecast is ready."""
-BLOCK = "clusters/confirmation/_block.html"
+BLOCK = "clusters/confirmation/block.html"
 
 
 def place_of(request: UserRequest) -> Place:
@@ -50,7 +50,7 @@ def render_in_form(
     """Show the confirmation of a dialog or a drain. While it waits, only its request is replaced."""
     context: dict[str, object] = {"href": request.get_full_path()}
     if foresight.is_awaited and INQUIRY in request.POST:
-        response = render(request, "clusters/confirmation/_waiting.html", context | {"forecast": foresight})
+        response = render(request, "clusters/confirmation/waiting.html", context | {"forecast": foresight})
         response["HX-Retarget"] = "this"
         response["HX-Reswap"] = "outerHTML"
         return response

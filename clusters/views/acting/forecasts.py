@@ -121,7 +121,7 @@ def _inquiry_view(view: Callable[..., HttpResponse]) -> Callable[..., HttpRespon
             return _asks_form_again()
         # The block of a form must not lose its impact.
         context = {"forecast": replace(found[0], key=key, is_outdated=True)}
-        return render(request, "clusters/confirmation/_source.html", context, status=found[1])
+        return render(request, "clusters/confirmation/source.html", context, status=found[1])
 
     return guarded
 
@@ -149,7 +149,7 @@ def next_loss(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> H
 def age(request: UserRequest, access: ClusterAccess, stored: Inquiry) -> HttpResponse:
     """Show whether the forecast is still valid."""
     forecast = present_forecast(access.cluster, stored, timezone.now())
-    return render(request, "clusters/confirmation/_source.html", {"forecast": forecast})
+    return render(request, "clusters/confirmation/source.html", {"forecast": forecast})
 
 
 @require_POST

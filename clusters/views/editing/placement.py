@@ -20,15 +20,12 @@ from clusters.presenters.editing.affinity_rules import present_rules
 from clusters.presenters.editing.preferred_owners import ACTION, chosen_role, present_owners, with_requested_value
 from clusters.presenters.editing.sites import present_sites
 from clusters.presenters.editing.start_order import present_start_order
-from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.pages.overview import PANELS
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.actions import answers_of
 from clusters.views.acting.outcomes import request_command
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import Crumb, UserRequest, cluster_page, render_page
-
-MAX_SUGGESTED_ROLES = 500
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -68,7 +65,6 @@ def _show(
         "start_order": present_start_order(access.cluster),
         "panels": [url(access.cluster.slug) for url in PANELS],
         "sites": present_sites(access.cluster),
-        "roles": sorted(shown.name for shown in shown_roles(access.state))[:MAX_SUGGESTED_ROLES],
     }
     if role:
         owners = present_owners(access.cluster, role, access.rights, uuid4().hex)

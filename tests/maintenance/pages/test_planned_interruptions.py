@@ -14,6 +14,7 @@ from clusters.domain.items import Role
 from clusters.domain.states import RoleType
 from clusters.models import Incident, Operation
 from clusters.operations import services
+from tests.clusters.confirmation.reading import Block
 from tests.history.observed_cluster import ObservedCluster, texts
 from tests.support.form_fields import Fields
 from tests.winlab.script import Script
@@ -97,7 +98,7 @@ def test_the_report_lists_what_the_plan_has_shown(lab, option, expected):
 def test_the_plan_follows_the_form_and_comes_back_with_a_difference(lab):
     assert "live_migrates_all" in Fields(lab.page("patching/")).values
     assert "2 of 3 nodes can be drained" in lab.page("patching/")
-    assert "All nodes can be drained" in lab.page("patching/interruptions/?shut_down=gpu")
+    assert "All 3 nodes can be drained" in lab.page("patching/interruptions/?node=N1&node=N2&node=N3&shut_down=gpu")
     form = as_shown(lab, RUN | LIVE)
     assert "--live-migrate-all on" in lab.client.post(f"{lab.path}patching/command/", form).content.decode()
     make_worse(lab)
@@ -174,9 +175,9 @@ def test_the_demo(monkeypatch, option):
     [
         (
             SetRole("low1", (("preferred_owners", "N1"), ("failback", "on"))),
-            "Failback to a preferred owner interrupts low1,",
+            "Failback to a preferred owner, without live migration",
         ),
-        (PauseNode("N1"), "Failback after an earlier drain interrupts low1, low2,"),
+        (PauseNode("N1"), "Failback after an earlier drain, without live migration"),
     ],
 )
 def test_the_plan_says_why_failback_pauses_a_machine(lab, command, reason):
@@ -185,4 +186,4 @@ def test_the_plan_says_why_failback_pauses_a_machine(lab, command, reason):
     services.request(lab.cluster, command, lab.user)
     lab.advance(5)
     lab.advance(600)
-    assert reason in lab.page(plan)
+    assert Block(lab.page(plan)).rows["low1"][1] == reason

@@ -26,8 +26,8 @@ def test_data_disks_count_and_the_largest_comes_first(cluster):
 
     sample_cluster.store(cluster, instead=(with_data("dc-01", 1024), with_data("mon-01", 2048)))
     cluster = Cluster.objects.get()
-    rows = details(cluster, "disk", "csv-04", "machines").body.rows
-    assert [(row.cells[0].text, row.cells[-1].text) for row in rows] == [("MON-01", "2 GB"), ("DC-01", "1 GB")]
+    rows = details(cluster, "disk", "csv-04", "machines").body.lines  # the released tab opens Summary
+    assert [(row.name, row.share.text) for row in rows] == [("MON-01", "2 GB"), ("DC-01", "1 GB")]
     assert [role.name for role in stopping_roles(state_of(cluster), "csv-04")] == ["DC-01", "MON-01"]
 
 

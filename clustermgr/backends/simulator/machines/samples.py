@@ -69,9 +69,10 @@ USED_PERCENT = {
         "CSV01": 24, "Disk EXCH01": 67, "Disk SQL01": 58, "Disk TS01": 35, "Disk INTRANET": 19, "Disk DC01": 12,
     },
     "RTD-CLUSTER01": {"CSV01": 52, "CSV02": 44, "CSV03": 31, "CSV04": 18},
-    "RTD-DR01": {"CSV01": 47, "CSV02": 40, "CSV03": 28, "CSV04": 15},
+    "RTD-DR01": {"CSV01": 52, "CSV02": 44, "CSV03": 31, "CSV04": 18},
 }  # fmt: skip
 """How full the volumes of the demo are at its beginning."""
+OF_MACHINES_PERCENT = 90
 
 
 def amsterdam(origin: datetime) -> Engine:
@@ -256,8 +257,23 @@ def with_demo_volumes(build: Callable[[], Engine]) -> Engine:
     for name, percent in USED_PERCENT.get(engine.facts.cluster.name, {}).items():
         disk = engine.facts.find(Disk, name)
         if disk and disk.capacity_mb:
-            engine.put(replace(disk, used_mb=disk.capacity_mb * percent // 100))
+            used_mb = disk.capacity_mb * percent // 100
+            _fill_with_data(engine, name, used_mb * OF_MACHINES_PERCENT // 100)
+            engine.put(replace(disk, used_mb=used_mb))
     return engine
+
+
+def _fill_with_data(engine: Engine, volume: str, used_mb: int) -> None:
+    """Give some machines data disks of different sizes, so that all disks on the volume take this much space."""
+    machines = sorted((one for one in engine.facts.all(VirtualMachine) if one.disk == volume), key=lambda one: one.name)
+    with_data = [machine for machine in machines if len(machine.disks) > 1] or machines[1::3] or machines
+    data_mb = used_mb - sum(machine.disks[0].used_mb or 0 for machine in machines)
+    weights = [3 + place * 3 % 5 for place in range(len(with_data))]
+    for machine, weight in zip(with_data if data_mb > 0 else (), weights, strict=False):
+        own_gb = data_mb * weight // sum(weights) // GB
+        size_gb = (own_gb * 3 // 2 // 50 + 1) * 50
+        data = VirtualDisk("disk-2", "Data", volume, size_gb * GB, own_gb * GB)
+        engine.put(replace(machine, disks=(machine.disks[0], data)))
 
 
 def _complete(engine: Engine) -> Engine:

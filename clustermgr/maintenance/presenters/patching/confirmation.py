@@ -51,9 +51,9 @@ def _readiness(run: Run, plan: Plan) -> Readiness:
             "%(ready)s of %(count)s nodes can be drained now", "%(ready)s of %(count)s nodes can be drained now", ready
         )
     elif count == len(plan.nodes):
-        text = ngettext("The node can be drained now", "All %(count)s nodes can be drained now", count)
+        text = ngettext("%(count)s node can be drained now", "All %(count)s nodes can be drained now", count)
     else:
         text = ngettext(
-            "The selected node can be drained now", "The %(count)s selected nodes can be drained now", count
+            "%(count)s selected node can be drained now", "The %(count)s selected nodes can be drained now", count
         )
     return Readiness(text % {"ready": ready, "count": count}, ready == count, limits)

@@ -197,7 +197,11 @@
   /* Mouse */
   document.addEventListener('click', (event) => {
     if (event.target.closest('[data-select-all]')) selectAll();
-    if (event.target.closest('[data-unselect]')) select([]);
+    if (event.target.closest('[data-unselect]'))
+      select(
+        [],
+        rows().find((row) => selected.has(row.dataset.id)),
+      );
   });
   document.addEventListener('click', (event) => {
     const row = event.target.closest('#rows > .row');
@@ -286,14 +290,6 @@
         select([found.dataset.id], found);
       }
     }
-  });
-
-  /* Hide a column immediately. The form itself saves the setting of the user. */
-  document.addEventListener('change', (event) => {
-    if (!event.target.matches('[data-column]')) return;
-    main.dataset.hidden = [...event.target.form.querySelectorAll('[data-column]:not(:checked)')]
-      .map((box) => box.dataset.column)
-      .join(' ');
   });
 
   /* Tabs, periods and causes of the details */

@@ -3,12 +3,14 @@
 (() => {
   const PARTS = '.page-header .state, .page-header p, #main > .answer, #headline, #margin, #main .note';
   const withoutProgress = (part) => part.textContent.replace(/\d+ %/g, '');
+  const cellsOf = (row) =>
+    row.matches('.row') ? [...row.children].filter((cell) => !cell.querySelector('[data-use], [data-up-since]')) : row;
   const textOfFault = (fault) => fault.id + fault.querySelector('.fault-name').textContent;
 
   const shownTexts = (rows) => {
     if (document.getElementById('faults-on'))
       return [...document.querySelectorAll('#faults-on .fault-button')].map(textOfFault);
-    if (document.getElementById('main').dataset.one === undefined) return rows.map(withoutProgress);
+    if (document.getElementById('main').dataset.one === undefined) return rows.flatMap(cellsOf).map(withoutProgress);
     return [...document.querySelectorAll(PARTS)].map((part) => part.className + withoutProgress(part));
   };
 

@@ -16,6 +16,7 @@
   const CLOSED_NORMALLY = 1000,
     OTHER_VERSION = 4409,
     WAITING = 'waiting' /* the message of a server that waits for its database, or serves other pages first */,
+    USE = 'use ' /* begins the processor use of the listed machines, which is no frame and no heartbeat */,
     DO_NOT_RECONNECT = { 4403: 'refused', 4413: 'large', 4429: 'many' };
   const body = document.body,
     version = document.documentElement.dataset.version,
@@ -137,6 +138,7 @@
       version,
       waits: 1,
       closed: 1,
+      ...(document.getElementById('use-gauge')?.dataset.measured && { use: 1 }),
       group: otherVersions ? Math.random() : location.pathname.split('/', 3).join('/'),
     });
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
@@ -153,6 +155,11 @@
       clearTimeout(timeout);
       if (event.data === WAITING) {
         lastContact = Date.now();
+        return;
+      }
+      if (event.data.startsWith(USE)) {
+        const [, listed, figures] = event.data.split(' ');
+        document.dispatchEvent(new CustomEvent('live:use', { detail: { token: listed, figures: figures.split(',') } }));
         return;
       }
       wasAccepted = true;

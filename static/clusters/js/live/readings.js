@@ -24,12 +24,14 @@
       const text = await answer.text();
       if (requests.get(element) !== request || element.dataset.readings !== address)
         return; /* another object has been selected */
-      const fresh = element.cloneNode(false);
+      const fresh = element.cloneNode(false),
+        isFirst = !element.firstChild;
       fresh.innerHTML = text;
       window.clusterConsole.holdLists?.(fresh);
       window.clusterConsole.morph(element, fresh, { inside: true }); /* the focus stays */
       window.htmx.process(element);
       window.clusterConsole.writeTimes(element);
+      if (isFirst && location.hash === '#usage') element.querySelector('#usage')?.scrollIntoView();
     } catch {
       /* not connected: the page shows this in the band at the top */
     } finally {

@@ -136,7 +136,8 @@ def test_a_query_that_fails_makes_only_its_own_fact_unknown(table, of_failure, o
 def test_a_drain_follows_the_default_move_type(method, down):
     lab = lab_with(default_move=method)
     state = read(lab)
-    assert grade_of(state, web(state), Treatment.DRAINED) is down
+    grade = grade_of(state, web(state), Treatment.DRAINED)
+    assert (grade.down if grade else None) is down
     assert bool(loses(state, drain("1")).remarks) is (down not in (None, Down.PAUSED))
     started_at = web(lab.engine.facts, VirtualMachine).started_at
     lab.run("pause N1 drain\nsettle")

@@ -72,7 +72,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "machine-screen-rdp": ("dc-02",),
     "checkpoint": ("apply", "dc-02"),
     **dict.fromkeys(("housekeeping-details", "housekeeping-keep"), ("1",)),
-    "evacuation": ("csv-02",),
+    **dict.fromkeys(("evacuation", "read-sizes"), ("csv-02",)),
     "balancing": (),
     "timebar-moment": (),
     **dict.fromkeys(("node", "node-roles"), ("ams-hv01",)),
@@ -203,6 +203,7 @@ def test_only_superusers_manage_connections(alice: Client, method: str) -> None:
 @pytest.mark.slow
 def test_a_reader_cannot_request_actions(bob: Client) -> None:
     statuses = {name: bob.post(address(name), FIELDS).status_code for name in CLUSTER_ADDRESSES}
+    assert statuses.pop("read-sizes") == 204  # it only reads, as the page of a machine does
     assert {name: status for name, status in statuses.items() if status not in (403, 404, 405)} == {}
     assert not Operation.objects.exists()
 

@@ -147,7 +147,7 @@ def test_a_property_without_effect_is_marked(alice: Client, cluster: Cluster) ->
     sample_cluster.store(cluster, instead=(info,))
     assert "BlockCacheSize: 1024 (not simulated, no effect)<" in _dialog(alice, "set-cluster", "cluster", "self")
     page = alice.get("/clusters/ams/configuration/").content.decode()
-    assert page.count("not simulated") == 1
+    assert page.count("have no effect in a simulated cluster") == 1
 
 
 def test_only_witnesses_of_the_version_are_offered(alice: Client, cluster: Cluster) -> None:

@@ -83,7 +83,7 @@ def test_a_forecast_starts_no_operation(alice: Client) -> None:
 
 def test_the_answer_is_shown_in_words(alice: Client) -> None:
     shown = read(alice)
-    assert Block(shown).answer == "The role can leave without interruption"
+    assert Block(shown).answer == "1 role can leave without interruption"
     assert Block(shown).detail == "This would take about 12 s."
     assert "load delay" not in shown
 
@@ -124,7 +124,7 @@ def test_moves_between_other_nodes_are_not_counted(alice: Client) -> None:
     other = replace(MOVES, role="dc-02", name="DC-02", source="ams-hv04")
     two = replace(GOOD, outcomes=(MOVES, other), counts=(("moves", 2),), afterwards=AFTER)
     shown = read(alice, two)
-    assert Block(shown).answer == "The role can leave without interruption"
+    assert Block(shown).answer == "1 role can leave without interruption"
     assert "1 role can return" in shown
 
 
@@ -304,7 +304,7 @@ def test_names_in_a_forecast_are_escaped(alice: Client) -> None:
 def test_a_forecast_is_translated_into_dutch(alice: Client) -> None:
     ask(alice)
     shown = alice.get(answer(GOOD), headers={"accept-language": "nl"}).content.decode()
-    assert "De rol kan weg zonder onderbreking" in shown
+    assert "1 rol kan weg zonder onderbreking" in shown
 
 
 def test_a_forecast_needs_a_csrf_token(alice: Client) -> None:

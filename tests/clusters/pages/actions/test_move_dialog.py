@@ -38,7 +38,7 @@ def test_only_move_names_the_offline_action_and_the_harshest_is_its_headline(off
         shown = office.client.get(f"/clusters/a/do/{action}?kind=role&key=VM-0001&key=VM-0002")
         assert kinds(shown) == [
             "Live migration No interruption Copies the memory while they run.",
-            "Quick migration Paused Saves the memory to storage.",
+            "Quick migration Pause, resume Saves the memory to storage.",
             "Move 1 restarts, 1 is paused Uses the offline action of each.",
         ]
         assert re.search(rf'value="{action}"\s+checked', shown.text)

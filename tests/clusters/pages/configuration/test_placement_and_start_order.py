@@ -64,7 +64,7 @@ def test_nodes_can_be_ordered_without_javascript(alice: Client) -> None:
 
 
 def test_roles_are_found_by_name_in_any_letter_case(alice: Client) -> None:
-    assert 'value="DC-02"' in alice.get("/clusters/ams/placement/?role= dc-02 ").content.decode()
+    assert ">DC-02</span></header>" in alice.get("/clusters/ams/placement/?role= dc-02 ").content.decode()
     assert "No role has this name." in alice.get("/clusters/ams/placement/?role=dc-99").content.decode()
 
 
@@ -73,9 +73,13 @@ def test_a_reader_cannot_save(bob: Client) -> None:
     assert bob.post(PAGE, {"preferred_owners": ["ams-hv06"]}).status_code == 403
 
 
+def test_the_page_itself_repeats_no_editor(alice: Client) -> None:
+    assert "Save preferred owners" not in alice.get("/clusters/ams/placement/").text
+
+
 def test_a_cluster_without_roles_has_the_page(admin_client: Client) -> None:
     services.add_cluster("new", "new", "simulator")
-    assert "Save preferred owners" not in admin_client.get("/clusters/new/placement/").content.decode()
+    assert admin_client.get("/clusters/new/placement/").status_code == 200
 
 
 APART = {"rule_type": "different-nodes", "members": "dc-01, DC-02", "strength": "preferred"}

@@ -131,7 +131,7 @@ def test_settings_say_why_they_cannot_be_changed(alice, page):
 
 @pytest.mark.slow
 def test_placement_offers_no_change_that_the_cluster_refuses(alice):
-    page = text(alice.get(reverse("placement", args=["ams"])))
+    page = text(alice.get(reverse("placement", args=["ams"]), {"role": READ_MACHINE}))
     assert re.search(r"<button[^>]* disabled>\s*Save preferred owners", page)
 
 

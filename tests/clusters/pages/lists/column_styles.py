@@ -14,29 +14,34 @@ def block(head, *lines):
 
 def widths(kind, columns):
     numbered = list(enumerate((column.width for column in columns), 1))
-    tracks = [f"var(--c{number},)" for number, width in sorted(numbered, key=lambda pair: pair[1].is_last)]
+    tracks = [f"var(--c{number},)" for number, width in numbered]
     tracks.insert(2, "var(--until,)")  # of an earlier moment
     sizes = (f"--c{number}: {width.track};" for number, width in numbered)
     yield from block(f".kind-{kind}", *sizes, f"--cols: {' '.join(tracks)};")
     if dutch := [f"--c{number}: {width.dutch};" for number, width in numbered if width.dutch]:
         yield from block(f":lang(nl) .kind-{kind}", *dutch)
-    for number in (number for number, width in numbered if width.is_last):
-        yield from block(f".kind-{kind} .row > :nth-child({number})", "order: 1;")
 
 
 def hidden_by_user(count):
     for number in range(1, count + 1):
         yield from block(f"[data-hidden~='{number}'] .row > .cell:nth-child({number})", "display: none;")
-        yield from block(f"[data-hidden~='{number}'] .list", f"--c{number}: ;", "--list-min: min-content;")
+        yield from block(f"[data-hidden~='{number}'] .list", f"--c{number}: ;")
     yield from block("[data-hidden~='1'] .row > .cell:nth-child(2)", "padding-left: var(--pad-x);")
 
 
-def hidden_by_window(kind, columns):
-    for number, column in enumerate(columns, 1):
-        if column.width.hidden_up_to:
-            cells = block(f".kind-{kind} .row > :nth-child({number})", "display: none;")
-            track = block(f".list.kind-{kind}", f"--c{number}: ;")
-            yield from block(f"@media (max-width: {column.width.hidden_up_to}px)", *cells, *track)
+def unless_switched_on(kind, number, language=""):
+    page = f"{language}main:not([data-shown~='{number}'])"
+    yield from block(f"{page} .kind-{kind} .row > .cell:nth-child({number})", "display: none;")
+    yield from block(f"{page} .list.kind-{kind}", f"--c{number}: ;")
+
+
+def hidden_by_default(kind, columns):
+    for number, width in enumerate((column.width for column in columns), 1):
+        if width.is_optional:
+            yield from unless_switched_on(kind, number)
+        for pixels, language in ((width.default_above, ""), (width.dutch_default_above, ":lang(nl) ")):
+            if pixels:
+                yield from block(f"@media (max-width: {pixels}px)", *unless_switched_on(kind, number, language))
 
 
 def styles():
@@ -44,7 +49,7 @@ def styles():
 
     columns = {kind: one.columns for kind, one in KINDS.items()}
     by_user = block("@media (min-width: 721px)", *hidden_by_user(max(map(len, columns.values()))))
-    by_window = (line for pair in columns.items() for line in hidden_by_window(*pair))
+    by_window = (line for pair in columns.items() for line in hidden_by_default(*pair))
     lines = (
         "/* The widths of columns. Do not edit: `tests/clusters/pages/lists/column_styles.py` writes this file. */",
         *block("@layer component", *(line for pair in columns.items() for line in widths(*pair))),

@@ -26,13 +26,38 @@ def choose_columns(browser: Client, kind: str, *shown: str) -> int:
     return browser.post(f"/columns/{kind}/", {"column": shown}).status_code
 
 
-def test_all_columns_are_shown_by_default(bob: Client) -> None:
+def test_no_column_is_hidden_by_default(bob: Client) -> None:
     assert hidden_columns(bob) == ""
 
 
 def test_columns_that_are_not_selected_are_hidden(bob: Client) -> None:
     assert choose_columns(bob, "role", "status", "owner", "priority", "information") == 204
-    assert hidden_columns(bob) == "3 6 8"  # type, memory, tags
+    assert hidden_columns(bob) == "3 6 7 8 9 10 11 12 13"
+
+
+def shown_columns(browser: Client, path: str = "roles") -> str:
+    return re.findall(r'data-shown="([^"]*)"', browser.get(f"/clusters/ams/{path}/").text)[0].strip()
+
+
+def test_a_ticked_column_is_shown_at_every_width_until_the_defaults_are_restored(bob: Client) -> None:
+    choose_columns(bob, "role", "status", "notes")
+    assert shown_columns(bob) == "2 13"
+    bob.post("/columns/role/", {"column": ["status"], "defaults": "1"})
+    assert (hidden_columns(bob), shown_columns(bob)) == ("", "")
+
+
+def test_a_choice_of_a_released_version_keeps_its_meaning(bob: Client) -> None:
+    user = User.objects.get(username="bob")
+    HiddenColumns.objects.create(user=user, kind="role", names=["priority"])
+    HiddenColumns.objects.create(user=user, kind="disk", names=["capacity"])
+    assert (hidden_columns(bob), shown_columns(bob)) == ("5", "")
+    assert hidden_columns(bob, "disks") == "5 6 7"  # all three that Space has become
+
+
+def test_a_page_without_readings_does_not_change_the_choice_of_their_column(bob: Client) -> None:
+    choose_columns(bob, "role", "processor")
+    bob.post("/columns/role/", {"column": ["status"], "not-offered": ["processor"]})
+    assert shown_columns(bob) == "2 6"
 
 
 def test_a_choice_applies_to_one_list_and_one_user(alice: Client, bob: Client) -> None:

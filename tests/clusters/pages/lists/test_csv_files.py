@@ -45,7 +45,8 @@ def moved(cluster: Cluster, cause: str, minutes: int, before: str = "ams-hv01") 
 def test_every_list_can_be_downloaded(bob: Client, kind: str) -> None:
     lines = sheet(bob, f"/clusters/ams/sheets/{kind}.csv")
     own = HEADINGS.get(kind, {})
-    shown = [str(own.get(column.name, column.label)) for column in KINDS[kind].columns if not column.is_measured]
+    columns = KINDS[kind].file_columns or KINDS[kind].columns
+    shown = [str(own.get(column.name, column.label)) for column in columns if not column.is_measured]
     assert lines[0][: len(shown)] == shown
     assert {len(line) for line in lines} == {len(lines[0])}
 

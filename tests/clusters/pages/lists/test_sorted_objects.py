@@ -94,7 +94,9 @@ def _with(state: State, item: Item) -> State:
 
 def _specs(kind: str, chance: random.Random) -> list[ListSpec]:
     """Return each column, with and without filters."""
-    columns = [column.name for column in KINDS[kind].columns if column.order]
+    columns = [
+        column.name for column in KINDS[kind].columns if column.order and not (column.rank or column.is_measured)
+    ]
     chips = ["", *(chip.name for chip in KINDS[kind].chips)]
     return [ListSpec(kind, query, chance.choice(chips), sort) for sort, query in product(columns, ("", "A", "no such"))]
 

@@ -1,4 +1,4 @@
-"""What the properties of a Windows cluster mean, in the groups of the form "Properties"."""
+"""What the properties of a Windows cluster mean, in the groups of the page and the form "Properties"."""
 
 from dataclasses import dataclass
 
@@ -8,24 +8,27 @@ from django.utils.translation import gettext_lazy as lazy
 
 @dataclass(frozen=True, slots=True)
 class PropertyGroup:
-    """Properties with a common title, each with its meaning."""
+    """Properties with a common title, each with its meaning. The form has no such field for those in `also`."""
 
     title: Promise
     icon: str
     meanings: dict[str, Promise]
+    also: tuple[str, ...] = ()
 
 
 GROUPS = (
     PropertyGroup(
-        lazy("Heartbeats"),
-        "heartbeat",
+        lazy("Moves"),
+        "arrows-right-left",
         {
-            "SameSubnetDelay": lazy("Time between two heartbeats in the same subnet (ms)."),
-            "SameSubnetThreshold": lazy("Missed heartbeats in the same subnet until a node counts as down."),
-            "CrossSubnetDelay": lazy("Time between two heartbeats from subnet to subnet (ms)."),
-            "CrossSubnetThreshold": lazy("Missed heartbeats from subnet to subnet until a node counts as down."),
-            "CrossSiteDelay": lazy("Time between two heartbeats from site to site (ms)."),
-            "CrossSiteThreshold": lazy("Missed heartbeats from site to site until a node counts as down."),
+            "DrainOnShutdown": lazy("1: roles leave a node before it shuts down."),
+            "MoveTypeThreshold": lazy(
+                "A drain live migrates virtual machines from this priority on, and quick migrates all others."
+            ),
+            "MaximumParallelMigrations": lazy("Live migrations that a node allows at the same time."),
+            "MaximumVirtualMachineMigrations": lazy("Live migrations that the host of a node allows at the same time."),
+            "SetSMBBandwidthLimit": lazy("1: live migrations over SMB use only a part of the bandwidth."),
+            "SMBBandwidthLimitFactor": lazy("This part of the bandwidth. 10000 is all of it."),
         },
     ),
     PropertyGroup(
@@ -42,20 +45,7 @@ GROUPS = (
                 "If the Cluster service hangs: 0 nothing, 1 log an event, 2 stop the service, 3 restart the node."
             ),
         },
-    ),
-    PropertyGroup(
-        lazy("Moves"),
-        "arrows-right-left",
-        {
-            "DrainOnShutdown": lazy("1: roles leave a node before it shuts down."),
-            "MoveTypeThreshold": lazy(
-                "A drain live migrates virtual machines from this priority on, and quick migrates all others."
-            ),
-            "MaximumParallelMigrations": lazy("Live migrations that a node allows at the same time."),
-            "MaximumVirtualMachineMigrations": lazy("Live migrations that the host of a node allows at the same time."),
-            "SetSMBBandwidthLimit": lazy("1: live migrations over SMB use only a part of the bandwidth."),
-            "SMBBandwidthLimitFactor": lazy("This part of the bandwidth. 10000 is all of it."),
-        },
+        also=("WitnessDynamicWeight",),
     ),
     PropertyGroup(
         lazy("Start and placement"),
@@ -67,6 +57,19 @@ GROUPS = (
             "MinimumPreemptorPriority": lazy("No role is taken offline for roles below this priority."),
             "PreferredSite": lazy("The site where roles run if possible."),
             "AutoAssignNodeSite": lazy("1: nodes get their site from Active Directory."),
+        },
+        also=("AutoBalancerMode", "AutoBalancerLevel"),
+    ),
+    PropertyGroup(
+        lazy("Heartbeats"),
+        "heartbeat",
+        {
+            "SameSubnetDelay": lazy("Time between two heartbeats in the same subnet (ms)."),
+            "SameSubnetThreshold": lazy("Missed heartbeats in the same subnet until a node counts as down."),
+            "CrossSubnetDelay": lazy("Time between two heartbeats from subnet to subnet (ms)."),
+            "CrossSubnetThreshold": lazy("Missed heartbeats from subnet to subnet until a node counts as down."),
+            "CrossSiteDelay": lazy("Time between two heartbeats from site to site (ms)."),
+            "CrossSiteThreshold": lazy("Missed heartbeats from site to site until a node counts as down."),
         },
     ),
     PropertyGroup(

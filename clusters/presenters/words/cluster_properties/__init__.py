@@ -1,0 +1,1 @@
+"""The properties of a Windows cluster in words."""

@@ -1,0 +1,26 @@
+/* The choice of columns. A tick always means that the column is visible; the form itself saves the choice. */
+(() => {
+  const main = document.getElementById('main');
+  const choice = document.getElementById('columns');
+  const numbers = (selector) =>
+    [...choice.querySelectorAll(`[data-column]${selector}`)].map((box) => box.dataset.column).join(' ');
+
+  /* The defaults depend on the width of the window, which only the browser knows. */
+  const tickVisible = () => {
+    const heads = document.querySelector('.header-row')?.children;
+    for (const box of heads ? choice.querySelectorAll('[data-column]') : [])
+      box.checked = getComputedStyle(heads[box.dataset.column - 1]).display !== 'none';
+  };
+
+  choice.addEventListener('beforetoggle', tickVisible);
+  addEventListener('resize', tickVisible);
+  choice.addEventListener('change', () => {
+    main.dataset.hidden = `${numbers(':not(:checked)')} ${choice.dataset.notOffered}`;
+    main.dataset.shown = numbers(':checked');
+  });
+  choice.querySelector('[data-defaults]').addEventListener('click', () => {
+    main.dataset.hidden = choice.dataset.notOffered;
+    main.dataset.shown = '';
+    tickVisible();
+  });
+})();
