@@ -115,7 +115,8 @@ class Answer:
     `baseline` is the state without the commands, if operations are already in progress. `next_loss` calculates what the
     loss of one more node would mean afterwards, or returns NOTHING if that is unknown. This takes longer than the rest;
     None if the commands do not take one node out of service. `unused` are the files that are proven to be unused;
-    `messages` then say why there may be more.
+    `messages` then say why there may be more. `failures` say why commands would fail, and `terminated` are the machines
+    that would be turned off because they do not stop in time.
     """
 
     messages: tuple[Message, ...] = ()
@@ -125,6 +126,8 @@ class Answer:
     next_loss: Callable[[], Awaitable[Message]] | None = None
     unused: tuple[UnusedFile, ...] = ()
     node_log: NodeLog | None = None
+    failures: tuple[Message, ...] = ()
+    terminated: tuple[str, ...] = ()
 
 
 class BackendError(Exception):

@@ -133,6 +133,8 @@ class Forecast:
     stopping: tuple[str, ...] = ()
     restarting: tuple[str, ...] = ()
     pausing: tuple[str, ...] = ()
+    terminated: tuple[str, ...] = ()  # turned off, because they do not stop in time
+    failures: tuple[Message, ...] = ()  # why commands would fail
 
     def count(self, effect: RoleEffect) -> int:
         """Return the number of roles with that effect."""

@@ -9,6 +9,7 @@ ends them with a reason.
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -145,6 +146,7 @@ class Planner:
         next_loss = await asyncio.to_thread(next_loss_after, *states, commands)
         findings = tuple(filter(None, (PENDING if answer.next_loss else next_loss, *answer.messages)))
         forecast = await asyncio.to_thread(compare, *states, methods, away, findings, seconds, answer.baseline)
+        forecast = replace(forecast, terminated=answer.terminated, failures=answer.failures)
         forecast = await asyncio.to_thread(judged, forecast, snapshot.state, commands, expected)
         return snapshot, answer, forecast, next_loss
 

@@ -18,8 +18,7 @@ from clusters.presenters.lists.facts import Fact, Note, percent
 from clusters.presenters.words import states, values
 from clusters.presenters.words.states import StateMark
 from vms.domain.items import VirtualMachine
-from vms.domain.volume_use import MachineUse, VolumeUse, volume_use
-from vms.domain.volumes import working_volumes
+from vms.domain.volumes import MachineUse, VolumeUse, volume_use, working_volumes
 
 MAX_LINES = 200
 

@@ -7,7 +7,7 @@ from clusters.domain.items import Disk
 from clusters.ledger import notify
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest, cluster_view
-from vms.domain.volume_use import volume_use
+from vms.domain.volumes import volume_use
 from vms.presenters.volume_summary import MAX_LINES
 
 

@@ -9,22 +9,26 @@ from collections.abc import Collection, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 
+from clustermgr.backends.simulator import gate
 from clustermgr.backends.simulator.engine import checkpoint, rest
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.roles.placing import RETRY_MS
 from clusters.contract.backend import Answer
 from clusters.domain.commands import Command, PauseNode
+from clusters.domain.items import Resource, Role
 from clusters.domain.log import Transition
 from clusters.domain.messages import Message, say
 from clusters.domain.operations import Phase
 from clusters.domain.placement.backups import after_backups, drain_wait
+from clusters.domain.requests import announced_stops
 from clusters.domain.state import State
-from clusters.domain.states import RoleState
+from clusters.domain.states import ResourceState, RoleState, RoleType
 
 MAX_FORECAST_MS = 1_800_000
 MAX_TIMERS = 60_000  # about 20 s of work, more than the loss of half of a cluster with 8,000 machines needs
 SEED = 1
 PREEMPTED = "preempted:"
+ABOUT_MACHINES = ("machines-still-run", "machines-still-use-disk")
 FORECAST_THREADS = ThreadPoolExecutor(max_workers=2, thread_name_prefix="forecast")
 """Separate threads for forecasts, so that they never delay observations."""
 
@@ -39,6 +43,7 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     # Disks can be copied for hours. That work continues, and no other change waits for its end.
     copying = frozenset(job.task for job in engine.jobs.values())
     baseline, expected = _without_commands(engine, copying)
+    refusals = _refusals_of_gate(engine, commands, copying)
     began = engine.now
     seen = engine.journal.count
     for number, command in enumerate(commands):
@@ -49,8 +54,11 @@ def forecast(engine: Engine, commands: Sequence[Command]) -> Answer:
     seconds = (ended - engine.moment(began - engine.now)) // timedelta(seconds=1)
     takes = say("forecast-takes", seconds=seconds) if settled else say("forecast-takes-longer", seconds=seconds)
     after = engine.state()
-    messages = (*_failures(engine, commands), *([takes] if seconds and not waits else []))
-    return Answer(messages, after, transitions, baseline)
+    failures = _failures(engine, commands)
+    messages = (*failures, *([takes] if seconds and not waits else []))
+    terminated = sorted(_terminated(after, transitions) - _terminated(after, expected))
+    failures += (*refusals, *_refused_targets(engine, commands))
+    return Answer(messages, after, transitions, baseline, failures=tuple(failures), terminated=tuple(terminated))
 
 
 def _settle(engine: Engine, copying: Collection[str]) -> bool:
@@ -111,6 +119,32 @@ def _failures(engine: Engine, commands: Sequence[Command]) -> list[Message]:
     tasks = [(engine.tasks[_key(number)], command) for number, command in enumerate(commands)]
     failed = [task.message for task, command in tasks if task.phase is Phase.FAILED and not _drains(command)]
     return list(dict.fromkeys(failed))
+
+
+def _refusals_of_gate(engine: Engine, commands: Sequence[Command], copying: Collection[str]) -> list[Message]:
+    """Return which machines would make the console hold back a step that the cluster itself would take."""
+    if not any(announced_stops.loss_by(engine.facts, command).nodes for command in commands):
+        return []
+    copy = checkpoint.fork(engine)
+    for number, command in enumerate(commands):
+        gate.submit(copy, _key(number), command)
+    _settle(copy, copying)
+    return [message for message in _failures(copy, commands) if message.code in ABOUT_MACHINES]
+
+
+def _refused_targets(engine: Engine, commands: Sequence[Command]) -> list[Message]:
+    """Return why drains do not begin."""
+    tasks = (engine.tasks[_key(number)] for number, command in enumerate(commands) if _drains(command))
+    return [task.message for task in tasks if task.message.code == "target-not-up"]
+
+
+def _terminated(state: State, transitions: Iterable[Transition]) -> set[str]:
+    """Return the machines whose resource fails while it goes offline."""
+    change = Resource.kind, ResourceState.OFFLINE_PENDING, ResourceState.FAILED
+    failed = (one.key.id for one in transitions if (one.key.kind, one.before, one.after) == change)
+    resources = filter(None, map(state.finder(Resource), failed))
+    roles = filter(None, (state.find(Role, resource.role) for resource in resources))
+    return {role.id for role in roles if role.type is RoleType.VIRTUAL_MACHINE}
 
 
 def _drains(command: Command) -> bool:

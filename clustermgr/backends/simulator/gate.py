@@ -1,6 +1,7 @@
 """The console's gate before commands that can stop a machine as a side effect.
 
-The engine behaves like Windows, which has no such gate. So lines of scenarios and forecasts do not pass it.
+The engine behaves like Windows, which has no such gate. So lines of scenarios do not pass it, and forecasts only name
+its refusals.
 """
 
 import json

@@ -35,6 +35,8 @@ def added_by(forecast: Forecast, assessed: Assessment) -> Impact:
             added.append((key, DOWN, int(interruption.down)))
         if interruption.is_lost and not own.grade(key, LOST):
             added.append((key, LOST, 1))
+    terminated = (key for key in map(role_key, forecast.terminated) if own.grade(key, DOWN) < Down.POWER_CUT)
+    added += [(key, DOWN, int(Down.POWER_CUT)) for key in terminated]
     return replace(of_entries(added), has_forecast=True)
 
 

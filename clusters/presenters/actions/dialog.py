@@ -189,8 +189,7 @@ def left_out_text(state: State, selected: Sequence[Key], keys: Sequence[Key]) ->
     others = list(filter(None, map(state.get, set(selected) - set(keys))))
     if not others:
         return ""
-    text = _("This action applies to %(some)s of the %(all)s selected objects. Left out: %(names)s.")
-    return text % {"some": len(keys), "all": len(selected), "names": listed(others)}
+    return _("This action does not apply to %(names)s.") % {"names": listed(others)}
 
 
 def nodes_digest(state: State) -> str:

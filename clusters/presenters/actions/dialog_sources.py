@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from urllib.parse import urlencode
 
 from django.utils.translation import ngettext
 
@@ -25,7 +26,7 @@ from clusters.presenters.actions.move_kinds import kind_of
 from clusters.presenters.confirmation.sources import Effect, Place, SettingChange, Sources
 from clusters.presenters.forecasts.forecast import Foresight
 
-ABOUT_BACKUPS = ("will-wait-for-backup", "drain-may-miss-backups")
+OBSTACLES = ("will-wait-for-backup", "drain-may-miss-backups", "disk-has-further-files")
 TONES = {Risk.DESTROYS: "crit", Risk.INTERRUPTS: "warn"}
 APPLIED_SETTINGS: Registry[str, Callable[[State, Key], Sequence[SettingChange]]] = Registry()
 """By action: the pending settings that it applies. `vms` adds those of a restart."""
@@ -85,7 +86,7 @@ def _effects(entry: OfferedAction, state: State, raised: Announcement, place: Pl
     warnings = (
         *_start_warnings(entry, state, (*raised.effects, *usual)),
         *action.joint_effects(state, keys),
-        *(effect for effect in usual if effect.code in ABOUT_BACKUPS),
+        *(effect for effect in usual if effect.code in OBSTACLES),
         *registry.failure_effects(action, state, keys),
     )
     yield from (Effect(effect, TONES.get(risk, "warn")) for effect in raised.effects)
@@ -108,7 +109,7 @@ def _start_warnings(entry: OfferedAction, state: State, said: Sequence[Message])
             yield say("about-objects", names=roles, why=to_parameter([reason.cause])) if roles else reason.cause
 
 
-def live_migration_first(slug: str, state: State, rights: Rights, paused: Sequence[str]) -> Offer | None:
+def live_migration_first(slug: str, state: State, rights: Rights, paused: Sequence[str], target: str) -> Offer | None:
     """Return the dialog for those of the roles that a drain would pause although they can be live migrated."""
     live = next((registry.ACTIONS[name] for name in MOVES if registry.ACTIONS[name].uses_migration_slot), None)
     keys = [Key("role", role) for role in paused]
@@ -116,4 +117,5 @@ def live_migration_first(slug: str, state: State, rights: Rights, paused: Sequen
     if live is None or not accepts:
         return None
     label = ngettext("Live migrate %(count)s machine first…", "Live migrate %(count)s machines first…", len(accepts))
-    return Offer(label % {"count": len(accepts)}, action_url(live, slug, accepts))
+    href = action_url(live, slug, accepts)
+    return Offer(label % {"count": len(accepts)}, f"{href}&{urlencode({'target': target})}" if target else href)

@@ -49,6 +49,9 @@ def answer_of(sources: Sources, lines: Sequence[Line]) -> Answer | None:
         answer = replace(answer, details=(*answer.details, _("This is only an estimate.")))
     if clients := _clients(sources, lines):
         answer = replace(answer, details=(*answer.details, clients), names_clients=True)
+    if left_out := sum(line.fate is Fate.REFUSED for line in lines):
+        text = ngettext("%(count)s selected role is left out.", "%(count)s selected roles are left out.", left_out)
+        answer = replace(answer, details=(*answer.details, text % {"count": left_out}))
     if takes := sources.finding("forecast-takes"):
         answer = replace(answer, details=(*answer.details, sentence(takes)))
     return answer
@@ -58,7 +61,7 @@ def _verdict(sources: Sources, lines: Sequence[Line]) -> Answer | None:
     harm = phrases.harm(lines, is_alone=is_alone(sources, lines))
     tone = _tone(lines) if harm else ""
     after = (f"{capfirst(harm)}.",) if harm else ()
-    if sources.finding(WOULD_BE_REFUSED):
+    if sources.finding(WOULD_BE_REFUSED) or sources.forecast.failures:
         return Answer(_("The operation would fail"), "crit", after)
     if ANY_ROLE in sources.impact.objects:
         is_critical = tone == "crit" or sources.finding(NOT_SAFE) or not sources.is_simulated_fault

@@ -172,7 +172,8 @@ class _Joiner:
     def _with_interruption(self, line: Line, interruption: RoleInterruption) -> Line:
         down = interruption.down
         word = interruption_text(down, is_lost=interruption.is_lost)
-        if line.fate in (Fate.STAYS, Fate.UNWATCHED, Fate.WAITS) and not interruption.is_lost:
+        has_other_fate = line.fate in (Fate.STAYS, Fate.UNWATCHED, Fate.WAITS) or self._migrates_already(line, down)
+        if has_other_fate and not interruption.is_lost:
             return replace(line, down=down, otherwise=_("Otherwise: %(interruption)s") % {"interruption": word})
         fate = Fate.PAUSES if down is Down.PAUSED else Fate.RESTARTS
         held = self.sources.impact.interruption_of(interruption.key)
@@ -185,12 +186,20 @@ class _Joiner:
             is_added=self.sources.place.holds_impact and held != interruption,
         )
 
+    def _migrates_already(self, line: Line, down: Down) -> bool:
+        """A drain pauses such a machine only if its live migration fails."""
+        role = self.sources.state.find(Role, line.role)
+        is_live = line.outcome is not None and line.outcome.method is Method.LIVE
+        return bool(self.sources.drained_node and role and role.target) and is_live and down is Down.PAUSED
+
     def _with_reason(self, line: Line) -> Line:
         if line.role in self.selected and line.role in self.refusals:
             refusal = sentence(self.refusals[line.role], self.names)
             if line.mark is None:
                 return replace(line, fate=Fate.REFUSED, mark=StateMark("warn", "none", _("Left out")), why=refusal)
             return replace(line, why=refusal)
+        if line.role in self.sources.forecast.terminated:
+            return replace(line, why=_("The guest does not shut down in time"))
         if line.outcome and (line.outcome.reason or line.otherwise):
             return replace(line, why=sentence(line.outcome.reason, self.names))
         if line.is_added:

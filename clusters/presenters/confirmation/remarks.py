@@ -140,6 +140,7 @@ def remarks_of(shown: Shown) -> list[Effect]:
 
 
 def _findings(shown: Shown) -> Iterator[Effect]:
+    yield from (Effect(failure, "crit") for failure in shown.sources.forecast.failures)
     for finding in shown.sources.forecast.findings:
         if finding.code == NOT_SAFE:  # the answer has these words
             told = {reason.message for reason in _reasons_in_lines(shown.sources, shown.lines) if shown.has_table}

@@ -63,7 +63,8 @@ def render_in_form(
         dialog_sources(entry, state, keys, raised, place=place, held=held, foresight=foresight)
     )
     if place is Place.DRAIN:
-        context["offer"] = live_migration_first(access.cluster.slug, state, access.rights, block.paused_roles)
+        target = answers.get("target", "")
+        context["offer"] = live_migration_first(access.cluster.slug, state, access.rights, block.paused_roles, target)
     asks_already = max(action.risk, raised.risk) is Risk.DESTROYS or cuts_power_of_others(held, keys)
     if foresight.added and not asks_already and cuts_power_of_others(foresight.added.confirmed, keys):
         name = confirming_text(access.cluster, state, keys)

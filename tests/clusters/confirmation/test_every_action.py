@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from dataclasses import replace
 from random import Random
 
 import pytest
@@ -128,9 +129,8 @@ def forecast_of(engine, commands):
     answer = forecast(checkpoint.fork(engine), commands)
     leaving = set(filter(None, map(drained_node, commands)))
     methods = methods_of(answer.transitions)
-    return judged(
-        compare(state, answer.state, methods, leaving, answer.messages, baseline=answer.baseline), state, commands
-    )
+    made = compare(state, answer.state, methods, leaving, answer.messages, baseline=answer.baseline)
+    return judged(replace(made, failures=answer.failures, terminated=answer.terminated), state, commands)
 
 
 @pytest.mark.parametrize("seed", SEEDS)

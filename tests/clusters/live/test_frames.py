@@ -10,13 +10,14 @@ from pytest_django import DjangoAssertNumQueries
 from clustermgr.walls.live import view_of_wall
 from clustermgr.walls.models import Wall
 from clusters.domain.items import ClusterInfo, Node
-from clusters.domain.states import NodeState
+from clusters.domain.states import NodeState, RoleType
 from clusters.ledger import positions
 from clusters.live import list_window, page_views, updates
 from clusters.live.updates import Resync
 from tests.clusters.live.ledger_writer import LedgerWriter, key, role
 from tests.clusters.live.page_updates import page_of, update_page
 from tests.clusters.live.simulated_browser import Browser
+from vms.domain.items import Power, VirtualMachine
 
 ROLES = "/clusters/lab/roles/"
 
@@ -34,6 +35,15 @@ def test_a_changed_row_is_sent_and_keeps_its_place(ledger: LedgerWriter, client:
     assert browser.names == ["alpha", "beta"]
     assert "Failed" in browser.rows[1].text()
     assert "The sort order has changed" in browser.text("resort")
+
+
+def test_a_row_follows_its_machine(ledger: LedgerWriter, client: Client, administrator: User) -> None:
+    machine = VirtualMachine("id-beta", "beta", "id-beta", power=Power.RUNNING, owner="n1")
+    ledger.write(role("beta", owner="n1", type=RoleType.VIRTUAL_MACHINE), machine)
+    browser = Browser(client, ROLES)
+    ledger.write(replace(machine, ip_addresses=("10.0.0.9",)))
+    update_page(browser, administrator)
+    assert "10.0.0.9" in browser.rows[1].text()
 
 
 def test_an_unchanged_row_is_not_sent(ledger: LedgerWriter, client: Client, administrator: User) -> None:

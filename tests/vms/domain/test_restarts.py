@@ -2,10 +2,12 @@
 
 import pytest
 
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import LimitKind, PermitScope
-from clusters.domain.actions.registry import ACTIONS, check_action, consequences
+from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.keys import Key
+from clusters.domain.requests.confirmed import beyond_by_command
 from clusters.domain.requests.rights import requests
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.values.releases import Release
@@ -39,9 +41,11 @@ def test_a_restart_is_refused_exactly_if_the_pending_memory_does_not_fit(gigabyt
     assert any(engine.facts.find(VirtualMachine, key.id).pending for key in keys) == bool(refusal)
 
 
-def test_the_dialog_names_the_pending_settings():
-    first = consequences(RESTART, with_pending(12).state(), KEYS)[0]
-    assert sentence(first) == "web gets its pending settings. Memory: 12 GB."
+def test_settings_that_became_pending_after_the_confirmation_are_named():
+    commands = [RestartMachine(KEYS[0].id)]
+    confirmed = Assessment(commands, with_pending().state()).impact
+    (further,) = beyond_by_command(confirmed, commands, with_pending(12).state())
+    assert "web gets its pending settings. Memory: 12 GB." in sentence(further)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from clusters.ledger import notify
 from tests.support import sample_cluster
 from vms.domain.hardware import Checkpoint, VirtualDisk
 from vms.domain.items import VirtualMachine
-from vms.domain.volume_use import volume_use
+from vms.domain.volumes import volume_use
 
 VOLUME = Disk("v", "V", capacity_mb=1000, used_mb=700)
 

@@ -81,7 +81,10 @@ ACTIONS = (
         since=Release.V1_6,
         icon="refresh",
         sends=CommandSpec(
-            commands.RestartMachine, side_effects=covered("role"), interrupts=interruptions.restarted, deletes=None
+            commands.RestartMachine,
+            side_effects=covered(role=restarting.applied_settings),
+            interrupts=interruptions.restarted,
+            deletes=None,
         ),
         make=lambda key, answers: commands.RestartMachine(key.id),
         check=first(IDLE, vm.allows_action(OfflineAction.SHUT_DOWN), when.owner_not_paused, restarting.can_start_again),

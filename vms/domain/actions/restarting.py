@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from clusters.domain.actions import start_order_effects
-from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.definition import ActionContext, CommandEffect, Risk
 from clusters.domain.commands import Command, StartRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -47,11 +47,15 @@ def have_room_together(state: State, keys: Sequence[Key]) -> Message:
 
 
 def effects(state: State, key: Key) -> tuple[Message, ...]:
-    machine = state.find(VirtualMachine, key.id)
-    usual = *losses(OfflineAction.SHUT_DOWN), say("restart-never-turns-off")
-    if machine is None or not machine.pending:
-        return usual
-    return say("restart-applies-settings", name=machine.name, changes=json.dumps(machine.pending)), *usual
+    return *losses(OfflineAction.SHUT_DOWN), say("restart-never-turns-off")
+
+
+def applied_settings(command: RestartMachine, state: State) -> Iterator[CommandEffect]:
+    """They are part of the impact, so a restart that was confirmed without them asks again."""
+    machine = state.find(VirtualMachine, command.role)
+    if machine and machine.pending:
+        message = say("restart-applies-settings", name=machine.name, changes=json.dumps(machine.pending))
+        yield CommandEffect(Risk.REVERSIBLE, message)
 
 
 def joint_effects(state: State, keys: Sequence[Key]) -> tuple[Message, ...]:

@@ -125,7 +125,7 @@ def test_a_mixed_selection_offers_an_action_for_the_roles_that_have_it(alice, cl
     item = next(one for one in menu.walk() if "/live-migrate?" in one.attrs.get("hx-get", ""))
     assert "2 of 3" in item.text()
     dialog = alice.get(item.attrs["hx-get"])
-    assert f"Left out: {server.name}." in dialog.text
+    assert f"This action does not apply to {server.name}." in dialog.text
     assert [one.attrs["value"] for one in read(dialog.text).walk() if one.attrs.get("name") == "key"] == [
         "dc-01",
         "dc-02",

@@ -3,9 +3,12 @@
 The content security policy allows no styles in pages, so the widths need a file.
 """
 
+from textwrap import wrap
+
 from tests.support.source_code import ROOT
 
 FILE = ROOT / "static/clusters/css/lists/columns.css"
+WIDTH = 116  # that of the formatter, without the indentation
 
 
 def block(head, *lines):
@@ -17,7 +20,8 @@ def widths(kind, columns):
     tracks = [f"var(--c{number},)" for number, width in numbered]
     tracks.insert(2, "var(--until,)")  # of an earlier moment
     sizes = (f"--c{number}: {width.track};" for number, width in numbered)
-    yield from block(f".kind-{kind}", *sizes, f"--cols: {' '.join(tracks)};")
+    all_tracks = wrap(f"--cols: {' '.join(tracks)};", WIDTH, subsequent_indent="  ", break_on_hyphens=False)
+    yield from block(f".kind-{kind}", *sizes, *all_tracks)
     if dutch := [f"--c{number}: {width.dutch};" for number, width in numbered if width.dutch]:
         yield from block(f":lang(nl) .kind-{kind}", *dutch)
 
