@@ -147,10 +147,10 @@ class PageSocket:
             async with join_viewers(self.page.view) as viewers:
                 self.page = replace(self.page, view=viewers.view)  # the same object is compared much faster
                 await self._send_position()
-                # After a process has failed, hundreds of pages are behind. The group renders one frame for equal ones.
-                if self._is_behind() and not self.is_check_due():
-                    await self._sleep(viewers, list_pending=False)
                 async with following_use(self, is_wanted=USE_PARAMETER in self._query):
+                    # After a process has failed, many pages are behind. The group renders one frame for equal ones.
+                    if self._is_behind() and not self.is_check_due():
+                        await self._sleep(viewers, list_pending=False)
                     await self._follow(viewers)
         finally:
             checking.cancel()

@@ -16,7 +16,7 @@ from weakref import WeakKeyDictionary
 from channels.db import database_sync_to_async
 from django.utils import timezone
 
-from clusters.live.list_window import ROW_TOKENS
+from clusters.live import list_window
 from clusters.live.updates import Page
 from clusters.presenters.lists.ranked_objects import READING_INTERVAL, use_of_roles
 
@@ -94,7 +94,7 @@ class UseFeed:
 
 def message(token: str, use: Mapping[str, int]) -> str:
     """Return "" if the rows of the token are forgotten. An unknown use is empty."""
-    keys = ROW_TOKENS.find(token)
+    keys = list_window.ROW_TOKENS.find(token)
     if keys is None:
         return ""
     ordered = sorted(keys, key=lambda key: key.encode("utf-16-be", "surrogatepass"))  # as JavaScript sorts

@@ -5,12 +5,10 @@ from collections.abc import Sequence
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.items import Disk
 from clusters.domain.keys import Key
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.presenters.actions.current_values import KNOWN, READS
-from clusters.presenters.words import values
 from clusters.presenters.words.action_texts import QuestionText
 from clusters.presenters.words.catalogue.refusals import memory
 from clusters.presenters.words.names import name_of
@@ -103,14 +101,8 @@ SENTENCES = Sentences(
 
 
 def _volumes(state: State, key: Key) -> Sequence[tuple[str, str]]:
-    volumes = ((volume.id, _with_free_space(volume)) for volume in sizing.shared_volumes(state))
+    volumes = ((volume.id, volume.name) for volume in sizing.shared_volumes(state))
     return [("", _("The volume with most free space")), *volumes]
-
-
-def _with_free_space(volume: Disk) -> str:
-    if volume.space is None:
-        return volume.name
-    return _("%(name)s (%(size)s free)") % {"name": volume.name, "size": values.size(volume.space.free_mb)}
 
 
 def _nodes(state: State, key: Key) -> Sequence[tuple[str, str]]:

@@ -1,6 +1,6 @@
 """The questions of an action as fields of its dialog, with choices and current values."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
@@ -105,11 +105,21 @@ def dialog_field(
         case AnswerKind.NUMBER:
             return Field(question.name, label, "number", value=value, optional=empty, hint=none)
         case _ if name in KNOWN and (answers := KNOWN[name](state, keys[0])):
-            options = tuple(TargetOption(answer, text_of, selected=answer == present) for answer, text_of in answers)
+            labelled = _with_free_space(state, answers) if question.name == "volume" else answers
+            options = tuple(TargetOption(answer, text_of, selected=answer == present) for answer, text_of in labelled)
             return Field(question.name, label, "select", options=options, optional=question.optional)
         case _:
             value = ", ".join(present) if isinstance(present, tuple) else value
             return Field(question.name, label, "text", value=value, optional=empty, hint=none)
+
+
+def _with_free_space(state: State, volumes: Sequence[tuple[str, str]]) -> Iterator[tuple[str, str]]:
+    for identity, name in volumes:
+        volume = state.find(Disk, identity)
+        if volume and volume.space:
+            yield identity, _("%(name)s (%(size)s free)") % {"name": name, "size": values.size(volume.space.free_mb)}
+        else:
+            yield identity, name
 
 
 def in_order(options: Sequence[TargetOption], selected: Sequence[str]) -> tuple[TargetOption, ...]:

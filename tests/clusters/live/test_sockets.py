@@ -133,6 +133,16 @@ async def test_a_page_is_updated_when_it_connects(ledger: LedgerWriter, browser:
 
 
 @pytest.mark.slow
+async def test_a_page_that_is_behind_gets_the_processor_use(ledger, browser, connect):
+    await sync_to_async(ledger.write)(role("beta"))
+    socket = await connect(browser, use="1")
+    written = writable(socket)
+    await socket.connect(PATIENCE_SECONDS)
+    texts = [await asyncio.wait_for(written.get(), consumers.CHECK_SECONDS / 2) for _ in range(2)]
+    assert [text.startswith("use ") for text in sorted(texts)] == [False, True]
+
+
+@pytest.mark.slow
 async def test_a_page_that_is_behind_is_updated_by_its_group(
     ledger: LedgerWriter, browser: Browser, connect: Connect
 ) -> None:

@@ -117,5 +117,5 @@ def value_text(name: str, value: str, properties: Mapping[str, str]) -> str:
         return f"{duration(number * int(interval) / 1000)} ({missed})" if interval.isdecimal() else missed
     unit = PROPERTIES[name].unit
     if unit == "mb":
-        return values.exact_memory(number) if number else _("%(figure)s MB") % {"figure": 0}
+        return _("%(figure)s MB") % {"figure": number} if not number or number % 1024 else values.memory(number)
     return duration(number / 1000 if unit == "ms" else number) if unit else ""

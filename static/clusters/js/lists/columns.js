@@ -12,6 +12,11 @@
       box.checked = getComputedStyle(heads[box.dataset.column - 1]).display !== 'none';
   };
 
+  /* A click on a heading loads the page again, and that column may be beyond the right edge. */
+  const sorted = document.querySelector('.header-row [aria-sort]');
+  if (sorted && new URLSearchParams(location.search).has('sort'))
+    sorted.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+
   choice.addEventListener('beforetoggle', tickVisible);
   addEventListener('resize', tickVisible);
   choice.addEventListener('change', () => {
