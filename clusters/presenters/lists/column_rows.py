@@ -243,8 +243,8 @@ DISK_COLUMNS = (*_OF_DISK, *extra_columns.OF_SPACE, _NUMBER, _DISK_INFORMATION)
 
 
 NETWORK_COLUMNS = (
-    _name("network", Width("minmax(160px, 0.7fr)")),
-    _status(lambda network: states.mark(states.NETWORK, network.state), Width("minmax(150px, 200px)")),
+    _name("network", Width("minmax(136px, 0.7fr)")),
+    _status(lambda network: states.mark(states.NETWORK, network.state), Width("minmax(116px, 200px)")),
     Column(
         "use",
         lazy("Cluster Use"),
@@ -260,7 +260,7 @@ NETWORK_COLUMNS = (
         "cell-node",
         width=Width("minmax(120px, 170px)"),
     ),
-    _information(Width("minmax(120px, 1fr)")),
+    _information(Width("minmax(100px, 1fr)")),
     Column(
         "metric",
         lazy("Metric"),
