@@ -68,7 +68,8 @@ def _verdict(sources: Sources, lines: Sequence[Line]) -> Answer | None:
         return Answer(_any_role().removesuffix("."), "crit" if is_critical else "warn", after)
     if sources.readiness:
         return _of_plan(sources.readiness, harm, tone)
-    if sources.foresight.subject.lost and sources.foresight.forecast and not sources.place.holds_impact:
+    subject = sources.foresight.subject
+    if subject.lost and subject.node and sources.foresight.forecast and not sources.place.holds_impact:
         return _of_failure(sources, lines, after)
     if sources.drained_node:
         return _of_drain(sources, lines, harm, tone)

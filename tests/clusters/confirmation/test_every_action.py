@@ -22,7 +22,7 @@ from clusters.domain.requests.judged_forecasts import judged
 from clusters.domain.values.impact import Down
 from clusters.presenters.actions.dialog_sources import dialog_sources
 from clusters.presenters.actions.move_kinds import kind_of
-from clusters.presenters.confirmation.block import present_confirmation
+from clusters.presenters.confirmation.block import present_confirmation, present_forecast_alone
 from clusters.presenters.confirmation.lines import Fate
 from clusters.presenters.confirmation.sources import Place
 from clusters.presenters.forecasts.forecast import NO_FORECAST, ready_forecast
@@ -97,6 +97,9 @@ class Case:
         return "warn" if message.code in ABOUT_HARMED_ROLES and self.is_in_move else None
 
     def faults(self):
+        alone = present_forecast_alone(self.state, self.foresight, Place.PANEL).answer
+        if alone and not alone.headline:
+            yield "the forecast by itself has an empty answer"
         for message, tone in self.warnings_of_sources():
             shown = self.tone_shown(message)
             if message.code not in NO_HARM and (shown is None or RANKS[shown] < RANKS[tone]):

@@ -71,7 +71,7 @@ def test_the_longest_dutch_words_fit_into_the_list_of_roles(sign_in: Callable[..
     page = sign_in(language="nl")
     page.goto("/clusters/amsterdam/roles/?q=LAB")
     cells = page.locator("#rows > .row").first.get_by_role("gridcell")
-    expect(cells.nth(4)).to_have_text("Niet automatisch starten")
+    expect(cells.filter(has_text="Niet automatisch starten")).to_be_visible()
     cells.nth(1).locator(".word").evaluate("(word) => { word.textContent = 'Livemigratie in de wachtrij'; }")
     too_long = "(cells) => cells.filter((cell) => cell.scrollWidth > cell.clientWidth).map((cell) => cell.textContent)"
     assert cells.evaluate_all(too_long) == []

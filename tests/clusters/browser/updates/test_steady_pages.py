@@ -111,10 +111,11 @@ def test_a_message_moves_no_row_and_no_button(sign_in: Callable[..., Page], mess
 def test_the_first_selection_moves_no_row(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(ROLES)
-    visible = page.locator("#list-body").bounding_box()
-    page.locator("#rows > .row").nth(2).click()
+    row = page.locator("#rows > .row").nth(2)
+    place = row.bounding_box()
+    row.click()
     page.locator("#details [role='tab']").first.wait_for()
-    assert page.locator("#list-body").bounding_box() == visible
+    assert row.bounding_box() == place
 
 
 def test_a_refused_part_of_an_action_stays_visible_until_it_is_tried_again(
