@@ -116,7 +116,7 @@ ROLE_FILE_COLUMNS = (
         ("-severity", *_by(STATE)),
         "cell-state",
         ("status", "progress", "severity"),
-        width=Width("minmax(164px, 0.5fr)", dutch="minmax(160px, 0.6fr)"),
+        width=Width("minmax(164px, 0.5fr)", dutch="minmax(196px, 0.6fr)"),
     ),
     Column(
         "type",
@@ -159,7 +159,7 @@ ROLE_FILE_COLUMNS = (
         (),
         "info",
         ("information", "target", "drift", "backup", "replication_mode", "replication_health"),
-        width=Width("minmax(104px, 1.4fr)", dutch="minmax(92px, 1.2fr)"),
+        width=Width("minmax(104px, 1.4fr)", dutch="minmax(84px, 1.2fr)"),
     ),
     Column(
         "tags",

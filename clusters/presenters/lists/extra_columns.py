@@ -74,7 +74,14 @@ def _notes(machine: ListedMachine, names: Names) -> Cell:
 
 
 PROCESSOR = Column(
-    "processor", lazy("Processor"), _processor, ("-",), "gauge", of_extras=True, is_measured=True, width=Width("108px")
+    "processor",
+    lazy("Processor"),
+    _processor,
+    ("-",),
+    "gauge",
+    of_extras=True,
+    is_measured=True,
+    width=Width("108px", dutch="94px"),
 )
 OF_MACHINE = (
     Column(
