@@ -211,6 +211,6 @@ WITHOUT_ACT = """
     logs-command copy-command keep-command alert-address-add-command alert-address-command alert-rules-command
     alert-quiet-hours-command alert-silences-command walls-save-command access-give-command access-remove-command
     walls-delete-command walls-revoke-command reset-copy-command delete-copy-command rehearsals-start-command
-    undo-command again-command
+    undo-command again-command read-sizes
 """.split()
 """Previews, first steps and personal preferences. `unrecorded.py` fails if one of them changes anything else."""

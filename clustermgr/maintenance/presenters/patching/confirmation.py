@@ -43,7 +43,7 @@ def _readiness(run: Run, plan: Plan) -> Readiness:
         "elsewhere."
     )
     if plan.has_pool:
-        limits = f"{limits} {_('A run never begins a drain while a volume is degraded or being repaired.')}"
+        limits += " " + _("A run never begins a drain while a volume is degraded or being repaired.")
     if not count:
         return Readiness(_("No node is selected"), False, limits)
     if ready < count:
