@@ -43,7 +43,10 @@ def _addresses(machine: ListedMachine, names: Names) -> Cell | str:
 def _address_rank(machine: ListedMachine, names: Names) -> tuple[int, int] | None:
     if not machine.addresses:
         return None
-    address = ip_address(machine.addresses[0])
+    try:
+        address = ip_address(machine.addresses[0])
+    except ValueError:  # the guest reports it, so it can be any text
+        return None
     return address.version, int(address)
 
 

@@ -57,7 +57,8 @@ def test_what_is_unknown_is_a_dash_and_what_does_not_apply_is_empty(bob, cluster
 
 @pytest.mark.parametrize(("sort", "first"), [("address", ["dc-02", "dc-01"]), ("-address", ["dc-01", "dc-02"])])
 def test_addresses_sort_as_numbers_and_unknown_ones_come_last(bob, cluster, sort, first):
-    change(cluster, VirtualMachine, dc_01={"ip_addresses": ("10.0.0.10",)}, dc_02={"ip_addresses": ("10.0.0.9",)})
+    addresses = {"dc_01": {"ip_addresses": ("10.0.0.10",)}, "dc_02": {"ip_addresses": ("10.0.0.9",)}}
+    change(cluster, VirtualMachine, app_prod_01={"ip_addresses": ("no address",)}, **addresses)
     assert list(rows(bob, f"sort={sort}&limit=2")) == first
 
 
