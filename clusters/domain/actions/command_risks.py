@@ -63,8 +63,10 @@ class Assessment:
     @cached_property
     def harms(self) -> Impact:
         """The interruptions and the immediate side effects."""
-        effects = ((key, effect.message.code, int(effect.risk)) for key, effect in self.effects_by_object)
-        return of_entries((*interruption_entries(self.interruptions), *effects))
+        entries = list(interruption_entries(self.interruptions))
+        for key, effect in self.effects_by_object:
+            entries += [(key, name, int(effect.risk)) for name in effect.entry_names]
+        return of_entries(entries)
 
     @cached_property
     def interruptions(self) -> list[RoleInterruption]:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Enum, IntEnum, auto
 from functools import cached_property
+from hashlib import sha256
 from typing import Any, Generic
 
 from clusters.domain.actions.questions import Question
@@ -151,6 +152,7 @@ class CommandEffect:
     `role`: the id of the role that it happens to, if that need not be the object of the command.
     `down`, `cause`: how it interrupts that role, and why in that way.
     `is_unread`: it is assumed because a value has not been read, so a later observation may remove it.
+    `parts`: what it consists of, if a further part needs a new confirmation.
     """
 
     risk: Risk
@@ -161,6 +163,13 @@ class CommandEffect:
     down: Down | None = None
     is_unread: bool = False
     cause: Message = NOTHING
+    parts: tuple[str, ...] = ()
+
+    @property
+    def entry_names(self) -> list[str]:
+        """Its names in an impact. A part is hashed, because webhooks get the impact, and no values of settings."""
+        digests = (sha256(part.encode()).hexdigest()[:12] for part in self.parts)
+        return [self.message.code, *(f"{self.message.code}/{digest}" for digest in digests)]
 
 
 Finder = Callable[[Any, State], Iterable[CommandEffect]]

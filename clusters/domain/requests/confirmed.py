@@ -130,7 +130,7 @@ def _as_parameter(interruption: RoleInterruption | None) -> str:
 def _further_effects(confirmed: Impact, now: Assessment) -> tuple[Message, ...]:
     further = []
     for key, effect in now.effects_by_object:
-        if not covers(confirmed, now.state, key, effect.message.code, effect.risk):
+        if not all(covers(confirmed, now.state, key, name, effect.risk) for name in effect.entry_names):
             further.append(effect)
     return joined_effects(further)
 

@@ -41,9 +41,12 @@ def test_a_restart_is_refused_exactly_if_the_pending_memory_does_not_fit(gigabyt
     assert any(engine.facts.find(VirtualMachine, key.id).pending for key in keys) == bool(refusal)
 
 
-def test_settings_that_became_pending_after_the_confirmation_are_named():
+@pytest.mark.parametrize("pending_before", [(), (10,)])
+def test_settings_that_became_pending_after_the_confirmation_are_named(pending_before):
     commands = [RestartMachine(KEYS[0].id)]
-    confirmed = Assessment(commands, with_pending().state()).impact
+    state = with_pending(*pending_before).state()
+    confirmed = Assessment(commands, state).impact.harms()
+    assert not any(beyond_by_command(confirmed, commands, state))
     (further,) = beyond_by_command(confirmed, commands, with_pending(12).state())
     assert "web gets its pending settings. Memory: 12 GB." in sentence(further)
 

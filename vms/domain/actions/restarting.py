@@ -51,11 +51,11 @@ def effects(state: State, key: Key) -> tuple[Message, ...]:
 
 
 def applied_settings(command: RestartMachine, state: State) -> Iterator[CommandEffect]:
-    """They are part of the impact, so a restart that was confirmed without them asks again."""
+    """They are part of the impact, so a restart that was confirmed without one of them asks again."""
     machine = state.find(VirtualMachine, command.role)
     if machine and machine.pending:
         message = say("restart-applies-settings", name=machine.name, changes=json.dumps(machine.pending))
-        yield CommandEffect(Risk.REVERSIBLE, message)
+        yield CommandEffect(Risk.REVERSIBLE, message, parts=tuple(map(json.dumps, machine.pending)))
 
 
 def joint_effects(state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
