@@ -21,10 +21,13 @@ def choose(request: UserRequest, kind: str) -> HttpResponse:
     hidden, shown = columns.chosen_columns(request.user, kind)
     # The page of a cluster without readings has no box for their column, which keeps its choice.
     kept = set(request.POST.getlist("not-offered"))
+    offered = set(names) - kept
+    now_hidden = kept.intersection(hidden) | (offered - ticked)
+    now_shown = kept.intersection(shown) | (offered & ticked)
     columns.choose_columns(
         request.user,
         kind,
-        hidden=[name for name in names if (name in hidden if name in kept else name not in ticked)],
-        shown=[name for name in names if (name in shown if name in kept else name in ticked)],
+        hidden=[name for name in names if name in now_hidden],
+        shown=[name for name in names if name in now_shown],
     )
     return HttpResponse(status=204)

@@ -141,7 +141,7 @@ ROLE_FILE_COLUMNS = (
         lambda role, names: values.word(values.PRIORITIES, role.priority),
         _by("-priority"),
         fields=("priority",),
-        width=Width("98px", dutch="165px"),
+        width=Width("98px", dutch="minmax(120px, 165px)"),
     ),
     Column(
         "memory",
@@ -185,7 +185,7 @@ NODE_FILE_COLUMNS = (
         lambda node, names: str(node.assigned_vote),
         _by("assigned_vote"),
         "num",
-        width=Width("104px"),
+        width=Width("104px", dutch="126px"),
     ),
     Column(
         "vote",
@@ -193,9 +193,11 @@ NODE_FILE_COLUMNS = (
         lambda node, names: str(node.current_vote),
         _by("current_vote"),
         "num",
-        width=Width("102px"),
+        width=Width("96px", dutch="100px"),
     ),
-    Column("cpus", lazy("Processors"), _processors, _by("-cpus"), "num", width=Width("96px")),
+    Column(
+        "cpus", lazy("Processors"), _processors, _by("-cpus"), "num", width=Width("96px", default_above=BESIDE_PANES)
+    ),
     Column(
         "memory",
         lazy("Assigned Memory"),
@@ -218,7 +220,13 @@ DISK_FILE_COLUMNS = (
     _status(
         lambda disk: states.mark(states.DISK, disk.state), Width("minmax(116px, 170px)", dutch="minmax(96px, 170px)")
     ),
-    Column("use", lazy("Assigned To"), _disk_use, _by("use"), width=Width("minmax(160px, 190px)")),
+    Column(
+        "use",
+        lazy("Assigned To"),
+        _disk_use,
+        _by("use"),
+        width=Width("minmax(160px, 190px)", dutch="minmax(124px, 190px)"),
+    ),
     Column(
         "owner",
         lazy("Owner Node"),
