@@ -8,6 +8,7 @@ from clusters.domain.messages import Message, from_parameter
 from clusters.domain.placement.apart import meetings
 from clusters.domain.requests.next_loss import NEXT_LOSS_CODES
 from clusters.domain.values.impact import Down, role_key
+from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.forecasts import NOT_SAFE, QUORUM_LOST, WOULD_BE_REFUSED
 from clusters.domain.verdicts.verdict import Reason
 from clusters.presenters.confirmation.answer import ABOUT_CLIENTS, Answer
@@ -50,6 +51,13 @@ Test = Callable[[Shown, Message], bool]
 
 def _counted(*fates: Fate) -> Test:
     return lambda shown, message: shown.stops_cluster or shown.count(*fates) >= int(dict(message.params)["count"])
+
+
+def _lists_leaving_roles(shown: Shown, message: Message) -> bool:
+    """Pacemaker live migrates the machines of a node that is stopped."""
+    is_drained = Trait.ALWAYS_DRAINS in shown.sources.state.cluster.traits
+    fates = (*INTERRUPTED, Fate.UNHARMED) if is_drained else INTERRUPTED
+    return _counted(*fates)(shown, message)
 
 
 def _foreseen(effect: RoleEffect) -> Test:
@@ -104,7 +112,7 @@ SHOWN_BY_BLOCK: dict[str, Test] = {
     "drain-moves-roles": lambda shown, message: shown.has_table or not int(dict(message.params)["count"]),
     "drain-low-priority-saved": lambda shown, message: bool(shown.sources.drained_node) or shown.has_table,
     "maintenance-dependents-offline": lambda shown, message: shown.count(Fate.STOPS) > 0,
-    "roles-fail-over": _counted(*INTERRUPTED),
+    "roles-fail-over": _lists_leaving_roles,
     "disk-roles-stop": _counted(Fate.STOPS),
     "cluster-stops-with-node": lambda shown, message: shown.stops_cluster,
     QUORUM_LOST.code: lambda shown, message: shown.stops_cluster,

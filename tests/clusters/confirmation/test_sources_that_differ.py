@@ -9,6 +9,7 @@ from django.utils import timezone
 from clusters.domain.forecast import Forecast, ForecastOutcome, RoleEffect
 from clusters.domain.messages import say
 from clusters.domain.observing.move_methods import Method
+from clusters.domain.values.traits import Trait
 from clusters.ledger import snapshots
 from clusters.models import Inquiry, Operation
 from clusters.operations import inquiries
@@ -169,3 +170,12 @@ def test_a_restart_shows_the_pending_settings(alice, cluster):
     assert block.answer == "The machine will shut down, and start again"
     assert block.rows == {"Memory": ["4 GB", "6 GB"]}
     assert "pending" not in " ".join(block.notes)
+
+
+def test_machines_that_leave_a_stopped_node_by_live_migration_do_not_fail_over(alice, cluster):
+    state = snapshots.current(cluster.pk).state
+    sample_cluster.store(cluster, instead=(replace(state.cluster, traits=(Trait.ALWAYS_DRAINS,)),))
+    outcomes = tuple(replace(LIVE, role=role.id, name=role.name) for role in state.roles_on("ams-hv01"))
+    page = Form(alice, "stop-node?kind=node&key=ams-hv01").answered(Forecast((), outcomes))
+    assert "briefly unavailable" not in page
+    assert "No interruption" in page
