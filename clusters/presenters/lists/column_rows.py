@@ -158,7 +158,6 @@ ROLE_FILE_COLUMNS = (
         _role_information,
         (),
         "info",
-        ("information", "target", "drift", "backup", "replication_mode", "replication_health"),
         width=Width("minmax(104px, 1.4fr)", dutch="minmax(84px, 1.2fr)"),
     ),
     Column(

@@ -1,6 +1,6 @@
 """What a list consists of: columns, quick filters and texts. `kinds` has the lists themselves."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass
 from datetime import datetime
 from operator import attrgetter
@@ -58,7 +58,7 @@ class Column:
 
     `content` gets the object and the names of nodes, and returns a text, a state, or a whole Cell. `order` names the
     fields to sort by, with "-" for descending; without it, users cannot sort by the column. `fields` names all fields
-    that the cell depends on, if many objects have the same values there: files compute such a cell only once.
+    that the cell depends on, if many objects have the same values there: such a cell is computed only once.
 
     With `of_extras`, the functions get the value from `extras` instead of the object. Such a column is sorted by
     `rank`, which returns None for an unknown value, or by its readings. Its `order` is then only "+" or "-"."""
@@ -81,6 +81,15 @@ class Column:
         if isinstance(content, str):
             return Cell(content, self.css)
         return Cell(css=self.css, mark=content) if isinstance(content, StateMark) else content
+
+    def cells(self, items: Sequence[Any], names: Names) -> list[Cell]:
+        """Return the cell of each object. Those with the same values in `fields` share one."""
+        if not self.fields or not all(items):
+            return [self.cell(item, names) for item in items]
+        values = list(map(attrgetter(*self.fields), items))
+        examples = dict(zip(values, items, strict=True))
+        cells = {value: self.cell(item, names) for value, item in examples.items()}
+        return [cells[value] for value in values]
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,7 +19,7 @@ from clusters.presenters.lists.extras import extras_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.query_form import QueryForm, present_form
 from clusters.presenters.lists.role_counts import role_counts
-from clusters.presenters.lists.rows import Row, present_row
+from clusters.presenters.lists.rows import Row, present_rows
 from clusters.presenters.lists.specification import ListSpec
 from clusters.presenters.lists.summary import ContactSummary, contact_of
 from clusters.presenters.lists.until_column import UNTIL, has_until, with_until
@@ -117,8 +117,8 @@ def list_page(cluster: Cluster, spec: ListSpec) -> ListPage:
     names = names_of(state_of(cluster))
     rows = listing.rows(cluster, spec.kind, found.keys)
     extra_of = extras_of(spec.kind).finder(cluster)
-    listed = (rows[key] for key in found.keys if key in rows)
-    shown = tuple(present_row(spec.kind, item, names, cluster.slug, extra_of(item)) for item in listed)
+    listed = [rows[key] for key in found.keys if key in rows]
+    shown = present_rows(spec.kind, listed, names, cluster.slug, [extra_of(item) for item in listed])
     heads = tuple(_head(spec, path, column) for column in kind.columns)
     if has_until(cluster, spec.kind):
         shown = with_until(cluster, spec, shown, rows)

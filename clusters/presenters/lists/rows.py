@@ -3,6 +3,7 @@
 A row depends only on the object, its extra, the names of the nodes and the language, so all browsers can share it.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -30,12 +31,20 @@ class Row:
 
 def present_row(kind: str, item: Any, names: Names, slug: str, extra: Any = None) -> Row:
     """Return the row of an item of the domain, a LogEntry or an Operation. Raises KeyError if the kind has no list."""
+    return present_rows(kind, [item], names, slug, [extra])[0]
+
+
+def present_rows(kind: str, items: Sequence[Any], names: Names, slug: str, extras: Sequence[Any]) -> tuple[Row, ...]:
+    """Return the rows of several objects, each with its extra."""
     list_kind = KINDS[kind]
-    key = str(getattr(item, list_kind.key))
-    cells = tuple([column.cell(extra if column.of_extras else item, names) for column in list_kind.columns])
-    name = list_kind.name(item, names)
-    is_calm = list_kind.is_calm(item)
-    return Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells, slug)
+    by_column = [column.cells(extras if column.of_extras else items, names) for column in list_kind.columns]
+    rows = []
+    for item, cells in zip(items, zip(*by_column, strict=True), strict=True):
+        key = str(getattr(item, list_kind.key))
+        name = list_kind.name(item, names)
+        is_calm = list_kind.is_calm(item)
+        rows.append(Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells, slug))
+    return tuple(rows)
 
 
 def href(kind: str, slug: str, key: str) -> str:

@@ -12,7 +12,6 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from io import StringIO
 from itertools import chain, islice
-from operator import attrgetter
 from typing import Any
 
 from django.db.models import QuerySet
@@ -147,12 +146,7 @@ def _field_texts(field: str, rows: Sequence[Any]) -> list[str]:
 
 def _column_texts(column: Column, rows: Sequence[Any], names: Names) -> Iterable[str]:
     """Return the text of the column for each object."""
-    if not column.fields:
-        return [_text(column.cell(row, names)) for row in rows]
-    values = list(map(attrgetter(*column.fields), rows))
-    # Many objects have the same values, so the text is computed for one of them.
-    texts = {value: _text(column.cell(row, names)) for value, row in dict(zip(values, rows, strict=True)).items()}
-    return map(texts.__getitem__, values)
+    return map(_text, column.cells(rows, names))
 
 
 def _text(cell: Cell) -> str:

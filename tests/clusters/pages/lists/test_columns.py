@@ -7,11 +7,16 @@ from itertools import product
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
+from django.utils import timezone
 
+from clusters.domain.items import Role
+from clusters.ledger import snapshots
 from clusters.models import HiddenColumns
+from clusters.presenters.lists.extras import ListedMachine
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.lists.rows import present_row
 from tests.clusters.pages.lists import column_styles
+from tests.clusters.pages.lists.test_csv_files import sheet
 from tests.support import sample_cluster
 
 
@@ -101,14 +106,24 @@ def test_every_cell_has_the_class_of_its_column() -> None:
 
 @pytest.mark.slow
 def test_cells_depend_only_on_the_fields_that_their_column_names() -> None:
-    items = [item for item in sample_cluster.items() if item.kind in KINDS]
-    pairs = [(one, other) for one, other in product(items, repeat=2) if one.kind == other.kind]
-    columns = {kind: [column for column in KINDS[kind].columns if column.fields] for kind in KINDS}
-    assert columns["role"]
-    for one, other in pairs:
-        for column in columns[one.kind]:
+    roles = [item for item in sample_cluster.items() if item.kind == "role"]
+    roles.append(replace(roles[0], machines=("first", "second")))
+    machines = [
+        ListedMachine(True, True, timezone.now(), ("10.0.0.1",), ("one", "two"), 1, "Notes"),
+        ListedMachine(True, False, None, (), None, None, ""),
+        ListedMachine(False, False, None, (), (), 0, ""),
+    ]
+    for column in [column for column in KINDS["role"].columns if column.fields]:
+        for one, other in product(machines if column.of_extras else roles, repeat=2):
             mixed = replace(other, **{field: getattr(one, field) for field in column.fields})
             assert column.cell(mixed, {}) == column.cell(one, {}), column.name
+
+
+def test_a_file_gives_each_role_its_own_information(bob: Client, cluster) -> None:
+    last = max(snapshots.current(cluster.pk).state.all(Role), key=lambda role: (not role.severity, role.name))
+    sample_cluster.store(cluster, instead=(replace(last, machines=("first", "second")),))
+    lines = sheet(bob, "/clusters/ams/sheets/role.csv")
+    assert [line[0] for line in lines if "Contains first, second" in line] == [last.name]
 
 
 def test_a_list_that_does_not_exist_has_no_columns(bob: Client) -> None:
