@@ -7,6 +7,7 @@ import pytest
 from django.utils import timezone
 
 from clusters.domain.forecast import Forecast, ForecastOutcome, RoleEffect
+from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.values.traits import Trait
@@ -174,7 +175,8 @@ def test_a_restart_shows_the_pending_settings(alice, cluster):
 
 def test_machines_that_leave_a_stopped_node_by_live_migration_do_not_fail_over(alice, cluster):
     state = snapshots.current(cluster.pk).state
-    sample_cluster.store(cluster, instead=(replace(state.cluster, traits=(Trait.ALWAYS_DRAINS,)),))
+    others = tuple(role.id for role in state.all(Role) if role.owner != "ams-hv01")  # none has to make room
+    sample_cluster.store(cluster, instead=(replace(state.cluster, traits=(Trait.ALWAYS_DRAINS,)),), without=others)
     outcomes = tuple(replace(LIVE, role=role.id, name=role.name) for role in state.roles_on("ams-hv01"))
     page = Form(alice, "stop-node?kind=node&key=ams-hv01").answered(Forecast((), outcomes))
     assert "briefly unavailable" not in page
