@@ -1,7 +1,8 @@
-"""Measures an idle Pacemaker cluster with libvirt: the processor time of an observation, and the calls to its nodes.
+"""Measures a Pacemaker cluster with libvirt at the backend's own pace: the processor time of an observation with and
+without a change, the longest time for which it blocks the event loop, and the calls to the nodes.
 
-The nodes return prepared output. No resource provides the files of the machines, so every node is asked about all of
-them. `--checkout` measures another version in the same run, in turns with this one.
+The nodes return prepared output, and pauses are skipped. `--checkout` measures another version in the same run, in
+turns with this one.
 """
 
 import asyncio
@@ -11,13 +12,17 @@ import subprocess
 import sys
 import time
 from argparse import SUPPRESS, ArgumentParser
-from collections import Counter
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from statistics import mean, median
+from typing import Any
+from unittest.mock import patch
 
 ROOT = Path(__file__).resolve().parent.parent
+sys.path.insert(0, str(ROOT))
+import benchmarks.support  # noqa: F401  (from this checkout, whichever version is measured)
+
 sys.path.insert(0, os.environ.get("MEASURED_CHECKOUT", str(ROOT)))
 os.environ["DJANGO_SETTINGS_MODULE"] = "clustermgr.settings"
 
@@ -26,93 +31,132 @@ import django
 django.setup()
 
 # ruff: noqa: E402 (Django is set up before the models are imported)
-from benchmarks.bench_pacemaker import RecordedNode, recorded_output
+from benchmarks.bench_pacemaker import RecordedNode
+from benchmarks.support.prepared_cluster import PreparedCluster
 from benchmarks.support.report import add_json, show
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clusters.contract.ssh.transport import Finished
 
 NODES = 4
-SIZES = (20, 100)
-INTERVAL = timedelta(seconds=5)
-OBSERVATIONS = 24
+SETTLE_SECONDS = 90
+IDLE_SECONDS = 120
+CHANGES = 8
 TURNS = 2
-DEFINITION = (
-    "<domain><name>{0}</name><memory>1048576</memory><devices><disk><source file='/srv/{0}/disk.qcow2'/>"
-    "<target dev='vda'/></disk></devices></domain>"
-)
+TARGETS = {"20 machines, calls a minute": 460.0}
 
 
-@dataclass
+class SkippingLoop(asyncio.SelectorEventLoop):
+    """Its time, and the wall time that belongs to it, can be advanced."""
+
+    skipped_s = 0.0
+
+    def time(self) -> float:
+        return super().time() + self.skipped_s
+
+    def now(self) -> datetime:
+        return datetime.now(UTC) + timedelta(seconds=self.skipped_s)
+
+
 class Host(RecordedNode):
-    machines: list[str] = field(default_factory=list)
-    calls: Counter[str] = field(default_factory=Counter)
+    def __init__(self, node: str, cluster: PreparedCluster) -> None:
+        super().__init__(node, {})
+        self._cluster = cluster
+        self.calls = 0
 
     async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
-        self.calls["about needs" if argv[-1] == "needs" else "other"] += 1
-        if argv[-1] == "needs":
-            paths = "\n".join(line.removeprefix("path ") for line in stdin.splitlines() if line.startswith("path "))
-            parts = self.node, paths, *[""] * 5, "1 1 0:50 / /srv rw - nfs4 files:/vms rw", *[""] * 5
-            return Finished(0, "".join(f"{part}\0" + "0\0" for part in parts), "")
-        if "domstats" in argv:
-            return Finished(0, "".join(f"Domain: '{name}'\n  state.state=1\n\n" for name in self.machines), "")
-        if "dumpxml" in argv or argv[-1].endswith(".xml"):
-            return Finished(0, DEFINITION.format(Path(argv[-1]).stem), "")
-        if "as-root" in argv or argv[0] in ("df", "find", "mountpoint"):
-            return Finished(0, "9000 900" if "--output=size,used" in argv else "", "")
-        return await super().run(argv, deadline_s, stdin)
+        self.calls += 1
+        await asyncio.sleep(0)
+        return self._cluster.answer(self.node, argv, stdin)
+
+    async def follow(self, argv: Sequence[str], started: Callable[[], None], received: Callable[[str], None]) -> int:
+        started()
+        return await asyncio.Future[int]()
 
 
-async def measure(machines: int) -> dict[str, float]:
-    _figures, output = recorded_output(NODES, machines)
-    hosts = [Host(f"node{number}", output) for number in range(1, NODES + 1)]
-    now = datetime.now(UTC)
-    backend = Libvirt(Pacemaker(hosts), lambda: now)
+async def observe(backend: Libvirt, loop: SkippingLoop) -> tuple[float, float]:
+    """Observe, and skip the pause. Return the processor time and the longest callback, in milliseconds."""
+    blocks = [0.0]
+    run = asyncio.Handle._run
 
-    async def observe(count: int) -> None:
-        nonlocal now
-        for _ in range(count):
-            state = (await backend.observe("")).state
-            now += INTERVAL
-            for host, node in zip(hosts, state.nodes(), strict=True):
-                host.machines = [role.id for role in state.roles_on(node.id)]
+    def timed(handle: asyncio.Handle) -> None:
+        began = time.thread_time()
+        run(handle)
+        blocks.append(time.thread_time() - began)
 
-    await observe(OBSERVATIONS // 2)  # until all definitions are read
-    for host in hosts:
-        host.calls.clear()
     began = time.process_time()
-    await observe(OBSERVATIONS)
-    figures = {"observation, ms": 1000 * (time.process_time() - began) / OBSERVATIONS}
+    with patch.object(asyncio.Handle, "_run", timed):
+        observation: Any = await asyncio.create_task(backend.observe(""))
+    took = time.process_time() - began
+    loop.skipped_s += getattr(observation, "quiet_interval_s", None) or observation.interval_s
+    return 1000 * took, 1000 * max(blocks)
+
+
+async def observe_for(seconds: float, backend: Libvirt, loop: SkippingLoop) -> list[float]:
+    """Return the processor time of each observation. Only pauses count as time."""
+    until = loop.skipped_s + seconds
+    times = []
+    while loop.skipped_s < until:
+        times.append((await observe(backend, loop))[0])
+    return times
+
+
+async def measure(machines: int, loop: SkippingLoop) -> dict[str, float]:
+    cluster = PreparedCluster(NODES, machines, loop.now)
+    hosts = [Host(node, cluster) for node in cluster.nodes]
+    backend = Libvirt(Pacemaker(hosts, now=loop.now), loop.now)
+    backend.watch(lambda: None)
+    await observe_for(SETTLE_SECONDS, backend, loop)
+    calls = sum(host.calls for host in hosts)
+    idle = await observe_for(IDLE_SECONDS, backend, loop)
+    figures = {
+        "idle observation, ms": mean(idle),
+        "idle, % of a core": sum(idle) / IDLE_SECONDS / 10,
+        "calls a minute": (sum(host.calls for host in hosts) - calls) * 60 / IDLE_SECONDS,
+    }
+    changed = []
+    for _ in range(CHANGES):
+        cluster.change()
+        changed.append(await observe(backend, loop))
     await backend.close()
-    minutes = OBSERVATIONS * INTERVAL / timedelta(minutes=1)
-    for kind in ("about needs", "other"):
-        figures[f"calls a minute, {kind}"] = sum(host.calls[kind] for host in hosts) / minutes
+    figures["after a change, ms"] = median(took for took, _block in changed)
+    figures["its longest block, ms"] = median(block for _took, block in changed)
     return {f"{machines} machines, {name}": figure for name, figure in figures.items()}
 
 
-def in_own_process(checkout: Path) -> dict[str, float]:
+def measure_sizes(sizes: Sequence[int]) -> dict[str, float]:
+    figures: dict[str, float] = {}
+    for size in sizes:
+        loop = SkippingLoop()
+        with asyncio.Runner(loop_factory=lambda: loop) as runner:  # noqa: B023  (called at once)
+            figures |= runner.run(measure(size, loop))
+    return figures
+
+
+def in_own_process(checkout: Path, sizes: Sequence[int]) -> dict[str, float]:
     environment = {**os.environ, "MEASURED_CHECKOUT": str(checkout)}
-    output = subprocess.check_output([sys.executable, __file__, "--once"], env=environment, timeout=1800)
-    return dict(json.loads(output))
+    command = [sys.executable, __file__, "--once", "--machines", *map(str, sizes)]
+    return dict(json.loads(subprocess.check_output(command, env=environment, timeout=1800)))
 
 
 def main() -> None:
     """Read the options, and measure."""
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("--checkout", type=Path, metavar="FOLDER", help="also measure this other version")
+    parser.add_argument("--machines", type=int, nargs="+", default=(20, 100), help="the sizes of the cluster")
     parser.add_argument("--once", action="store_true", help=SUPPRESS)
     add_json(parser)
     options = parser.parse_args()
     if options.once:
-        print(json.dumps({name: figure for size in SIZES for name, figure in asyncio.run(measure(size)).items()}))
+        print(json.dumps(measure_sizes(options.machines)))
         return
     checkouts = {"this version": ROOT} | ({"other version": options.checkout} if options.checkout else {})
     best: dict[str, dict[str, float]] = {version: {} for version in checkouts}
     for _ in range(TURNS):
         for version, checkout in checkouts.items():
-            for name, figure in in_own_process(checkout).items():
+            for name, figure in in_own_process(checkout, options.machines).items():
                 best[version][name] = min(figure, best[version].get(name, figure))
-    show("libvirt", best, {}, options.json)
+    show("libvirt", best, TARGETS, options.json)
 
 
 if __name__ == "__main__":

@@ -29,7 +29,7 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+sys.path.insert(0, os.environ.get("MEASURED_CHECKOUT", str(Path(__file__).resolve().parent.parent)))
 
 from benchmarks.support.cib import cib
 from benchmarks.support.cib_daemon import can_start_daemon
@@ -84,14 +84,19 @@ def program(argv: Sequence[str], file: Path) -> tuple[float, Finished]:
 
 
 def recorded_output(nodes: int, machines: int) -> tuple[dict[str, Any], dict[tuple[str, ...], Finished]]:
-    """Return how long the programs take, and the output for each command."""
-    text = cib(nodes, machines)
+    """Return the size of the cluster, and the same as `output_for`."""
+    figures, output = output_for(cib(nodes, machines))
+    return {"nodes": nodes, "machines": machines, **figures}, output
+
+
+def output_for(text: str) -> tuple[dict[str, Any], dict[tuple[str, ...], Finished]]:
+    """Return how long the programs take with this CIB, and the output for each command."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "cib.xml"
         file.write_text(text)
         crm_mon_s, status = program(MONITOR, file)
         cibadmin_s, configuration = program(CIB, file)
-    figures = {"nodes": nodes, "machines": machines, "cib_mb": round(len(configuration.out) / 1e6, 1)}
+    figures = {"cib_mb": round(len(configuration.out) / 1e6, 1)}
     output = {MONITOR: status, CIB: configuration, STAMP: _stamp(configuration), STATUS: _status(configuration)}
     return {**figures, "crm_mon_s": crm_mon_s, "cibadmin_s": cibadmin_s}, output
 
