@@ -24,6 +24,8 @@ MAIN_SOURCE = "engine"
 STILL_READING = "windows-still-reading"
 DATA_MISSING = "data-missing"
 """The error codes of a source that does respond: its first answer takes long, or its answers lack data."""
+QUIET_INTERVAL_SECONDS = 5.0
+"""For a cluster that reports its changes. It is well below the time after which the quorum is shown as unknown."""
 VITAL = ("vital", "yes")
 """A parameter in the error of a further source: the console needs the missing data, so an incident opens."""
 
@@ -86,6 +88,8 @@ class Observation:
     has_own_log: bool = False
     last_copies: Mapping[str, LastCopy] = field(default_factory=dict)
     reported_id: str = ""  # what tells the cluster from all others, if it has that
+    # Replaces `interval_s` while no operation is open. The controller then observes again before it starts one.
+    quiet_interval_s: float | None = None
 
 
 @dataclass(frozen=True, slots=True)

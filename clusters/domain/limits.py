@@ -20,6 +20,8 @@ ONLY_READS = frozenset({"cluster-read-only", "windows-account-is-reader", "windo
 
 Can = Callable[[type, Key], Message]
 """Return why the cluster cannot carry out that kind of command on that object, or NOTHING."""
+CommandRefusals = tuple[str, dict[str, Message]]
+"""The name of a command, and why it is refused, by the id of the `Limits`."""
 
 
 class Refusals:
@@ -72,16 +74,24 @@ def refuse_all(state: State, reason: Message, but: Iterable[type] = ()) -> State
 def limits_of(state: State, commands: Iterable[tuple[type, str]], can: Can) -> Iterator[Limits]:
     """Return the limits that `can` reports for each command and object. A reason that holds for all objects is stored
     once."""
-    refused: defaultdict[str, list[tuple[str, Message]]] = defaultdict(list)
+    return as_limits(refusals_by_command(state, commands, can))
+
+
+def refusals_by_command(state: State, commands: Iterable[tuple[type, str]], can: Can) -> Iterator[CommandRefusals]:
+    """Do the first half of that work, one command at a time."""
     for command, keys in _objects(state, commands).items():
         reasons = [can(command, key) for key in keys]
         if reasons and reasons.count(reasons[0]) == len(reasons):
-            subjects = [(ANY, reasons[0])]
+            yield name_of(command), {ANY: reasons[0]} if reasons[0] else {}
         else:
-            subjects = [(str(key), reason) for key, reason in zip(keys, reasons, strict=True)]
-        for subject, reason in subjects:
-            if reason:
-                refused[subject].append((name_of(command), reason))
+            yield name_of(command), {str(key): reason for key, reason in zip(keys, reasons, strict=True) if reason}
+
+
+def as_limits(refusals: Iterable[CommandRefusals]) -> Iterator[Limits]:
+    refused: defaultdict[str, list[tuple[str, Message]]] = defaultdict(list)
+    for name, reasons in refusals:
+        for subject, reason in reasons.items():
+            refused[subject].append((name, reason))
     return (Limits(subject, refuses=tuple(reasons)) for subject, reasons in refused.items())
 
 

@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence, Set
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
+from math import inf
 from time import perf_counter
 
 from django.conf import settings
@@ -38,6 +39,7 @@ OBSERVE_SECONDS = 30  # reading a large real cluster takes seconds
 SEND_SECONDS = 20  # to send a command, not to carry it out
 MIN_PAUSE_SECONDS = 0.05  # between observations, so that a busy backend leaves processor time to the others
 MAX_RETRY_SECONDS = 4  # well below the 15 seconds after which the quorum is shown as unknown
+CURRENT_SECONDS = 1.0  # after this time, a quiet cluster is observed again before a request is read
 GRACE = timedelta(seconds=10)  # an observation that starts this long after a command was sent must know its key
 FIRST_READING = timedelta(minutes=2)  # after their first observation, backends read details in the background
 
@@ -178,6 +180,7 @@ class Controller:
     async def _control(self, loop: asyncio.AbstractEventLoop) -> None:
         observing: asyncio.Task[Attempt] | None = None
         due = loop.time()
+        outdated_at = inf  # when the last observation of a quiet cluster is too old for a new operation
         try:
             while True:
                 if observing is None and loop.time() >= due:
@@ -192,8 +195,14 @@ class Controller:
                     await self._process_observation(attempt)
                     self.has_begun.set()
                     due = loop.time() + self._pause_after(attempt)
+                    is_quiet = attempt.observation is not None and attempt.observation.quiet_interval_s is not None
+                    outdated_at = loop.time() + CURRENT_SECONDS if is_quiet else inf
+                if self._has_requests and loop.time() > outdated_at:
+                    due = loop.time()
+                    continue
                 if self._has_requests:
                     await self.process(None)
+                    due = min(due, outdated_at) if self._may_have_operations else due
                 if self._may_end and not self._may_have_operations:
                     return
                 self._may_end = False
@@ -216,8 +225,9 @@ class Controller:
 
     def _pause_after(self, attempt: Attempt) -> float:
         """Return the seconds until the next observation."""
-        if attempt.observation is not None:
-            return max(attempt.observation.interval_s, MIN_PAUSE_SECONDS)
+        if observation := attempt.observation:
+            quiet_s = None if self._may_have_operations else observation.quiet_interval_s
+            return max(quiet_s or observation.interval_s, MIN_PAUSE_SECONDS)
         return float(min(2 ** min(self._failed_attempts, 8) / 2, MAX_RETRY_SECONDS))
 
     def _is_known(self, observation: Observation) -> bool:

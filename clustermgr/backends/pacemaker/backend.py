@@ -103,7 +103,7 @@ class Pacemaker(StartingCluster):
         chosen = replace(chosen, view=await self._failure_output.with_output(chosen.view, self.transports))
         await self._compare_clocks(chosen.view)
         before = self._state
-        self._store(chosen, answers)
+        await self._store(chosen, answers)
         view = chosen.view
         at = self._cluster_time(chosen.view)
         tasks = await self._tasks(chosen, at)

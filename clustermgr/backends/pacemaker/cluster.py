@@ -19,6 +19,7 @@ from clustermgr.backends.pacemaker.observing.notifications import (
     reports_change,
 )
 from clustermgr.backends.pacemaker.observing.observer import Observer
+from clustermgr.backends.pacemaker.observing.reuse import Kept, inputs_of_state
 from clustermgr.backends.pacemaker.observing.source_status import SourceStatus
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, choose_view
 from clustermgr.backends.pacemaker.state.instances import with_several_owners
@@ -61,6 +62,9 @@ class ObservedCluster:
         self._newest_config = (0, 0)
         self._source_status = SourceStatus(self.transports)
         self._state = State()
+        self._built = Kept[State]()
+        self.builds = 0  # rises whenever something that follows from the view may have changed
+        self._stored_at = 0.0  # the loop's time
         self._is_observed = False
         self._clock_offset = timedelta()
         self._clocks_compared_at: datetime | None = None
@@ -88,15 +92,25 @@ class ObservedCluster:
                 break
         return answers, errors, chosen
 
-    def _store(self, chosen: ChosenView, answers: dict[str, View]) -> None:
+    async def _store(self, chosen: ChosenView, answers: dict[str, View]) -> None:
+        inputs = inputs_of_state(chosen, answers)
+        state = self._built.get(inputs)
+        if state is None:
+            state = self._built.keep(
+                inputs, await asyncio.to_thread(build_state, chosen, answers, self._name, self._state)
+            )
+            self.builds += 1
         self.chosen, self._answers, self._executor.trusted_node = chosen, answers, chosen.view.node
         if chosen.trusted:
             self._newest_config = chosen.view.cib.config_version()
-        self._source_status.record(chosen, answers, self._now(), asyncio.get_running_loop().time())
-        self._state = build_state(chosen, answers, self._name, self._state)
+        self._stored_at = asyncio.get_running_loop().time()
+        self._source_status.record(chosen, answers, self._now(), self._stored_at)
+        self._state = state
 
     def _cluster_time(self, view: View) -> datetime:
-        return cluster_time(view.monitor, self._now() + self._clock_offset)
+        """A request can come seconds after the last observation, and must not count as that old."""
+        age_s = int(asyncio.get_running_loop().time() - self._stored_at) if view.monitor.at else 0
+        return cluster_time(view.monitor, self._now() + self._clock_offset) + timedelta(seconds=age_s)
 
     async def _compare_clocks(self, view: View) -> None:
         """Measure how far the cluster's clock is ahead, if Pacemaker does not report its time."""

@@ -50,6 +50,7 @@ class ContactSummary:
     cluster_at: datetime | None
     wall_at: datetime | None  # when the cluster's clock showed `cluster_at`; a simulated clock has its own speed
     every_s: float | None = None  # between observations, while nothing changes
+    is_pushed: bool = False  # the cluster also reports changes by itself
     pushed: bool = False
     without_quorum: bool = False  # only nodes without quorum respond
     is_reading: bool = False  # the cluster responds, but its first answer takes long
@@ -250,6 +251,7 @@ def contact_of(cluster: Cluster) -> ContactSummary:
             cluster_at=at,
             wall_at=wall,
             every_s=main.every_s,
+            is_pushed=main.pushed,
             pushed=main.pushed,
         )
     old = any(source.name == MAIN for source in failing)
@@ -264,6 +266,7 @@ def contact_of(cluster: Cluster) -> ContactSummary:
         cluster_at=at,
         wall_at=wall,
         every_s=main.every_s,
+        is_pushed=main.pushed,
         pushed=main.pushed,
         without_quorum=without_quorum,
         is_reading=main.error.get("code") == STILL_READING,

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from django.utils.translation import gettext as _
 
+from clusters.contract.backend import QUIET_INTERVAL_SECONDS
 from clusters.domain.items import Node
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
@@ -13,7 +14,7 @@ from clusters.presenters.lists.doubts import DOUBT
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import INCIDENT, Issue
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import ClusterSummary, node_mark, summarize
+from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, node_mark, summarize
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.words import states
@@ -87,8 +88,15 @@ def present_strip(cluster: Cluster) -> Strip:
         wall_at=summary.contact.wall_at,
         speed=summary.info.speed if summary.info else 1.0,
         simulated=summary.simulated,
-        interval_s=summary.contact.every_s if (summary.contact.every_s or 0) >= LONG_INTERVAL_SECONDS else None,
+        interval_s=_long_interval(summary.contact),
     )
+
+
+def _long_interval(contact: ContactSummary) -> float | None:
+    """A quiet cluster that reports its changes is not shown any later for being read less often."""
+    seconds = contact.every_s or 0
+    is_quiet_pace = contact.is_pushed and seconds <= QUIET_INTERVAL_SECONDS
+    return seconds if seconds >= LONG_INTERVAL_SECONDS and not is_quiet_pace else None
 
 
 def _headline(summary: ClusterSummary, worst: Issue | None) -> str:

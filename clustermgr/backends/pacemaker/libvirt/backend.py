@@ -19,7 +19,6 @@ from clustermgr.backends.pacemaker.libvirt.acting.actions import as_cluster_comm
 from clustermgr.backends.pacemaker.libvirt.acting.job_table import WORK
 from clustermgr.backends.pacemaker.libvirt.acting.jobs import Jobs
 from clustermgr.backends.pacemaker.libvirt.acting.outside_machines import command_refusal, request_refusal
-from clustermgr.backends.pacemaker.libvirt.acting.repairing import with_repairs
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import KEEPS_MEMORY, SavedMemoryChecks
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.guest_shutdown import GuestShutdowns
 from clustermgr.backends.pacemaker.libvirt.acting.stopping.shutdowns import Shutdowns, destroy, is_going_off, turn_off
@@ -37,7 +36,6 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     definition_files,
     forecast_machines,
     hosts_by_id,
-    machine,
     memory_file,
     memory_of_others,
     migrating_away,
@@ -53,25 +51,25 @@ from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNee
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
+from clustermgr.backends.pacemaker.libvirt.readings.completed_machines import CompletedMachines
 from clustermgr.backends.pacemaker.libvirt.readings.host_shares import HostShares
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
-from clustermgr.backends.pacemaker.libvirt.subjects import read_subjects, with_others
+from clustermgr.backends.pacemaker.libvirt.subjects import read_subjects
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
-from clustermgr.backends.pacemaker.libvirt.volume_constraints import Ties
 from clustermgr.backends.pacemaker.observing.fan_out import FanOut
+from clustermgr.backends.pacemaker.observing.last_limits import LastLimits
 from clustermgr.backends.pacemaker.observing.notifications import Notifications
 from clustermgr.backends.pacemaker.observing.queries import query_monitor
+from clustermgr.backends.pacemaker.observing.quiet import QuietPace
 from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Answer, Observation, Question, Refused, Source, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
-from clusters.domain.actions import registry
 from clusters.domain.commands import Command, SetMigrationNetworks
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.limits import limits_of, with_limits
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import Task
 from clusters.domain.state import State
@@ -117,6 +115,9 @@ class Libvirt:
         self._jobs = Jobs()
         self._own_changes = OwnChanges(self._jobs.is_running)
         self._needs = ClusterNeeds(self._offers, self._own_changes, last_seen)
+        self._completed = CompletedMachines(self._offers, self._storage, self._needs, self._own_changes)
+        self._limits = LastLimits(self.refusal)
+        self._pace = QuietPace()
         self._state = State()
         self._managed = ManagedCluster(
             cluster, self._offers, lambda: self._state, self._storage, self._host_queries.forget, guest_password
@@ -158,8 +159,7 @@ class Libvirt:
         volumes = offered_items.shared_volumes(state)
         self._host_shares.take(hosts, self._offers.survey.reports)
         self._others_mb = memory_of_others(subjects, by_id)
-        ties = Ties(self._cluster.view.cib) if self._cluster.view else None
-        self._machines = {subject.role.id: self._machine(subject, by_id, volumes, ties) for subject in subjects}
+        self._machines = self._completed.of(subjects, by_id, volumes, self._cluster.view)
         await self._aborts.begin(partial(self._interrupt, subjects, hosts, observation.tasks))
         sizes = {ids[name]: size for name, size in self._host_queries.sizes.items() if name in ids}
         roles = {subject.domain_name: subject.role.id for subject in subjects}
@@ -179,9 +179,10 @@ class Libvirt:
         state = await self._plans.with_failures(state, self._cluster.view)
         tasks = with_blackouts(tasks, self._cluster.moves_in_progress(), blackouts_of(subjects, by_id))
         readings = self._usage.read(counts(subjects, self._machines, by_id, sizes), self._now())
-        state = with_limits(state, limits_of(state, registry.commands(), self.refusal))
+        awaited = [role for role in self._machines if self._guests.is_awaited(role)]
+        state = await self._limits.add_to(state, tasks, (self._cluster.builds, subjects, misplaced, awaited))
         self._cluster.harm_checks.confirmations.state = state
-        return replace(
+        observation = replace(
             observation,
             log=(*log, *self._host_queries.blackouts.new_events(roles, ids, observation.at)),
             state=state,
@@ -190,6 +191,12 @@ class Libvirt:
             origin={**observation.origin, **origins(self._machines.values(), observation.state)},
             readings=self._traffic.complete(readings, subjects, by_id, self._now()),
         )
+        return self._paced(observation)
+
+    def _paced(self, observation: Observation) -> Observation:
+        version = self._cluster.builds
+        is_behind = self._storage.is_behind or bool(self._host_queries.behind)
+        return self._pace.paced(observation, version, hosts_notify=self._notifications.is_complete, is_behind=is_behind)
 
     async def _ask_in_background(
         self,
@@ -236,21 +243,6 @@ class Libvirt:
                 return hosts, errors, {role: misplaced for role, misplaced in found.items() if role in self._misplaced}
             found = find_misplaced(subjects, newest, replace(view, monitor=monitor))
         return hosts, errors, found
-
-    def _machine(
-        self, subject: Subject, hosts: Mapping[str, Host], volumes: Mapping[str, str], ties: Ties | None
-    ) -> VirtualMachine:
-        before = self._machines.get(subject.role.id)
-        vm = machine(subject, hosts, before)
-        running = hosts[vm.owner].running.get(subject.domain_name) if vm.owner in hosts else None
-        vm = offered_items.with_hardware(vm, subject.domain, self._offers, volumes, running)
-        parameters = subject.definition.params if subject.definition else {}
-        vm = offered_items.with_definition_file(vm, parameters.get("config", ""), volumes)
-        remarks = *vm.remarks, *self._storage.remarks(parameters.get("config", ""))
-        vm = replace(vm, remarks=remarks, unmet_needs=self._needs.unmet.get(vm.id, ()), are_nodes_asked=True)
-        vm = self._own_changes.with_former_drift(vm, before)
-        vm = with_others(vm, subject, self._offers, volumes)
-        return with_repairs(vm, subject, running, ties, self._offers, self._cluster.view)
 
     def _readers(self, unreachable: Container[str]) -> list[str]:
         """Return the nodes that can read shared volumes. The one from which the cluster was observed comes first."""
@@ -373,6 +365,8 @@ class Libvirt:
         """Ask for new or unused files, or for a forecast. Pacemaker's scheduler knows only moves and stops."""
         if question.kind == "details":
             self._offers.expire()
+            self._pace.disturb()
+            self._cluster.observation_trigger.trigger()
             return Answer()
         if question.kind == UNUSED_FILES:
             return await unused_files(question.files, self._managed)

@@ -38,6 +38,7 @@ class HostQueries:
         self.sizes: dict[str, tuple[int, int]] = {}  # by node name: processors and memory
         self.owners: dict[str, str] = {}  # node ids, by name of the machine
         self.node_ids: Mapping[str, str] = {}  # by name
+        self.behind: set[str] = set()  # nodes on which more definitions were due than one observation reads
         self.responses = Responses()
         self.blackouts = Blackouts()
         self.agents = GuestAgents(now)
@@ -86,7 +87,9 @@ class HostQueries:
             del definitions[name]
         now = self._now()
         due = [name for name in machines if name not in definitions or now - definitions[name][0] > CONFIGURATION_AGE]
+        self.behind.discard(transport.node)
         if len(due) > MAX_CONFIGURATIONS:
+            self.behind.add(transport.node)
             # Machines whose role has another owner come first: the UUID shows whether this is the same machine.
             node_id = self.node_ids.get(transport.node, "")
             due.sort(key=lambda name: name in definitions or self.owners.get(name, node_id) == node_id)

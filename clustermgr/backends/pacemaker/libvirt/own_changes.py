@@ -25,6 +25,9 @@ class OwnChanges:
         """Note that this job changes the machine."""
         self._jobs.setdefault(role, set()).add(job)
 
+    def is_changing(self, role: str) -> bool:
+        return role in self._jobs
+
     def begin_observation(self) -> None:
         """Forget jobs that have ended. What ends later may still show in this observation."""
         left = {role: {job for job in jobs if self._is_running(job)} for role, jobs in self._jobs.items()}
@@ -33,7 +36,7 @@ class OwnChanges:
 
     def with_former_drift(self, machine: VirtualMachine, before: VirtualMachine | None) -> VirtualMachine:
         """Return the machine. While the console changes it, only earlier differences count."""
-        if machine.role not in self._jobs:
+        if not self.is_changing(machine.role):
             return machine
         needs = [need for need in machine.unmet_needs if need.type not in OF_THE_RUN]
         if before:

@@ -49,6 +49,7 @@ class Storage:
         self._now = now
         self._domains: dict[str, tuple[datetime, Domain | None]] = {}  # by path: when it is due, and its value
         self.owners: Mapping[str, str] = {}  # by the path of a configuration: the host that runs its machine
+        self.is_behind = False  # more configurations were due than one observation reads
         self._mounts: Mounts = {}
         self._without: dict[str, set[str]] = {}  # by path: the hosts that could not read it
         self._changed: dict[str, datetime] = {}  # earlier results are invalid
@@ -83,7 +84,7 @@ class Storage:
 
     def remarks(self, path: str) -> tuple[Message, ...]:
         """Return that the console's account cannot replace this configuration, if that is known."""
-        folder = str(PurePosixPath(path).parent)
+        folder = str(PurePosixPath(path).parent) if self._read_only else ""
         return (say(READ_ONLY, folder=folder),) if folder in self._read_only else ()
 
     def forget(self, path: str, text: str = "") -> None:
@@ -102,7 +103,10 @@ class Storage:
         self._mounts = mounts or {}
         self._discard_old(files, hosts)
         oldest_first = sorted(dict.fromkeys(paths), key=self._due_at)
-        due = [path for path in oldest_first if self._now() >= self._due_at(path)][:MAX_CONFIGURATIONS]
+        now = self._now()
+        due = [path for path in oldest_first if now >= self._due_at(path)]
+        self.is_behind = len(due) > MAX_CONFIGURATIONS
+        del due[MAX_CONFIGURATIONS:]
         late = bool(self._reading)
         free = [host for host in hosts if host not in self._reading and host not in self._troubles]
         free.sort(key=lambda host: sum(host not in nodes for nodes in self._mounts.values()))

@@ -49,7 +49,7 @@ def parse_xml(text: str, *roots: str) -> Element:
 
 def decode_names(text: str) -> str:
     """Return the XML with the characters that old versions write as numbers."""
-    return _ESCAPED_BYTES.sub(_decode_bytes, text)
+    return _ESCAPED_BYTES.sub(_decode_bytes, text) if "\\" in text else text
 
 
 def _decode_bytes(escaped: re.Match[str]) -> str:
