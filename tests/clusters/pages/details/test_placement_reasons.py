@@ -93,6 +93,12 @@ def test_the_cluster_page_shows_a_slower_update_interval(alice: Client, cluster:
     assert "every 30 s" in alice.get("/clusters/ams/").content.decode()
 
 
+@pytest.mark.parametrize("pushed", [False, True])
+def test_the_pace_of_a_quiet_cluster_that_reports_changes_is_not_shown(alice, cluster, pushed) -> None:
+    Source.objects.filter(cluster=cluster).update(every_s=5, pushed=pushed)
+    assert ("every 5 s" in alice.get("/clusters/ams/roles/").content.decode()) is not pushed
+
+
 @pytest.mark.parametrize(
     ("interval", "pushed", "expected"),
     [
