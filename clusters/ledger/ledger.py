@@ -10,8 +10,6 @@ from collections.abc import Sequence, Set
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from operator import attrgetter
-from typing import Any
 from uuid import uuid4
 
 from django.db import transaction
@@ -38,6 +36,7 @@ from clusters.ledger import (
     identities,
     mapping,
     masked_numbers,
+    operation_rows,
     outages,
     protections,
     snapshots,
@@ -48,6 +47,7 @@ from clusters.ledger.database import open_transactions
 from clusters.ledger.database.upsert import upsert
 from clusters.ledger.endings import end_operations
 from clusters.ledger.lease import LeaseLost, revoke
+from clusters.ledger.operation_rows import KEYS_PER_STATEMENT
 from clusters.ledger.pace import Pace, is_volatile
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Blob, Claim, Cluster, Gauge, Ledger, Operation, Sample, Source
@@ -57,12 +57,8 @@ WITHOUT_CONTROLLER: SetRegistry[str] = SetRegistry()
 """Actions whose open operations have no command. The process that began one ends it."""
 
 MAX_CLOCK_DEVIATION = timedelta(seconds=5)  # wall time; a slow observation alone stays below this
-KEYS_PER_STATEMENT = 500  # some builds of SQLite accept only 999 values in a statement
-CONTROLLER_COLUMNS = "status progress message deadline submitted_at cancel_sent_at cancellable has_stopped".split()
 
-_columns_of = attrgetter(*CONTROLLER_COLUMNS)
 _seq = Prepared(lambda cluster: Ledger.objects.filter(cluster_id=cluster).values_list("seq"))
-_open = Prepared(lambda cluster: Operation.objects.filter(cluster_id=cluster, status__in=list(OPEN)).order_by("id"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -208,13 +204,17 @@ def reset(cluster_id: int) -> int:
 
 def open_operations(cluster_id: int) -> tuple[operations.Operation, ...]:
     """Return the operations with a command that have not ended, oldest first. Unreadable ones end as failed."""
-    readable = []
-    for row in (row for row in _open(cluster_id) if row.action not in WITHOUT_CONTROLLER):
-        try:
-            readable.append(operation_of(row))
-        except codec.Unreadable:
-            _end_unreadable(row)
-    return tuple(readable)
+    return operation_rows.read_open(cluster_id, _readable)
+
+
+def _readable(row: Operation) -> operations.Operation | None:
+    if row.action in WITHOUT_CONTROLLER:
+        return None
+    try:
+        return operation_of(row)
+    except codec.Unreadable:
+        _end_unreadable(row)
+        return None
 
 
 def _end_unreadable(row: Operation) -> None:
@@ -355,7 +355,7 @@ def _write(
     lasting = [change for change in content.changes if not is_volatile(change)]
     history.save_changes(cluster_id, number, at, now, lasting)
     change_counts.count_commit(cluster_id, number, at, _kept(lasting), content.transitions)
-    _write_operations(number, content.updated, now)
+    operation_rows.write(number, content.updated, now)
     history.save_transitions(cluster_id, number, now, content.transitions)
     history.save_causes(cluster_id, content.explained)
     history.save_events(cluster_id, number, content.events)
@@ -377,24 +377,3 @@ def _write_rows(cluster_id: int, number: int, kind: str, changes: Sequence[ItemC
     for start in range(0, len(gone), KEYS_PER_STATEMENT):
         batch = gone[start : start + KEYS_PER_STATEMENT]
         objects.filter(cluster_id=cluster_id, key__in=batch).update(gone=True, seq=number)
-
-
-def _write_operations(number: int, updated: Sequence[operations.Operation], now: datetime) -> None:
-    """Write the columns that belong to the controller, unless a request has ended an operation meanwhile. Requests
-    write `cancel_requested`. The operations of a bulk edit mostly get the same values, and so share a statement."""
-    keys = defaultdict[tuple[object, ...], list[str]](list)
-    for operation in updated:
-        keys[_columns_of(operation)].append(operation.key)
-    for values, same in keys.items():
-        columns: dict[str, Any] = dict(zip(CONTROLLER_COLUMNS, values, strict=True))
-        has_ended = columns["status"] not in OPEN
-        columns |= {"message": codec.encode(columns["message"]), "ended_at": now if has_ended else None, "seq": number}
-        for start in range(0, len(same), KEYS_PER_STATEMENT):
-            batch = same[start : start + KEYS_PER_STATEMENT]
-            rows = Operation.objects.filter(key__in=batch, status__in=list(OPEN))
-            if has_ended:
-                end_operations(rows.order_by("pk"), **columns)
-                # In the same transaction, so that an ended operation never blocks others.
-                Claim.objects.filter(operation__key__in=batch).delete()
-            else:
-                rows.update(**columns)

@@ -55,7 +55,8 @@ def without_replaced(cluster_id: int, observed: State, stored: Sequence[Operatio
     snapshot = snapshots.current(cluster_id)
     acting = [operation for operation in stored if operation.command.name not in identities.CREATIONS]
     subjects = (role_of(state, one.command.subject) for one in acting for state in (snapshot.state, observed))
-    roles = {role.id for role in subjects if role and identities.is_in_question(snapshot.state, observed, role.id)}
+    named = {role.id for role in subjects if role}
+    roles = {role for role in named if identities.is_in_question(snapshot.state, observed, role)}
     found = stored_identities.examine(cluster_id, snapshot.seq, snapshot.state, observed, roles, stored).replacements
     parts = {key for replacement in found for key in replacement.parts}
     decided = {operation.key: operation for operation in decision.changed}

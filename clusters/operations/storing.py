@@ -134,12 +134,13 @@ def _store_under_lock(
     results: dict[str, Operation | Refused] = {**by_token(cluster, (one.token for one in wanted))}
     claimed = [claims(one.command, state) for one in wanted]
     in_use = _Claims(cluster, frozenset().union(*claimed))
+    protected = cache(partial(with_stored, cluster.pk, state))
     for one, keys in zip(wanted, claimed, strict=True):
         if one.token in results:
             continue
         command, operation = one.command, make(one)
         superseded = find_superseded(cluster, command)
-        if refusal := _other_requests_refusal(cluster, command) or _protections_refusal(cluster, command, state):
+        if refusal := _other_requests_refusal(cluster, command) or _protections_refusal(command, protected):
             results[one.token] = Refused(refusal)
         elif conflict := in_use.conflict(command, keys, operation.batch, superseded):
             results[one.token] = Busy(*conflict)
@@ -164,10 +165,10 @@ def _other_requests_refusal(cluster: Cluster, command: Command) -> Message:
     return name_in_use(command.new_name, cluster.pk) if isinstance(command, RenameCluster) else NOTHING
 
 
-def _protections_refusal(cluster: Cluster, command: Command, state: State) -> Message:
+def _protections_refusal(command: Command, protected: Callable[[], State]) -> Message:
     """Another request may have protected an object since the state was read."""
     is_loss = spec_of(command).deletes is not None
-    return protections_refusal(with_stored(cluster.pk, state), command) if is_loss else NOTHING
+    return protections_refusal(protected(), command) if is_loss else NOTHING
 
 
 def _operation(
