@@ -12,7 +12,7 @@ from clusters.domain.items import Role
 from clusters.domain.messages import say
 from clusters.domain.placement.leaving_nodes import stops_cluster
 from clusters.domain.placement.recovery import failback_target
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.states import NodeState
 from clusters.domain.values.impact import ANY_ROLE, Down, RoleInterruption
 from clusters.domain.values.traits import Trait
@@ -30,6 +30,8 @@ HARMLESS_FAULTS = frozenset({
     FaultType.REPLICATION_LINK, FaultType.PATCH_FAILS, FaultType.START_FAILS,
 })  # fmt: skip
 """These only make later actions fail, or take longer."""
+
+_bookings_of = for_last_state(Bookings.of)
 
 
 def any_role(command: commands.Command, state: State) -> Iterator[RoleInterruption]:
@@ -50,7 +52,7 @@ def paused(command: commands.PauseNode, state: State) -> Iterator[RoleInterrupti
 
 def drained(state: State, node: str) -> Iterator[RoleInterruption]:
     """Yield the roles that a drain cannot live migrate. A role without another possible owner keeps running."""
-    possible = Bookings.of(state).possible
+    possible = _bookings_of(state).possible
     for role in _hosted(state, node):
         if role.id not in possible or set(possible[role.id]) - {node}:
             yield from interrupted(state, [role], Treatment.DRAINED)
@@ -120,4 +122,13 @@ def _stops_everything(command: Leaving, state: State) -> bool:
 
 def _hosted(state: State, node: str) -> list[Role]:
     """A role that is on its way to the node has to leave it again."""
-    return [role for role in state.all(Role) if node in (role.owner, role.target)]
+    return _by_node(state).get(node, [])
+
+
+@for_last_state
+def _by_node(state: State) -> dict[str, list[Role]]:
+    found: dict[str, list[Role]] = {}
+    for role in state.all(Role):
+        for node in {role.owner, role.target}:
+            found.setdefault(node, []).append(role)
+    return found

@@ -36,8 +36,9 @@ def carried_along(state: State, roles: Set[str]) -> tuple[Role, ...]:
     due = list(roles)
     while due:
         leaders = (state.find(Role, leader) for leader in needs.get(due.pop(), set()) - moving)
-        due += [leader.id for leader in leaders if leader and _is_on_one_node(leader)]
-        moving.update(due)
+        found = [leader.id for leader in leaders if leader and _is_on_one_node(leader)]
+        due += found
+        moving.update(found)
     leading = filter(None, (state.find(Role, role) for role in sorted(moving - roles)))
     return *leading, *_following(state, moving, needs)
 

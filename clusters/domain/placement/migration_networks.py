@@ -5,7 +5,7 @@ from collections.abc import Collection
 
 from clusters.domain.items import Interface, Network
 from clusters.domain.messages import NOTHING, Message, say
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.states import NetworkState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
@@ -25,13 +25,18 @@ def without_migration_network(state: State) -> frozenset[str]:
 
 def migration_refusal(state: State, source: str, target: str) -> Message:
     """Return that no chosen network connects the two nodes, or NOTHING."""
-    networks = {network.id for network in state.all(Network) if network.migration_rank}
-    connected = connected_nodes(state, networks)
+    networks, connected = _chosen_networks(state)
     if not networks or not source or not target or connected.get(source, set()) & connected.get(target, set()):
         return NOTHING
     if target in _behind_routers(state, connected).get(source, ()):
         return NOTHING
     return say("no-migration-network-between", node=source, other=target)
+
+
+@for_last_state
+def _chosen_networks(state: State) -> tuple[set[str], dict[str, set[str]]]:
+    networks = {network.id for network in state.all(Network) if network.migration_rank}
+    return networks, connected_nodes(state, networks)
 
 
 def unconnected_for_migrations(state: State) -> dict[str, set[str]]:

@@ -11,7 +11,7 @@ from clusters.domain.placement.capacity import TARGET_UNKNOWN, Capacity
 from clusters.domain.placement.host_memory import NEAR_LIMIT
 from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.role_needs import NO_PATH, needed_volumes
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.states import USABLE_ACCESS, AccessState, DiskState, DiskUse
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.verdicts import recovery, votes
@@ -43,7 +43,12 @@ def can_run(
 
 def starts_roles(state: State, roles: Collection[str] = ()) -> Verdict:
     """Return the part of `can_run` that is the same for all roles and nodes."""
-    return join((votes.at_present(state), _starts(state, roles)))
+    return YES if _starts_any_role(state) else join((votes.at_present(state), _starts(state, roles)))
+
+
+@for_last_state
+def _starts_any_role(state: State) -> bool:
+    return votes.at_present(state) == _starts(state, ()) == YES
 
 
 def on_chosen_node(

@@ -10,7 +10,7 @@ from clusters.domain.limits import Refusals
 from clusters.domain.messages import say
 from clusters.domain.placement.dependents import dependent_roles
 from clusters.domain.placement.recovery import MoveMethod, drain_method
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.values.traits import Trait
 from vms.domain.actions import checkpoint_rules
 from vms.domain.commands import ApplyCheckpoint, DeleteCheckpoint, LiveMigrate, SetMachine, SetOfflineAction
@@ -22,6 +22,8 @@ from vms.domain.setting_specs import READERS
 DEFAULT_THRESHOLD = "2000"
 """Counts on Windows while `MoveTypeThreshold` is unread: a drain quick migrates below medium priority."""
 
+_refusals = for_last_state(Refusals)
+
 
 def moves_live(state: State, role: Role) -> bool:
     """Return whether the cluster live migrates the role when it moves it by itself."""
@@ -31,7 +33,7 @@ def moves_live(state: State, role: Role) -> bool:
 
 def is_drained_live(state: State, role: Role) -> bool:
     """Return the same for the time when the machine of the role runs."""
-    return not Refusals(state).reason(LiveMigrate, key_of(role)) and method_of_drain(state, role) is MoveMethod.LIVE
+    return not _refusals(state).reason(LiveMigrate, key_of(role)) and method_of_drain(state, role) is MoveMethod.LIVE
 
 
 def method_of_drain(state: State, role: Role) -> MoveMethod:
