@@ -67,10 +67,11 @@ lab: ## start the real three-node cluster of tests/lab, as root; VERB=status or 
 winlab: .venv/.development ## start a simulated cluster that answers like Windows; options in ARGS (docs/developers/tests.md)
 	@exec $(BIN)/python -m tests.winlab $(ARGS)
 
+# Without compiling, because the console imports only a few of the modules.
 .venv/.runtime: requirements.txt
 	@.ci/virtualenv $(PYTHON)
 	@echo "Installing what the console needs into .venv ..."
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check -r requirements.txt
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile -r requirements.txt
 	@touch $@
 
 .venv/.development: requirements.txt requirements-dev.txt
@@ -89,4 +90,5 @@ winlab: .venv/.development ## start a simulated cluster that answers like Window
 
 # Without a network, the console works without the screens of virtual machines, and the next call tries again.
 $(NOVNC): clustermgr/server/novnc.py
+	@echo "Installing noVNC, which shows the screens of virtual machines ..."
 	@$(BIN)/python manage.py installnovnc

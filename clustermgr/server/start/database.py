@@ -1,5 +1,7 @@
 """Migrates the database if necessary. Each start asks the database itself, because it may have been replaced."""
 
+from collections.abc import Callable
+
 from django.apps import apps
 from django.contrib.auth import get_permission_codename
 from django.contrib.auth.models import Permission
@@ -8,9 +10,10 @@ from django.core.management import call_command
 from clustermgr.server.upgrades.stored_format import difference
 
 
-def migrate_if_needed() -> None:
+def migrate_if_needed(announce: Callable[[str], None] = lambda text: None) -> None:
     """Migrate, unless nothing would change. Raises CommandError."""
     if difference() or not _has_all_permissions():
+        announce("Preparing the database ...")
         call_command("migrate", verbosity=0)
 
 

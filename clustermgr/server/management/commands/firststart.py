@@ -54,6 +54,8 @@ class Command(BaseCommand):
             user = User.objects.create_superuser(NAME, password=password)
             notes.write(_NOTE, f"{_fingerprint(user, password)} same")
             if not settings.NO_DEMO and not Cluster.objects.exists():
+                self.stdout.write("Adding the demo clusters ...")
+                self.stdout.flush()
                 call_command("loaddemo", rehearse=options["rehearse"], full=options["full_demo"])
                 if options["full_demo"]:  # not in `loaddemo`, which must not plan work in the name of an existing user
                     add_schedule(Cluster.objects.get(slug="amsterdam"), user, timezone.now())

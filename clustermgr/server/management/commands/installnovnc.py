@@ -2,15 +2,16 @@
 
 from typing import Any
 
-from django.core.management import call_command
 from django.core.management.base import BaseCommand
 
 from clustermgr.server import novnc
 from clustermgr.server.configuration import folders
+from clustermgr.server.start.static_files import collect_if_needed
 
 
 class Command(BaseCommand):
     help = "Download noVNC, which shows the screens of virtual machines in the browser. It needs no Node."
+    requires_system_checks = ()
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Install it. A failure is no error, because the console works without it, too."""
@@ -22,5 +23,5 @@ class Command(BaseCommand):
                 "Everything else works. To try again, run the command installnovnc."
             )
             return
-        call_command("collectstatic", interactive=False, verbosity=0)
+        collect_if_needed()
         self.stdout.write(f"noVNC {novnc.VERSION} is installed. If the console is running, restart it.")
