@@ -1,10 +1,10 @@
 """Fixtures for all tests: the test database is a file, like that of the product, so that threads can share it."""
 
 import gc
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 import pytest
-from django.db import close_old_connections, connection
+from django.db import close_old_connections, connection, transaction
 from django.utils import translation
 from hypothesis import HealthCheck, given, settings, strategies
 from pytest_django import DjangoDbBlocker
@@ -60,13 +60,31 @@ def django_db_modify_db_settings(
 @pytest.fixture(scope="session")
 def django_db_setup(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
     """Close the connections that event loops of tests have left open, so that PostgreSQL can delete the database."""
-    yield
+    with pytest.MonkeyPatch.context() as patch:
+        if connection.vendor == "sqlite":
+            with django_db_blocker.unblock():
+                patch.setattr("django.core.management.commands.flush.emit_post_migrate_signal", _permission_restorer())
+        yield
     if connection.vendor == "postgresql":
         with django_db_blocker.unblock(), connection.cursor() as cursor:
             cursor.execute(
                 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
                 " WHERE datname = current_database() AND pid <> pg_backend_pid()"
             )
+
+
+def _permission_restorer() -> Callable[..., None]:
+    """After a test with transactions, Django would work out all permissions again. Inserting them is faster."""
+    with connection.cursor() as cursor:
+        tables = ("django_content_type", "auth_permission")
+        stored = {table: cursor.execute(f"SELECT * FROM {table}").fetchall() for table in tables}  # noqa: S608
+
+    def restore(*_arguments: object) -> None:
+        with transaction.atomic(), connection.cursor() as cursor:
+            for table, rows in stored.items():
+                cursor.executemany(f"INSERT INTO {table} VALUES ({', '.join(['%s'] * len(rows[0]))})", rows)  # noqa: S608
+
+    return restore
 
 
 @pytest.fixture
