@@ -229,7 +229,7 @@ def hand_over(admin):
     """Hand over to the next shift"""
     admin.begins_at("/")
     admin.presses("Handover")
-    admin.sees("Handover to the next shift")
+    admin.sees("The last 24 hours")
 
 
 def rehearse_two_losses(admin):

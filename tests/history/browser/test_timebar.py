@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.console_process import Console, Visitor
 
-pytestmark = [pytest.mark.browser, pytest.mark.thorough]
+pytestmark = pytest.mark.browser
 
 CLUSTER, NODE = "/clusters/amsterdam/", "AMS-HV06"
 BROWSER_ZONE = "Asia/Kolkata"

@@ -18,7 +18,7 @@ def change_offline_action_under_move(first: Administrator, second: Administrator
 
     objection = first.submits(CONFIRM)
     assert DIFFERENCE in objection, objection
-    assert f"{machine}: “Forced shutdown, restart” instead of “Paused”" in objection, objection
+    assert f"{machine}: “Forced shutdown, restart” instead of “Pause, resume”" in objection, objection
     _sees_last_operation(second, "Offline action")
     _sees_running(second, machine, owner)
 
@@ -30,7 +30,7 @@ def change_offline_action_under_move(first: Administrator, second: Administrator
 def move_machine_under_drain(first: Administrator, second: Administrator, machine: str, node: str) -> None:
     """The machine runs on another node. A drain saves it, and does not live migrate it."""
     first.opens_dialog("nodes/?view=list", node, "pause-drain")
-    expect(first.page.locator(".plan")).to_contain_text("If one more node fails", timeout=MAX_WAIT_MS)
+    expect(first.page.locator("#plan-impact .confirm-source")).to_contain_text("Forecast of", timeout=MAX_WAIT_MS)
 
     second.runs_action("roles/", machine, "quick-migrate", node)
     _sees_last_operation(second, "Quick migration")
@@ -38,7 +38,7 @@ def move_machine_under_drain(first: Administrator, second: Administrator, machin
 
     objection = first.submits(".action-bar button.primary")
     assert DIFFERENCE in objection, objection
-    assert f"{machine}: “Paused” instead of “No interruption”" in objection, objection
+    assert f"{machine}: “Pause, resume” instead of “No interruption”" in objection, objection
     _sees_last_operation(second, "Quick migration")
     _sees_running(second, machine, node)
 

@@ -14,7 +14,8 @@
 
   /* times.js counts on from these moments. Frames between two heartbeats have no ages. */
   const updateAges = () => {
-    const position = document.getElementById('at').dataset;
+    const position = document.getElementById('at')?.dataset;
+    if (!position) return; /* the page shows an earlier moment */
     if (position.now) window.clusterConsole.setTime(position.now);
     if (position.now || position.seen) readAges(position.seen);
     for (const age of document.querySelectorAll('time[data-seen-of]')) {
