@@ -203,9 +203,9 @@ NODE_FILE_COLUMNS = (
         lambda node, names: values.memory_in_use(node.memory_used_mb, node.memory_mb),
         _by("-memory_used_mb"),
         "num cell-node",
-        width=Width("144px"),
+        width=Width("144px", dutch="156px"),
     ),
-    _information(Width("minmax(110px, 2fr)")),
+    _information(Width("minmax(110px, 2fr)", dutch="minmax(84px, 2fr)")),
 )
 NODE_COLUMNS = (
     *NODE_FILE_COLUMNS[:-1],
@@ -215,16 +215,16 @@ NODE_COLUMNS = (
 
 
 DISK_FILE_COLUMNS = (
-    _name("database", Width("minmax(136px, 0.7fr)")),
+    _name("database", Width("minmax(136px, 0.7fr)", dutch="minmax(124px, 0.7fr)")),
     _status(
-        lambda disk: states.mark(states.DISK, disk.state), Width("minmax(116px, 170px)", dutch="minmax(96px, 170px)")
+        lambda disk: states.mark(states.DISK, disk.state), Width("minmax(116px, 170px)", dutch="minmax(86px, 170px)")
     ),
     Column(
         "use",
         lazy("Assigned To"),
         _disk_use,
         _by("use"),
-        width=Width("minmax(160px, 190px)", dutch="minmax(124px, 190px)"),
+        width=Width("minmax(160px, 190px)"),
     ),
     Column(
         "owner",
