@@ -120,13 +120,18 @@ def _interruption(impact: Impact, keys: Sequence[Key], text: str) -> Interruptio
     headline = interruption_text(down, is_lost=is_lost)
     if counts[down, is_lost] < len(keys) and down is not Down.UNKNOWN:
         paused = counts[Down.PAUSED, False]
-        headline = _summary(counts.total() - paused, paused)
+        losing = sum(count for (way, _is_lost), count in counts.items() if tone_of(way) == "crit")
+        headline = _summary(losing, counts.total() - losing - paused, paused)
     return Interruption(headline, text, SHORT_GAP if down is Down.PAUSED else LONG_GAP, tone_of(down) == "crit")
 
 
-def _summary(restarting: int, paused: int) -> str:
+def _summary(losing: int, restarting: int, paused: int) -> str:
     """Count machines that are interrupted in different ways. The table says how."""
     parts = []
+    if losing:
+        parts.append(
+            ngettext("%(machines)s can lose data", "%(machines)s can lose data", losing) % {"machines": losing}
+        )
     if restarting:
         parts.append(ngettext("%(machines)s restarts", "%(machines)s restart", restarting) % {"machines": restarting})
     if paused:

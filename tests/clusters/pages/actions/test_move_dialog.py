@@ -44,6 +44,14 @@ def test_only_move_names_the_offline_action_and_the_harshest_is_its_headline(off
         assert re.search(rf'value="{action}"\s+checked', shown.text)
 
 
+def test_the_card_of_a_move_does_not_count_a_power_cut_as_a_restart(office):
+    services.request(office.clusters["A"].cluster, SetOfflineAction("VM-0002", OfflineAction.TURN_OFF), office.user)
+    office.observe()
+    office.observe(300)
+    shown = office.client.get("/clusters/a/do/move-machine?kind=role&key=VM-0001&key=VM-0002")
+    assert kinds(shown)[-1].startswith("Move 1 can lose data, 1 is paused")
+
+
 @pytest.mark.parametrize(
     ("fields", "shown"),
     [
