@@ -40,10 +40,10 @@ def measure(options: Namespace, checkout: Path) -> Figures:
         action, wishes = ("move", {"way": "live-migrate"}) if options.migrate else ("change-settings", MORE_MEMORY)
         selection = {"action": action, "select_across": "1", "_selected_action": "1"}
         form, opened = _timed(partial(visitor.post, MACHINES, **selection))
-        preview, previewed = _timed(partial(visitor.post, MACHINES, **_fields(form), **wishes, preview="1"))
-        _, confirmed = _timed(partial(_confirm, visitor, preview))
-        first, first_loads = _until_stored(server, visitor, 1000)
-        second, second_loads = _until_stored(server, visitor, 2000)
+        preview, previewed = _timed(partial(visitor.post, MACHINES, **hidden_fields(form), **wishes, preview="1"))
+        _, confirmed = _timed(partial(confirm, visitor, preview))
+        first, first_loads = until_stored(server, visitor, 1000)
+        second, second_loads = until_stored(server, visitor, 2000)
     return {
         "list, s": listed,
         "form, s": opened,
@@ -64,8 +64,8 @@ def measure_queue(options: Namespace, checkout: Path) -> Figures:
         visitor = Visitor(server)
         usual = _page_ms(visitor)
         form = visitor.post(MACHINES, action="move", select_across="1", _selected_action="1")
-        _confirm(visitor, visitor.post(MACHINES, **_fields(form), way="live-migrate", preview="1"))
-        _until_stored(server, visitor, QUEUE_MACHINES)
+        confirm(visitor, visitor.post(MACHINES, **hidden_fields(form), way="live-migrate", preview="1"))
+        until_stored(server, visitor, QUEUE_MACHINES)
         busy = _page_ms(visitor)
         with closing(server.database()) as database:
             (left,) = database.execute("SELECT count(*) FROM clusters_operation WHERE ended_at IS NULL").fetchone()
@@ -80,12 +80,12 @@ def _page_ms(visitor: Visitor) -> float:
     return 1000 * median(loads)
 
 
-def _confirm(visitor: Visitor, preview: str) -> None:
-    confirmation = {**_fields(preview), "confirm": "1", "ask-reason": "benchmark"}
+def confirm(visitor: Visitor, preview: str) -> None:
+    confirmation = {**hidden_fields(preview), "confirm": "1", "ask-reason": "benchmark"}
     visitor.post(MACHINES, **confirmation, accept=re.findall(r'name="accept" value="(\w+)"', preview))
 
 
-def _fields(page: str) -> dict[str, str]:
+def hidden_fields(page: str) -> dict[str, str]:
     return dict(re.findall(r'<input type="hidden" name="([\w-]+)" value="([^"]*)"', page))
 
 
@@ -94,7 +94,7 @@ def _timed(call: Callable[[], T]) -> tuple[T, float]:
     return call(), time.monotonic() - began
 
 
-def _until_stored(server: Server, visitor: Visitor, count: int) -> tuple[float, list[float]]:
+def until_stored(server: Server, visitor: Visitor, count: int) -> tuple[float, list[float]]:
     """Return the seconds until so many operations are stored, and those of each page that was loaded meanwhile."""
     loads = []
     with closing(server.database()) as database:

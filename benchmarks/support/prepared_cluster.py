@@ -51,7 +51,8 @@ class PreparedCluster:
 
     def answer(self, node: str, argv: Sequence[str], stdin: str = "") -> Finished:
         if tuple(argv) == MONITOR:
-            return Finished(0, TIMES.sub(rf'\1="{self._now().isoformat(" ", "seconds")}"', self._output[MONITOR].out), "")
+            now = self._now().isoformat(" ", "seconds")
+            return Finished(0, TIMES.sub(rf'\1="{now}"', self._output[MONITOR].out), "")
         if argv[-1] == "needs":
             paths = "\n".join(line.removeprefix("path ") for line in stdin.splitlines() if line.startswith("path "))
             parts = node, paths, *[""] * 5, "1 1 0:50 / /srv rw - nfs4 files:/vms rw", *[""] * 5

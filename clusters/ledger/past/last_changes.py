@@ -20,7 +20,7 @@ from clusters.domain.operations import Status
 from clusters.domain.times.comparison.differences import FieldDifference
 from clusters.domain.times.comparison.fields import EXISTENCE, PROPERTY, Topic, stored_field, values_of
 from clusters.ledger.identities import ended_between
-from clusters.ledger.ledger import KEYS_PER_STATEMENT
+from clusters.ledger.operation_rows import KEYS_PER_STATEMENT
 from clusters.models import Change, Operation, Transition
 
 OBSERVATION_DELAY = timedelta(seconds=60)
