@@ -7,11 +7,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from django.urls import reverse
-
 from clusters.domain.keys import Key, dom_id
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.kinds import KINDS
+from clusters.presenters.page_urls import page_url
 from clusters.presenters.words.names import Names
 
 
@@ -49,4 +48,4 @@ def present_rows(kind: str, items: Sequence[Any], names: Names, slug: str, extra
 
 def href(kind: str, slug: str, key: str) -> str:
     """Return the URL of the object's page, or of its list if it has no page."""
-    return reverse(kind, args=[slug, key]) if kind in ("role", "node") else reverse(KINDS[kind].page, args=[slug])
+    return page_url(kind, slug, key) if kind in ("role", "node") else page_url(KINDS[kind].page, slug)
