@@ -15,11 +15,11 @@ class Command(serve.Command):
     help = "Prepare the database, the static files, the first administrator and the demo, then serve the console."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        migrate_if_needed(self._announce)
+        migrate_if_needed(self._name_step)
         collect_if_needed()
         call_command("firststart", host=options["host"], port=options["port"], rehearse=True, full_demo=True)
         super().handle(*args, **options)
 
-    def _announce(self, step: str) -> None:
+    def _name_step(self, step: str) -> None:
         self.stdout.write(step)
         self.stdout.flush()
