@@ -12,6 +12,7 @@ from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
+from clustermgr.server.management.commands import run, serve
 from clustermgr.server.management.commands.firststart import write_password
 from clustermgr.server.start import database, static_files
 from clustermgr.server.upgrades import stored_format
@@ -166,3 +167,8 @@ def test_a_damaged_note_is_ignored(administrator, tmp_path):
     [note] = (tmp_path / "last-start").iterdir()
     note.write_bytes(note.read_bytes()[:-2] + b"\xff")
     assert shows_password()
+
+
+def test_run_replaces_no_step_of_serve():
+    replaced = vars(run.Command).keys() & vars(serve.Command).keys()
+    assert {name for name in replaced if not name.startswith("__")} == {"help", "handle"}
