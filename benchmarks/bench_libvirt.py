@@ -2,7 +2,7 @@
 without a change, the longest time for which it blocks the event loop, and the calls to the nodes.
 
 The nodes return prepared output, and pauses are skipped. `--checkout` measures another version in the same run, in
-turns with this one.
+turns with this one. `--console` and `--lab` measure whole consoles instead (`support/quiet_consoles.py`).
 """
 
 import asyncio
@@ -33,6 +33,7 @@ django.setup()
 # ruff: noqa: E402 (Django is set up before the models are imported)
 from benchmarks.bench_pacemaker import RecordedNode
 from benchmarks.support.prepared_cluster import PreparedCluster
+from benchmarks.support.quiet_consoles import measure_console, measure_lab
 from benchmarks.support.report import add_json, show
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
@@ -144,6 +145,8 @@ def main() -> None:
     parser = ArgumentParser(description=__doc__)
     parser.add_argument("--checkout", type=Path, metavar="FOLDER", help="also measure this other version")
     parser.add_argument("--machines", type=int, nargs="+", default=(20, 100), help="the sizes of the cluster")
+    parser.add_argument("--console", action="store_true", help="measure a console with 20 quiet clusters over SSH")
+    parser.add_argument("--lab", action="store_true", help="measure how soon events in the lab are stored")
     parser.add_argument("--once", action="store_true", help=SUPPRESS)
     add_json(parser)
     options = parser.parse_args()
@@ -151,6 +154,13 @@ def main() -> None:
         print(json.dumps(measure_sizes(options.machines)))
         return
     checkouts = {"this version": ROOT} | ({"other version": options.checkout} if options.checkout else {})
+    if options.lab:
+        show("after a quiet minute", measure_lab(checkouts), {}, options.json)
+        return
+    if options.console:
+        figures = {version: measure_console(checkout) for version, checkout in checkouts.items()}
+        show("20 quiet clusters", figures, {}, options.json)
+        return
     best: dict[str, dict[str, float]] = {version: {} for version in checkouts}
     for _ in range(TURNS):
         for version, checkout in checkouts.items():

@@ -42,11 +42,11 @@ async def test_a_migration_that_is_cancelled_at_once_restarts_no_guest(lab, back
     guest = Guest(lab, "vm1")
     try:
         await until(lambda: paces[-2:] == [5, 5])
-        await asyncio.sleep(4.5)  # the last observation is older than Pacemaker's time to start a move
+        await tick(4.5)  # the last observation is older than Pacemaker's time to start a move
         operation = await sync_to_async(services.request)(cluster, LiveMigrate("vm1", "2"), user)
         controller.wake()
         await until(lambda: operation.refresh_from_db() or operation.status != Status.QUEUED)
-        await asyncio.sleep(delay_s)
+        await tick(delay_s)
         await sync_to_async(services.cancel)(operation, user)
         controller.wake()
         await until(lambda: operation.refresh_from_db() or operation.status not in OPEN)

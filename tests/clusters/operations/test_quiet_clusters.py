@@ -11,7 +11,7 @@ from clusters.models import Operation
 from clusters.operations import services
 from tests.clusters.operations.test_controller import controlled  # noqa: F401
 from tests.support.fake_cluster import STEPS_OF_A_MOVE
-from tests.support.jumping_time import jumping_time
+from tests.support.jumping_time import jumping_time, tick
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -31,10 +31,10 @@ async def test_a_request_is_sent_after_a_new_observation_and_followed_at_the_usu
     with jumping_time(loop):
         began = loop.time()
         running = asyncio.create_task(controlled.controller.run())
-        await asyncio.sleep(8)
+        await tick(8)
         await controlled.request(MoveRole("web01", "n3"))
         controlled.controller.wake()
-        await asyncio.sleep(2.5)
+        await tick(2.5)
         running.cancel()
     assert calls[:4] == [("observe", 0), ("observe", 5), ("observe", 8), ("submit", 8)]
     assert calls[-2:] == [("observe", 9), ("observe", 10)]

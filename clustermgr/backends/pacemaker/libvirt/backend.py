@@ -51,13 +51,12 @@ from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNee
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
-from clustermgr.backends.pacemaker.libvirt.readings.completed_machines import CompletedMachines
 from clustermgr.backends.pacemaker.libvirt.readings.host_shares import HostShares
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
-from clustermgr.backends.pacemaker.libvirt.subjects import read_subjects
+from clustermgr.backends.pacemaker.libvirt.subjects import CompletedMachines, read_subjects
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
 from clustermgr.backends.pacemaker.observing.fan_out import FanOut
 from clustermgr.backends.pacemaker.observing.last_limits import LastLimits

@@ -11,7 +11,6 @@ from clustermgr.server.start.static_files import collect_if_needed
 
 class Command(BaseCommand):
     help = "Download noVNC, which shows the screens of virtual machines in the browser. It needs no Node."
-    requires_system_checks = ()
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Install it. A failure is no error, because the console works without it, too."""

@@ -1,6 +1,5 @@
 """A quiet cluster with working notifications is read less often. Anything else brings back the usual pace."""
 
-import asyncio
 from datetime import timedelta
 
 import pytest
@@ -18,12 +17,13 @@ from clusters.contract.ssh.errors import NotReached
 from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster, machine_statistics
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
+from tests.support.jumping_time import tick
 
 
 async def observe(backend, seconds=0):
     """Observe now, and again after that time."""
     await backend.observe("")
-    await asyncio.sleep(seconds)
+    await tick(seconds)
     return await backend.observe("")
 
 
@@ -31,7 +31,7 @@ async def observe(backend, seconds=0):
 async def quiet(idle_clock):
     backend, nodes = cluster("healthy", HEALTHY)
     backend.watch(lambda: None)
-    await asyncio.sleep(1)
+    await tick(1)
     early = await observe(backend, QUIET_AFTER_SECONDS - 1)
     late = await observe(backend, 2)
     assert (early.quiet_interval_s, late.quiet_interval_s, late.interval_s) == (None, 5, 1)
@@ -95,7 +95,7 @@ async def test_a_move_is_dated_by_its_request_and_not_by_the_last_observation(id
     nodes = [RecordedNode(name, script("healthy")) for name in NODES]
     backend = Pacemaker(nodes)
     observed_at = (await backend.observe("")).at
-    await asyncio.sleep(5)
+    await tick(5)
     await backend.move_role("key", "vm1", "2", MoveKind.LIVE)
     await backend.close()
     written = " ".join(argv[-1] for node in nodes for argv in node.changes())

@@ -1,6 +1,5 @@
 """After any changes and any time, a backend that reuses its results has the state of one that calculates all."""
 
-import asyncio
 import contextlib
 import random
 import re
@@ -18,6 +17,7 @@ from clusters.contract.ssh.errors import NotReached
 from tests.backends.pacemaker.libvirt.fake_host import VOLUME, _with_volume, fake_hosts, finished
 from tests.backends.pacemaker.machines.test_libvirt import NODEINFO, machine_statistics
 from tests.backends.pacemaker.recordings import NAMES, text
+from tests.support.jumping_time import tick
 from vms.domain.commands import LiveMigrate
 
 DATE = datetime(2026, 11, 22, 22, tzinfo=UTC)
@@ -95,7 +95,7 @@ class ChangingCluster:
 
 
 async def state_of(backend):
-    await asyncio.sleep(1)  # reading in the background ends
+    await tick(1)  # reading in the background ends
     return (await backend.observe("")).state
 
 

@@ -3,28 +3,26 @@
 It has 20 clusters of 4 nodes and 100 machines, whose nodes return prepared output. The figures are its processor use,
 its memory at the beginning and the end, and the response time of the page "Roles".
 
-With `--lab`, consoles watch the running lab instead, which needs the machine vm1 on node1. After a quiet minute,
+Or consoles watch the running lab, which needs the machine vm1 on node1. After a quiet minute,
 something happens there, and each figure is the time until a console has stored it. Both versions watch the same events.
 """
 
-import sys
 import time
-from argparse import Namespace
 from collections.abc import Mapping
 from contextlib import ExitStack, closing
-from functools import partial
 from pathlib import Path
 from statistics import median
 from typing import Any
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
-
 from benchmarks.support.pacemaker_nodes import pacemaker_nodes
-from benchmarks.support.report import ROOT, Figures, arguments, report, show
+from benchmarks.support.report import Figures
 from benchmarks.support.server import Server, Visitor
 from tests.lab.lab_cluster import LAB_SCRIPT, Lab
 
+CLUSTERS = 20
 NODES = 4
+MACHINES = 100
+IDLE_SECONDS = 90
 SETTLE_SECONDS = 90
 QUIET_SECONDS = 60
 PAGES = 40
@@ -52,11 +50,11 @@ def console(checkout: Path, count: int, options: Mapping[str, Any]) -> Server:
     return Server(checkout, count, 0, 0, add_clusters=ADD_CLUSTERS.format(count=count, options=options))
 
 
-def measure(options: Namespace, checkout: Path) -> Figures:
-    with pacemaker_nodes(NODES, options.machines) as nodes, console(checkout, options.clusters, nodes) as server:
+def measure_console(checkout: Path) -> Figures:
+    with pacemaker_nodes(NODES, MACHINES) as nodes, console(checkout, CLUSTERS, nodes) as server:
         time.sleep(SETTLE_SECONDS)
         figures = {"memory at first, MB": server.process_status("VmRSS") / 1024}
-        figures["idle, % of a core"] = server.processor_share(options.seconds)
+        figures["idle, % of a core"] = server.processor_share(IDLE_SECONDS)
         figures["memory afterwards, MB"] = server.process_status("VmRSS") / 1024
         figures["failing sources"] = _count(server, "SELECT count(failing_since) FROM clusters_source")
         visitor = Visitor(server)
@@ -108,21 +106,3 @@ def _times_of(query: str, servers: Mapping[str, Server]) -> dict[str, float]:
 
     next(iter(servers.values())).wait_until(have_all, pause_seconds=0.05)
     return found
-
-
-def main() -> None:
-    parser = arguments(str(__doc__))
-    parser.add_argument("--clusters", type=int, default=20)
-    parser.add_argument("--machines", type=int, default=100, help="in each cluster")
-    parser.add_argument("--seconds", type=int, default=120, help="for which the processor use is measured")
-    parser.add_argument("--lab", action="store_true", help="measure how soon events in the lab are stored")
-    options = parser.parse_args()
-    if options.lab:
-        other = {options.beside.name: options.beside.resolve()} if options.beside else {}
-        show("after a quiet minute", measure_lab({"this version": ROOT} | other), {}, options.json)
-    else:
-        report(f"{options.clusters} quiet Pacemaker clusters", options, partial(measure, options))
-
-
-if __name__ == "__main__":
-    main()
