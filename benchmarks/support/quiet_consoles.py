@@ -33,6 +33,8 @@ for number in range(1, {count} + 1):
 """
 VM1 = "SELECT count(*) FROM clusters_role WHERE key = 'vm1' AND "
 ON_NODE1 = "exec", "node1"
+ON_NODE2 = "exec", "node2"
+SETTLE = *ON_NODE2, "crm_resource", "--wait", "-T", "60"  # on a node that never fails
 EVENTS = (  # its name, the command for the lab, the query that finds it, and the command that undoes it
     ("migration by crm_resource", (*ON_NODE1, "crm_resource", "--move", "-r", "vm1", "-N", "node2"),
      f"{VM1} (status != 'running' OR owner != '1')", (*ON_NODE1, "crm_resource", "--move", "-r", "vm1", "-N", "node1")),
@@ -87,10 +89,10 @@ def measure_lab(checkouts: Mapping[str, Path]) -> dict[str, dict[str, float]]:
             lab.run(*cause)
             for label, at in _times_of(query, servers).items():
                 figures[label][f"{name}, s"] = at - began
-            lab.settle()
+            lab.run(*SETTLE)
             lab.run(*repair)
-            lab.settle()
-    lab.run(*ON_NODE1, "crm_resource", "--clear", "-r", "vm1")
+            lab.run(*SETTLE)
+    lab.run(*ON_NODE2, "crm_resource", "--clear", "-r", "vm1")
     return figures
 
 
