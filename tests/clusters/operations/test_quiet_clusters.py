@@ -16,7 +16,9 @@ from tests.support.jumping_time import jumping_time, tick
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-async def test_a_request_is_sent_after_a_new_observation_and_followed_at_the_usual_pace(controlled):  # noqa: F811
+async def test_a_request_is_sent_after_a_new_observation_and_followed_at_the_usual_pace(controlled, settings):  # noqa: F811
+    # The time would jump while the controller waits for Redis.
+    settings.CHANNEL_LAYERS = {"default": {"BACKEND": "channels.layers.InMemoryChannelLayer"}}
     loop, calls = asyncio.get_running_loop(), []
 
     async def observe(cursor):
