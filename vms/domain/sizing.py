@@ -9,7 +9,7 @@ from clusters.domain.items import Disk, Item, Resource, Role, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.states import DiskState, DiskUse, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.margin import margin, single_failures
@@ -113,6 +113,7 @@ def volume_refusal(volume: Disk | None, size_mb: int) -> Message:
     return NOTHING
 
 
+@for_last_state
 def names_in_use(state: State) -> frozenset[str]:
     """Return the names of all roles and machines, in lower case. An incomplete machine can be created again."""
     complete = (machine for machine in state.all(UnclusteredMachine) if machine.config)

@@ -15,7 +15,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement.start_order import roles_before
 from clusters.domain.quorum import votes_without
 from clusters.domain.requests.claims import claims, drained_node
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
 from clusters.domain.states import INTERNAL_ROLES, Priority, RoleState
 from clusters.domain.values.registries import ListRegistry
 
@@ -75,8 +75,18 @@ def _kept_apart(command: Command, state: State) -> Iterator[Need]:
     for field, text in values_in(command):
         if field in present:
             changed = _names(text.split(",")) ^ _names(present[field])
-            sharing = (other for other in state.all(Role) if changed & _names(other.anti_affinity + other.apart_always))
-            yield from affected(state, (other.id for other in sharing))
+            members = _members_by_name(state)
+            yield from affected(state, (other for name in changed for other in members.get(name, ())))
+
+
+@for_last_state
+def _members_by_name(state: State) -> dict[str, list[str]]:
+    """Return the roles that have each name of anti-affinity."""
+    members: dict[str, list[str]] = {}
+    for role in state.all(Role):
+        for name in _names(role.anti_affinity + role.apart_always):
+            members.setdefault(name, []).append(role.id)
+    return members
 
 
 def _names(texts: Iterable[str]) -> set[str]:
