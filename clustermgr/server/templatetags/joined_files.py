@@ -65,6 +65,7 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/js/lists/selectionstate.js",
         "clusters/js/lists/list.js",
         "clusters/js/actions/menu.js",
+        "clusters/js/actions/openmenus.js",
         "clusters/js/actions/pages.js",
         "clusters/js/actions/outcome.js",
         "clusters/js/actions/impact.js",

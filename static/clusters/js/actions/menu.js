@@ -12,14 +12,15 @@
   const openMenu = async (x, y, source, byKeyboard = true, address = source.dataset.acts) => {
     if (!address && (!page().selectionQuery || !document.body.dataset.menu)) return;
     const number = ++latestMenuRequest;
-    const [answer, text] = await request(address || `${document.body.dataset.menu}?${page().selectionQuery('key')}`);
+    const url = address || `${document.body.dataset.menu}?${page().selectionQuery('key')}`;
+    const [answer, text] = await request(url);
     /* Since the request, the user has opened another menu, clicked elsewhere, pressed Escape or selected another row. */
     if (number !== latestMenuRequest || (source.matches('.row') && !page().selected().includes(source.dataset.id)))
       return;
     if (answer?.status === 401) location.reload();
     if (!answer?.ok) return;
     closeSubmenus(menu);
-    fill(menu, text);
+    fill(menu, text, url);
     opener = source;
     source.classList.add('menu-open');
     if (source.matches('[aria-expanded][data-acts]')) source.setAttribute('aria-expanded', 'true');
@@ -35,7 +36,8 @@
       return [null, ''];
     }
   };
-  const fill = (box, text) => {
+  const fill = (box, text, url) => {
+    box.dataset.url = url;
     box.innerHTML = '';
     box.append(...document.importNode(new DOMParser().parseFromString(text, 'text/html').body, true).childNodes);
     box.hidden = false;
@@ -81,7 +83,7 @@
       closeSubmenus(parent);
       return;
     }
-    fill(submenu, text);
+    fill(submenu, text, item.dataset.sub);
     submenu.setAttribute('aria-label', submenu.querySelector('.menu-header')?.textContent.trim() || '');
     const box = item.getBoundingClientRect(),
       beside = box.right + submenu.offsetWidth < innerWidth - 8;

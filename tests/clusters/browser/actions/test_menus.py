@@ -125,3 +125,21 @@ def test_a_long_press_opens_the_menu_beside_the_finger(sign_in: Callable[..., Pa
     expect(page.locator("#menu")).to_be_visible()
     box = page.locator("#menu").bounding_box()
     assert (box["x"], box["y"]) == (412, 300)
+
+
+def test_an_open_menu_follows_its_row(sign_in):
+    page, other = sign_in(), sign_in()
+    page.goto("/clusters/amsterdam/roles/?sel=MON-02")
+    page.locator('#rows > .row[data-id="MON-02"]').click(button="right")
+    page.locator("#menu-item-power").click()
+    resume = page.locator("#submenu #menu-item-resume-machine")
+    expect(resume).to_have_attribute("aria-disabled", "true")
+    other.goto(ROLE)
+    other.locator("#act-power").click()
+    other.locator("#menu-item-pause-machine").click()
+    other.locator("#dialog").get_by_role("button", name=re.compile("^Pause")).click()
+    expect(resume).not_to_have_attribute("aria-disabled", "true")
+    expect(page.locator("#menu-item-power")).to_have_attribute("aria-expanded", "true")
+    resume.click()
+    page.locator("#dialog").get_by_role("button", name=re.compile("^Resume")).click()
+    expect(page.locator('#rows > .row[data-id="MON-02"] .cell-state')).to_contain_text("Running")
