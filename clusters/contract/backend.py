@@ -90,6 +90,7 @@ class Observation:
     reported_id: str = ""  # what tells the cluster from all others, if it has that
     # Replaces `interval_s` while no operation is open. The controller then observes again before it starts one.
     quiet_interval_s: float | None = None
+    logs_transitions: bool = True  # whether `log` has the events of `transitions`; otherwise the console derives them
 
 
 @dataclass(frozen=True, slots=True)

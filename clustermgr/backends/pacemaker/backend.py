@@ -118,6 +118,7 @@ class Pacemaker(StartingCluster):
             tasks=tasks,
             transitions=transitions,
             log=log,
+            logs_transitions=False,
             cursor=cursor,
             sources=tuple(self._source_status.sources(chosen, errors, pause_s, self._notifications.is_complete)),
             interval_s=self._observer.pause_s(moving or is_anything_migrating(view)),
