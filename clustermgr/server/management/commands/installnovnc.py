@@ -23,4 +23,4 @@ class Command(BaseCommand):
             )
             return
         collect_if_needed()
-        self.stdout.write(f"noVNC {novnc.VERSION} is installed. If the console is running, restart it.")
+        self.stdout.write(f"noVNC {novnc.VERSION} is installed. A console that is already running needs a restart.")
