@@ -234,6 +234,8 @@ class HarmChecks:
 
     async def _refusal(self, effects: SideEffects) -> Message:
         """Return which running machines these effects would harm."""
+        if reason := await self._fencing_refusal(effects.fenced):
+            return reason
         if machines := await self._running(effects.off):
             return say("would-stop-machines", machines=machines)
         if machines := await self._running(effects.restarted):
@@ -244,6 +246,16 @@ class HarmChecks:
         if closed and closed.machines:
             return say("would-remove-storage", machines=", ".join(closed.machines))
         return say("no-proof-of-unused-storage", nodes=", ".join(closed.unanswered)) if closed else NOTHING
+
+    async def _fencing_refusal(self, nodes: Collection[str]) -> Message:
+        """Pacemaker fences a node that has left with unmanaged resources, as soon as it manages one of them again."""
+        proofs = await asyncio.gather(*(self._proof(node, self.hypervisor.running) for node in nodes))
+        closed = harm_gate.check(nodes, proofs, self._now())
+        if closed is None:
+            return NOTHING
+        if closed.machines:
+            return say("would-fence-machines", nodes=", ".join(sorted(nodes)), machines=", ".join(closed.machines))
+        return say("would-fence-unread-node", nodes=", ".join(closed.unanswered))
 
     async def _running(self, machines: Mapping[str, str]) -> str:
         """Return the names of those of the machines that run, or whose node (the value) does not answer."""

@@ -26,15 +26,16 @@ SETTINGS = (commands.SetRole, commands.SetResource, commands.RemoveAffinityRule,
 @dataclass(frozen=True, slots=True)
 class SideEffects:
     """`off` and `restarted` have the node (by name) of each machine, by role. `leaving` are all machines that stop or
-    migrate. `unmounted` are folders, by node."""
+    migrate. `unmounted` are folders, by node. `fenced` are nodes that lose their power, although none has failed."""
 
     off: Mapping[str, str] = field(default_factory=dict)
     restarted: Mapping[str, str] = field(default_factory=dict)
     leaving: frozenset[str] = frozenset()
     unmounted: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    fenced: frozenset[str] = frozenset()
 
     def __bool__(self) -> bool:
-        return bool(self.off or self.restarted or self.unmounted)
+        return bool(self.off or self.restarted or self.unmounted or self.fenced)
 
     def without(self, anyway: "SideEffects") -> "SideEffects":
         """Return the effects without those that Pacemaker has planned already."""
@@ -44,6 +45,7 @@ class SideEffects:
             {role: node for role, node in self.restarted.items() if role not in {*anyway.restarted, *anyway.off}},
             self.leaving,
             {node: folders for node, folders in unmounted.items() if folders},
+            self.fenced - anyway.fenced,
         )
 
 
@@ -97,7 +99,8 @@ def of_plan(plan: Plan, view: View) -> SideEffects:
             if identity not in migrating and is_wanted(unit, view.cib, resource):
                 (restarted if identity in running_after else off)[unit.id] = node
     unmounted = {node: folders for node, stopped in stopping.items() if (folders := folders_of(stopped, view.cib))}
-    return SideEffects(off, restarted, frozenset(leaving), unmounted)
+    fenced = frozenset(node for node, _ in plan.fencings) - lost - guests
+    return SideEffects(off, restarted, frozenset(leaving), unmounted, fenced)
 
 
 def guest_nodes(view: View) -> set[str]:

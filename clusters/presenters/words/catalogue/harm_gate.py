@@ -37,6 +37,14 @@ CLOSED = {
     "would-remove-storage": lazy(
         "This would take storage away from running virtual machines: %(machines)s. First move them or shut them down."
     ),
+    "would-fence-machines": lazy(
+        "Pacemaker would fence %(nodes)s, because unmanaged resources were left there. That would turn off these "
+        "virtual machines: %(machines)s. First start the Cluster service there."
+    ),
+    "would-fence-unread-node": lazy(
+        "Pacemaker would fence %(nodes)s, because unmanaged resources were left there. The hypervisor has not "
+        "confirmed that no virtual machine runs there. First start the Cluster service there, or choose Fence."
+    ),
     "no-proof-of-unused-storage": lazy(
         "This would take storage away from %(nodes)s. The hypervisor there has not confirmed that no virtual machine "
         "uses it. Check the hypervisor and the connection."
