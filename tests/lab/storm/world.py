@@ -81,13 +81,14 @@ def protect(lab: Lab, pages: Pages) -> None:
 def heal(lab: Lab, pages: Pages) -> None:
     """Let all nodes work and all machines run, without restrictions."""
     weather.clear(lab)
+    # First, because Pacemaker fences a stopped node when it manages a resource again that was left there.
+    for node in HOSTS:
+        lab.run("exec", node, "systemctl", "start", "corosync", "pacemaker")
+    lab.wait_until(lambda: _have_all_joined(lab))
     typed(lab, "crm_attribute", "--name", "maintenance-mode", "--delete")
     settings = "//constraints/*[starts-with(@id,'console-bars-') or starts-with(@id,'console-prefers-')]"
     for xpath in (settings, "//constraints/*[starts-with(@id,'cli-')]", "//nvpair[@name='is-managed']"):
         typed(lab, "cibadmin", "--delete-all", "--force", "--xpath", xpath)
-    for node in HOSTS:
-        lab.run("exec", node, "systemctl", "start", "corosync", "pacemaker")
-    lab.wait_until(lambda: _have_all_joined(lab))
     for node in HOSTS:
         allow_machines(lab, node)
     typed(lab, "cibadmin", "--delete-all", "--force", "--xpath", "//nvpair[@name='target-role']")
