@@ -118,8 +118,7 @@ def _create_missing(lab: Lab, pages: Pages) -> None:
         lab.wait_until(lambda: bool(pages.items("files?type=template")))
         template = pages.items("files?type=template")[0]["id"]
         wanted = {"name": name, "memory_mb": 128, "cpus": 1, "template": template, "volume": CREATED[name]}
-        answer = pages.call("machines", wanted | NEW_MACHINE)
-        _require_success(pages, answer)
+        _require_success(pages, _create(lab, pages, wanted | NEW_MACHINE))
     if FOREIGN not in present:
         lab.run("rm-vm", FOREIGN)
         lab.run("add-vm", FOREIGN, "--volume", OTHER)
@@ -127,6 +126,18 @@ def _create_missing(lab: Lab, pages: Pages) -> None:
         lab.run("exec", "node3", "sh", "-c", DEFINE)
         answer = pages.call("actions/add-machine", {"config": f"node3:{ADDED}"})
         _require_success(pages, answer)
+
+
+def _create(lab: Lab, pages: Pages, wanted: dict) -> dict:
+    """The name of a discarded machine is in use until the console has read the machines outside the cluster again."""
+    answers = []
+
+    def is_name_free() -> bool:
+        answers.append(pages.call("machines", wanted))
+        return answers[-1].get("code") != "name-in-use"
+
+    lab.wait_until(is_name_free, patience_s=120)
+    return answers[-1]
 
 
 def _require_success(pages: Pages, answer) -> None:
