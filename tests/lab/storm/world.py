@@ -136,7 +136,7 @@ def _create(lab: Lab, pages: Pages, wanted: dict) -> dict:
         answers.append(pages.call("machines", wanted))
         return answers[-1].get("code") != "name-in-use"
 
-    lab.wait_until(is_name_free, patience_s=120)
+    lab.wait_until(is_name_free, patience_s=330)  # it does so every five minutes
     return answers[-1]
 
 
