@@ -75,3 +75,17 @@ def _read_notifications(page: Page) -> None:
         if page.locator("[data-bell-count]").is_hidden():
             return
     pytest.fail("the counter stays visible after the notifications were opened")
+
+
+def test_a_notice_is_announced_as_it_is_when_its_turn_comes(sign_in):
+    page = sign_in()
+    page.evaluate("""() => {
+        const list = document.createElement('section');
+        list.id = 'notices-test';
+        list.innerHTML = '<li data-notice="incident" data-number="9e15"><b>vm1 is not running</b></li>';
+        document.getElementById('notices').append(list);
+        clusterConsole.announce('An earlier sentence');
+        list.dispatchEvent(new Event('htmx:oobAfterSwap', { bubbles: true }));
+        list.querySelector('b').textContent = 'vm1 was restarted';
+    }""")
+    expect(page.locator("#announcements")).to_have_text("vm1 was restarted")

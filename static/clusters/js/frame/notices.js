@@ -39,15 +39,20 @@
     Number(notice.dataset.number) > Math.min(read[notice.dataset.notice] || 0, numbers[notice.dataset.notice]);
   /* Announce a new notice once on every page, except operations: frames.js announces them. */
   let announced = latest();
+  const textOf = (notice) => [...notice.querySelectorAll('b, .muted')].map((part) => part.textContent).join('. ');
   const announceNew = () => {
     const [first] = notices().filter(
       ({ dataset: { notice, number } }) => notice !== 'operation' && Number(number) > (announced[notice] || 0),
     );
     announced = latest();
-    if (first)
-      window.clusterConsole.announce?.(
-        [...first.querySelectorAll('b, .muted')].map((part) => part.textContent).join('. '),
-      );
+    if (!first) return;
+    const number = first.dataset.number;
+    const firstText = textOf(first);
+    /* A role can run again before its failure is read aloud. */
+    window.clusterConsole.announce?.(() => {
+      const current = notices().find((notice) => notice.dataset.number === number);
+      return current ? textOf(current) : firstText;
+    });
   };
   /* The line "96 more clusters" of the tree shows the worst notice of those clusters. */
   const markUnlisted = () => {

@@ -4,6 +4,8 @@
     MAX_WAITING = 3;
   const waiting = [];
   let last = 0;
+  /* A sentence that can change while it waits is a function. */
+  const textOf = (sentence) => (typeof sentence === 'function' ? sentence() : sentence);
   const next = () => {
     if (!waiting.length) return;
     const pause = last + PAUSE - Date.now();
@@ -12,7 +14,7 @@
       return;
     }
     last = Date.now();
-    document.getElementById('announcements').textContent = waiting.shift();
+    document.getElementById('announcements').textContent = textOf(waiting.shift());
     next();
   };
   const announce = (sentence) => {
