@@ -119,7 +119,20 @@ def without_plan(command: Command, view: View) -> SideEffects:
         return SideEffects(unmounted={names.get(node, node): folders_of(resources, view.cib) for node in nodes})
     machines = (unit for unit in view.monitor.units if any(is_virtual_machine(one.agent) for one in unit.members))
     endangered = (unit for unit in machines if unit.nodes and _may_lose_its_node(unit, command, view))
-    return SideEffects(off={unit.id: names.get(unit.nodes[0], unit.nodes[0]) for unit in endangered})
+    off = {unit.id: names.get(unit.nodes[0], unit.nodes[0]) for unit in endangered}
+    return SideEffects(off=off, fenced=_may_be_fenced(command, view))
+
+
+def _may_be_fenced(command: Command, view: View) -> frozenset[str]:
+    """Return the names of stopped nodes on which a resource was left that the command lets Pacemaker manage again."""
+    if not _releases(command) or isinstance(command, commands.CleanUp):
+        return frozenset()
+    resources = [member for unit in view.monitor.units for member in unit.members]
+    if isinstance(command, commands.ManageRole):
+        resources = list(start_stop.members(command.subject.id, view))
+    active = {node for resource in resources for node in resource.nodes}
+    stopped = (node for node in view.monitor.nodes if node.online is False and node.unclean is not True)
+    return frozenset(node.name for node in stopped if node.id in active) - guest_nodes(view)
 
 
 def _may_lose_its_node(unit: Unit, command: Command, view: View) -> bool:

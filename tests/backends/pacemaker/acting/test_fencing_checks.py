@@ -2,6 +2,7 @@
 
 import pytest
 
+from clustermgr.backends.pacemaker.forecasting import harm_checks
 from clusters.domain.commands import MaintainCluster, ManageRole
 from tests.backends.pacemaker.acting.test_harm_checks import Hosts, cib, observed, refused
 from tests.backends.pacemaker.pacemaker_programs import meta, needs_pacemaker
@@ -42,3 +43,14 @@ async def test_maintenance_mode_can_end_so_that_a_lost_node_is_fenced(tmp_path):
     command = MaintainCluster(on=False)
     cluster = await observed(without_node3(LOST, command), tmp_path, hosts(None))
     assert await refused(cluster, command) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", [ManageRole("volume-clone", on=True), MaintainCluster(on=False)])
+async def test_the_fencing_is_expected_if_the_scheduler_gives_no_plan(tmp_path, monkeypatch, command):
+    async def too_slow(*_):
+        raise TimeoutError
+
+    cluster = await observed(without_node3(LEFT, command), tmp_path, hosts({"outside"}))
+    monkeypatch.setattr(harm_checks, "plan_commands", too_slow)
+    assert await refused(cluster, command) == ("would-fence-machines", "outside")
