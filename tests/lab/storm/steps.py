@@ -15,6 +15,7 @@ STOPS_ITS_MACHINE = {
     "quick-migrate", "quick-migrate-best", "move-machine", "move-machine-best", "move-role", "move-role-best",
     "apply-checkpoint",
 }  # fmt: skip
+RESTARTS_ITS_MACHINE = {"restart-machine"}
 DELETES_FILES = {"delete-machine", "move-storage", "delete-saved-state", "delete-checkpoint"}
 EMPTIES_A_NODE = {"pause-drain", "stop-node"}
 WEIGHTS = {
@@ -214,6 +215,8 @@ def _note_announcement(step: Step, action: str, name: str, dialog: dict) -> None
             step.may_restart.add(role["id"])
     if action in STOPS_ITS_MACHINE:
         step.may_stop.add(name)
+    if action in RESTARTS_ITS_MACHINE:
+        step.may_restart.add(name)
     if action in DELETES_FILES:
         step.may_delete.add(name)
 
