@@ -68,6 +68,17 @@ def test_objects_that_were_removed_long_ago_are_deleted(books: LedgerWriter) -> 
     assert list(Change.objects.values_list("key", flat=True)) == [N1.id]
 
 
+@pytest.mark.parametrize("days", [7, 400])
+def test_the_history_is_kept_for_the_configured_days(books, settings, days):
+    settings.HISTORY_DAYS = days
+    books.see(N1, N2)
+    books.see(N1, at=after(HOUR))
+    retention.delete_old_records(books.cluster.pk, after(0) + timedelta(days=days))
+    assert Change.objects.filter(key=N2.id).count() == 2
+    retention.delete_old_records(books.cluster.pk, after(HOUR) + timedelta(days=days + 1))
+    assert not Change.objects.filter(key=N2.id).exists()
+
+
 def test_objects_from_before_a_reset_are_not_shown_after_it(books: LedgerWriter) -> None:
     books.see(N1, N2)
     ledger.reset(books.cluster.pk)
