@@ -25,12 +25,12 @@ from clusters.models import ApiToken, Cluster
 
 @dataclass(frozen=True)
 class Caller:
-    """A valid token, and the scope that the address of the request needs."""
+    """A valid token, and the scope that the endpoint needs."""
 
     token: ApiToken
-    address: str
+    client_ip: str
     needs: Scope
-    accepts_limits: bool = False  # the address checks limited permissions for each object
+    accepts_limits: bool = False  # the endpoint checks limited rights for each object
     _clusters: dict[str, Cluster] = field(default_factory=dict, init=False, compare=False)
 
     @cached_property
@@ -56,8 +56,8 @@ class Caller:
         return not isinstance(self.audience.rights(cluster.pk), Tier)
 
     def cluster(self, slug: str) -> Cluster:
-        """Return the cluster of the address. Raises ApiProblem: 404 also without permission, so that guessing reveals
-        nothing, and 403 if the address needs an operator."""
+        """Return the cluster of the URL. Raises ApiProblem: 404 also without permission, so that guessing reveals
+        nothing, and 403 if the endpoint needs an operator."""
         if slug not in self._clusters:
             try:
                 self._clusters[slug] = selectors.cluster(self.audience, slug)
@@ -110,9 +110,9 @@ def identify(request: HttpRequest, needs: Scope, accepts_limits: bool = False) -
     scheme, _, text = request.headers.get("Authorization", "").partition(" ")
     if scheme.lower() != "bearer":
         raise ApiProblem(401, say("token-missing"))
-    address = signin.client_ip(request)
+    client_ip = signin.client_ip(request)
     try:
-        caller = Caller(tokens.check(text, address, timezone.now()), address, needs, accepts_limits)
+        caller = Caller(tokens.check(text, client_ip, timezone.now()), client_ip, needs, accepts_limits)
     except tokens.InvalidToken as invalid:
         raise ApiProblem(401, invalid.message) from None
     except MustWait as wait:

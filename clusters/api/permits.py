@@ -14,10 +14,10 @@ from clusters.models import ApiToken
 
 
 class Permit:
-    """One token, used from one address for one cluster. `refusal` is the result of the last check."""
+    """One token, used from one IP address for one cluster. `refusal` is the result of the last check."""
 
     def __init__(self, caller: Caller, cluster_id: int) -> None:
-        self.key = (caller.token.pk, caller.address)
+        self.key = (caller.token.pk, caller.client_ip)
         self.account: int = caller.token.owner_id
         self.refusal = NOTHING
         self._cluster_id = cluster_id
@@ -35,12 +35,12 @@ class Permit:
     def check(self, version: tuple[int, int]) -> None:
         """Read the token and the permissions. Call this in a thread, with the version that the hub had before."""
         now = timezone.now()
-        (token_id, address) = self.key
+        (token_id, client_ip) = self.key
         token = ApiToken.objects.select_related("owner").filter(pk=token_id).first()
         if token is None:
             self.refusal = say("token-ended")
         else:
-            self.refusal = tokens.refusal(token, address, now) or self._lost_access(token)
+            self.refusal = tokens.refusal(token, client_ip, now) or self._lost_access(token)
         lifetime = token.expires_at - now if token and not self.refusal else timedelta.max
         self._version, self._due_at = version, monotonic() + min(CHECK_SECONDS, lifetime.total_seconds())
 

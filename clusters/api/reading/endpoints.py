@@ -73,8 +73,8 @@ def _object_route(kind: ObjectKind) -> Route:
 
 
 def _route(path: str, response: type, view: Callable[..., HttpResponse]) -> Route:
-    address = f"clusters/{{cluster}}/{path}"
-    return route("GET", address, Scope.READ, response=response, tag=TAG, extra=unchanged.IN_SCHEMA)(view)
+    url = f"clusters/{{cluster}}/{path}"
+    return route("GET", url, Scope.READ, response=response, tag=TAG, extra=unchanged.IN_SCHEMA)(view)
 
 
 def _answer_class(name: str, *bases: type, **fields: object) -> type:

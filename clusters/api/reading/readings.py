@@ -118,8 +118,8 @@ def readings_route(kind: ObjectKind, measured: str) -> Route:
     view.__annotations__["query"] = Annotated[query_class(kind, ReadingQuery), Query(...)]  # type: ignore[type-arg]
     view.__name__ = f"list_{kind.singular}_readings"
     view.__doc__ = f"List how much the {kind.plural} use of processors, memory, storage and networks."
-    address = f"clusters/{{cluster}}/{kind.singular}-readings"
-    return route("GET", address, Scope.READ, response=LatestReadingList, tag=TAG)(view)
+    url = f"clusters/{{cluster}}/{kind.singular}-readings"
+    return route("GET", url, Scope.READ, response=LatestReadingList, tag=TAG)(view)
 
 
 def _list(

@@ -31,7 +31,10 @@ ROWS_OF_AN_HOUR = timedelta(hours=1) // DAY.step
 
 @dataclass(frozen=True, slots=True)
 class LoadChart:
-    """`mean`, `area` and `highest` are paths, which are empty without readings. `description` is for screen readers."""
+    """The chart of a cluster's processor load.
+
+    `mean`, `area` and `highest` are paths, which are empty without readings. `description` is for screen readers.
+    """
 
     periods: tuple[Choice, ...]
     mean: str

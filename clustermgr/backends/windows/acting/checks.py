@@ -50,7 +50,9 @@ class View:
 
 @dataclass(frozen=True, slots=True)
 class Check(Generic[T]):
-    """`result` returns a false value for "not yet", and may raise Failed or Cancelled. It is called often.
+    """A condition for which a procedure waits.
+
+    `result` returns a false value for "not yet", and may raise Failed or Cancelled. It is called often.
 
     Before, the groups with the ids in `roles` are read, and then `reads`, which may depend on the state. A group that
     was just renamed must be in `reads` with its new name instead.

@@ -133,9 +133,9 @@ def _disk(facts: Facts, group: Group | None, member: GroupMember) -> tuple[Disk,
     accesses = accesses_of(facts, disk, member.row.lookup("Name"))
     unusual = (access for access in accesses if access.reason != BECAUSE_OF_REFS)
     is_redirected = volume.is_on("RedirectedAccess") or any(access.state in REDIRECTED for access in unusual)
-    return updated(
-        disk, state=DiskState.REDIRECTED
-    ) if is_redirected and disk.state is DiskState.ONLINE else disk, accesses
+    if is_redirected and disk.state is DiskState.ONLINE:
+        disk = updated(disk, state=DiskState.REDIRECTED)
+    return disk, accesses
 
 
 def _is_backed_up(facts: Facts, old: Disk) -> bool:
