@@ -14,6 +14,7 @@ def _quiet_hours() -> str:
 
 PAGES = (
     ConsolePage("alerts", lazy("Alerts"), "bell", "alerts", Account.SUPERUSER),
+    ConsolePage("alert-receiver", lazy("Add a receiver"), "plus", "alert-address-add", Account.SUPERUSER),
     ConsolePage("alert-rules", lazy("Rules for alerts"), "bell", "alerts", Account.SUPERUSER, "rules", True),
     ConsolePage(
         name="alert-quiet-hours",

@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 
 WORD = re.compile(r"[^\W_]+")
+OPENING = re.compile(r"^(how (do|can) (i|we|you)|how to|where (do|can) i|i want to|hoe (kan|moet) ik) (?=\S)")
 MIN_PREFIX = 3
 MAX_COMPLETIONS = 8
 MAX_KEYWORDS = 8
@@ -85,6 +86,12 @@ def keywords(question: str, known: Collection[str], translations: Mapping[str, s
         elif phrase not in STOP_WORDS:
             found.append((phrase,) if rest else (phrase, *_completions(phrase, known)))
     return list(dict.fromkeys(found))[:MAX_KEYWORDS]
+
+
+def task_of(question: str) -> str:
+    """Return "add a user" from the normalized question "how do i add a user?". Other texts stay as they are."""
+    task = OPENING.sub("", question)
+    return question if task == question else task.rstrip("? ")
 
 
 def words_only(text: str) -> str:

@@ -40,8 +40,9 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
         "delete-copy": {EVERYWHERE: ("remove copy",)},
         "fence": {EVERYWHERE: ("stonith",)},
         "clean-up": {PACEMAKER: ("cleanup", "resource cleanup")},
-        "evict": {VSPHERE: ("remove host",), PROXMOX: ("delnode",), EVERYWHERE: ("remove node",)},
-        "add-node": {VSPHERE: ("add host",), PROXMOX: ("join cluster",)},
+        "evict": {VSPHERE: ("remove host",), PROXMOX: ("delnode",), EVERYWHERE: ("remove node", "remove a node")},
+        "add-node": {VSPHERE: ("add host",), PROXMOX: ("join cluster",), EVERYWHERE: ("add a node",)},
+        "stop-cluster": {EVERYWHERE: ("shut down the whole cluster",)},
         "move-role": {PROXMOX: ("relocate",), EVERYWHERE: ("switch over", "switchover")},
         "set-priority": {VSPHERE: ("restart priority", "VM restart priority")},
         "set-preferred-owners": {
@@ -136,10 +137,15 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
             VSPHERE: ("alarms",),
             EVERYWHERE: ("notifications", "e-mail", "Teams", "Slack", "webhook", "meldingen"),
         },
+        "alert-receiver": {EVERYWHERE: ("add an address", "send alerts", "alarmen versturen")},
         "alert-quiet-hours": {EVERYWHERE: ("do not disturb", "niet storen")},
         "alert-silences": {EVERYWHERE: ("maintenance window", "mute", "downtime", "onderhoudsvenster")},
         "walls": {EVERYWHERE: ("dashboard", "TV", "kiosk", "NOC", "displays", "screens")},
-        "administration": {EVERYWHERE: ("administration", "users", "groups", "beheer", "gebruikers")},
+        "administration": {EVERYWHERE: ("administration", "groups", "beheer")},
+        "new-account": {EVERYWHERE: ("add a user", "create a user", "new user", "gebruiker toevoegen")},
+        "accounts": {
+            EVERYWHERE: ("users", "disable a user", "delete a user", "reset a password", "gebruikers"),
+        },
         "access": {
             EVERYWHERE: (
                 "permissions",
@@ -168,7 +174,10 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
             )
         },
         "view-as": {EVERYWHERE: ("impersonate", "effective permissions")},
-        "tokens": {EVERYWHERE: ("API", "API key", "access token", "REST", "API-sleutel")},
+        "tokens": {
+            EVERYWHERE: ("API", "API key", "access token", "REST", "revoke a token", "API-sleutel", "token intrekken"),
+        },
+        "token-new": {EVERYWHERE: ("create an API token", "token maken")},
         "programs": {EVERYWHERE: ("programs", "programma's")},
         "factors": {EVERYWHERE: ("2FA", "MFA", "second factor", "passkey", "tweede factor", "tweestapsverificatie")},
         "documentation": {EVERYWHERE: ("help", "manual", "handleiding")},

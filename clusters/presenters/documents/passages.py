@@ -15,6 +15,8 @@ BOUNDARY = re.compile(r"\n\n|^ *(?:[-|]|\d+\.) ", re.MULTILINE)
 TABLE_HEAD_OR_PICTURE = re.compile(r"^\|.*\n\|[-|]+$|^!\[.*", re.MULTILINE)
 LINK = re.compile(r"\[([^]]*)\]\([^)]*\)")
 CODE_OR_EMPHASIS = re.compile(r"`([^`]*)`|\*")
+MAX_WORDS = 400
+"""A longer listing, such as the tree of the source, has the words of almost any question by chance."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +37,8 @@ def all_passages() -> Iterator[Passage]:
         for target, heading, content in _sections(name):
             pieces = BOUNDARY.split(TABLE_HEAD_OR_PICTURE.sub("", content))
             for piece in sorted(pieces, key=_is_code):
-                if text := _plain(piece):
+                text = _plain(piece)
+                if text and len(text.split()) <= MAX_WORDS:
                     yield Passage(target, path.parent.name, title_of(name), heading, text, _is_code(piece))
 
 

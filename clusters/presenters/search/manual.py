@@ -15,6 +15,7 @@ from clusters.presenters.documents.terms import all_terms
 from clusters.presenters.pages.search_results import Hit
 
 MIN_LETTERS = 2
+ENOUGH_KEYWORDS = 2
 WORDS_IN_URL = 6
 WEIGHT_OF_PARTS = {"start": 0.7, "reference": 0.75, "developers": 0.3}
 """Other parts have 1: most people look for the page of a task."""
@@ -31,7 +32,7 @@ class Reach(Enum):
 
     HEADING = auto()  # all keywords, in its heading and the title of its document
     TEXT = auto()  # all keywords, in these and one passage
-    SIMILAR = auto()  # half of the keywords that the manual has
+    SIMILAR = auto()  # half of the keywords that the manual has, or two of a long question
 
 
 class _Rank(NamedTuple):
@@ -50,7 +51,7 @@ def sections(text: str, reach: Reach, most: int) -> list[Hit]:
     for passages in matches:
         for number, scores in passages.items():
             found[number].append(scores)
-    needed = sum(map(bool, matches)) / 2 if reach is Reach.SIMILAR else len(wanted)
+    needed = min(sum(map(bool, matches)) / 2, ENOUGH_KEYWORDS) if reach is Reach.SIMILAR else len(wanted)
     ranks = {
         number: _rank(index.passages[number], scores, text, len(wanted))
         for number, scores in found.items()

@@ -13,6 +13,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import key_of
+from clusters.domain.text.questions import task_of
 from clusters.domain.text.search_text import Match, match, normalize, object_name
 from clusters.presenters.documents.terms import all_terms
 from clusters.presenters.pages.search_results import Hit, SearchCandidate, best_matches, candidate_hit, event_hits
@@ -55,7 +56,7 @@ def search(searcher: Searcher, text: str, masked: Iterable[Hit] = ()) -> tuple[R
     if text[-1].isspace() and (objects := objects_to_select(searcher, wanted)):
         return best_groups(objects, wanted)
     found = [Ranked.of(rank_of(Match.EXACT), "masked", hit) for hit in masked]
-    found += [*_objects(searcher, wanted), *requested(searcher, wanted), *offered(searcher, wanted)]
+    found += [*_objects(searcher, wanted), *_tasks(searcher, wanted)]
     found += _explained(wanted)
     # Last, because only the database can search them.
     if wanted.isdecimal() or len(found) < MAX_HITS:
@@ -82,7 +83,13 @@ def things_to_do(searcher: Searcher, text: str) -> tuple[ResultGroup, ...]:
     if not wanted:
         return ()
     objects = objects_to_select(searcher, wanted) if text[-1].isspace() else []
-    return best_groups(objects or [*requested(searcher, wanted), *offered(searcher, wanted)], "")
+    return best_groups(objects or _tasks(searcher, wanted), "")
+
+
+def _tasks(searcher: Searcher, wanted: str) -> list[Ranked]:
+    """Return the actions, settings and pages that the text names, also as a question."""
+    task = task_of(wanted)
+    return [*requested(searcher, task), *offered(searcher, task)]
 
 
 def _objects(searcher: Searcher, wanted: str) -> Iterator[Ranked]:

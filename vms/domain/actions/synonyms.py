@@ -4,6 +4,7 @@ from clusters.domain.text.synonyms import EVERYWHERE, FAILOVER_CLUSTER_MANAGER, 
 
 SYNONYMS: Synonyms = {
     "live-migrate": {VSPHERE: ("vMotion", "migrate"), PROXMOX: ("migrate", "online migration")},
+    "cancel-migration": {EVERYWHERE: ("cancel a migration", "abort a migration")},
     "quick-migrate": {VSPHERE: ("cold migration",)},
     "move-machine": {PROXMOX: ("offline migration",), EVERYWHERE: ("relocate",)},
     "move-storage": {

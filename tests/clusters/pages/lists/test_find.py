@@ -170,6 +170,30 @@ def test_the_first_result_is_what_the_text_most_probably_means(alice: Client, te
     assert first(alice, text).startswith(expected)
 
 
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("How do I add a user?", "New local account"),
+        ("add user", "New local account"),
+        ("gebruiker toevoegen", "New local account"),
+        ("disable a user", "Accounts"),
+        ("revoke token", "Tokens"),
+        ("how to create an API token", "New token"),
+        ("new service account", "New service account"),
+        ("send alerts", "Add a receiver"),
+        ("shut down the whole cluster", "Shut down cluster…"),
+        ("how do I add a node", "Add node…"),
+        ("how can I remove a node", "Evict…"),
+        ("cancel a migration", "Cancel live migration…"),
+        ("how do I drain ams-hv02?", "Drain AMS-HV02"),
+    ],
+)
+def test_the_button_of_an_everyday_task_is_found(alice, text, expected):
+    User.objects.filter(username="alice").update(is_superuser=True, is_staff=True)
+    assert first(alice, text).startswith(expected)
+
+
 def test_the_selected_object_comes_first(alice: Client) -> None:
     assert first(alice, "drain", "/clusters/ams/nodes/ams-hv02").startswith("Drain AMS-HV02")
 
