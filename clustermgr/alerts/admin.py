@@ -38,7 +38,7 @@ TEXTS = (
         }
     ),
     model_names(
-        models.AlertAddress, lazy("alert address"), lazy("alert addresses"), except_fields=["created_at", "key_id"]
+        models.AlertAddress, lazy("alert receiver"), lazy("alert receivers"), except_fields=["created_at", "key_id"]
     ),
     model_names(models.AlertRule, lazy("changed alert rule"), lazy("changed alert rules")),
     model_names(models.QuietHours, lazy("quiet hours"), lazy("quiet hours")),

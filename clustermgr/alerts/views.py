@@ -65,7 +65,7 @@ def address(request: UserRequest, number: int | None = None) -> HttpResponse:
             if "test" in request.POST:
                 trial.send(saved, timezone.now())
             return redirect("alerts")
-    title = _("Change %(name)s") % {"name": stored.name} if stored else _("Add an address")
+    title = _("Change %(name)s") % {"name": stored.name} if stored else _("Add a receiver")
     context = {
         **_frame(title),
         "form": form,

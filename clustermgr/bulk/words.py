@@ -7,7 +7,7 @@ from clusters.presenters.words.sentences import Sentences
 
 REFUSALS = {
     "bulk-not-offered": lazy("This cluster or role does not have the setting."),
-    "bulk-not-read": lazy("The present value has not been read yet. Try again in a few minutes."),
+    "bulk-not-read": lazy("The current value has not been read yet. Try again in a few minutes."),
     "bulk-has-no-number": lazy("There is no number to increase or decrease. Choose “Set to”."),
     "bulk-needs-one-adapter": lazy("Only for virtual machines with one network adapter. Use Settings for the others."),
     "bulk-needs-an-owner": lazy("At least one node must stay a possible owner. To allow all, use “All nodes”."),
@@ -25,7 +25,7 @@ NOTICES = {
         "Some settings have changed since the export, and their unedited cells do not revert that. To correct an "
         "earlier import, undo it or export again."
     ),
-    "bulk-no-export-id": lazy("Lines without an export ID replace the present values, whoever has changed them."),
+    "bulk-no-export-id": lazy("Lines without an export ID replace the current values, whoever has changed them."),
     "bulk-lines-refused": lazy("Refused lines of the file: %(count)s."),
     "bulk-export-unknown": lazy(
         "The exported values of some lines are no longer known. These lines may revert what others have changed since."

@@ -83,7 +83,7 @@ TEXTS = {
     ),
     "housekeeping-undersized": lazy("Can get %(has)s, but needed %(needed)s for a quarter of an hour."),
     "housekeeping-no-response": lazy("All findings, because the cluster does not respond."),
-    "housekeeping-limited": lazy("Files and virtual machines outside your permissions."),
+    "housekeeping-limited": lazy("Files and virtual machines outside your rights."),
     "housekeeping-hardware-unread": lazy(
         "Virtual machines whose disks and checkpoints have not been read: %(count)s. Any file may be theirs."
     ),

@@ -39,7 +39,7 @@ class GroupGrant(models.Model):
         verbose_name=_("cluster"),
         help_text=_("Leave this empty for all clusters, also those that are added later."),
     )
-    tier = models.SmallIntegerField(choices=Grant.Tier.choices, verbose_name=_("permission"))
+    tier = models.SmallIntegerField(choices=Grant.Tier.choices, verbose_name=_("access role"))
 
     class Meta:
         constraints = [

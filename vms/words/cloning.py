@@ -79,7 +79,7 @@ EFFECTS = {
         "If somebody has set fixed IP addresses or disabled cloud-init inside %(role)s, the clone may use the same "
         "addresses. Clients may then reach the wrong virtual machine, or neither."
     ),
-    "clone-without-checkpoints": lazy("A clone gets the present state, without the checkpoints."),
+    "clone-without-checkpoints": lazy("A clone gets the current state, without the checkpoints."),
     "clone-has-new-tpm": lazy("A clone gets an empty TPM. Encrypted disks then need their recovery key."),
     "clone-is-connected": lazy(
         "The clone uses the computer name and fixed IP addresses of %(role)s on the same network. Clients may reach "

@@ -19,7 +19,7 @@ QUESTIONS = {
     "label": QuestionText(lazy("Name of the checkpoint")),
     "memory": QuestionText(lazy("Include the memory"), default="on"),
     "checkpoint": QuestionText(lazy("Checkpoint"), description="The checkpoint, by name or id"),
-    "keep_as": QuestionText(lazy("First create a checkpoint of the present state, with this name")),
+    "keep_as": QuestionText(lazy("First create a checkpoint of the current state, with this name")),
     "with_later": QuestionText(lazy("Also delete the checkpoints that continue it")),
     "notes": QuestionText(lazy("Notes")),
     "tags": QuestionText(

@@ -98,7 +98,7 @@ ENDINGS = {
 
 INTERRUPTED = {
     "storage-move-interrupted": lazy(
-        "The virtual machine failed or changed its node. Its disks stay on their present volume."
+        "The virtual machine failed or changed its node. Its disks stay on their current volume."
     ),
     "evacuation-incomplete": lazy("These virtual machines could not leave the volume: %(roles)s."),
 }
@@ -133,12 +133,12 @@ CONSEQUENCES = {
         "%(count)s checkpoint is deleted.", "%(count)s checkpoints are deleted.", "count"
     ),
     "checkpoint-takes-space": lazy(
-        "You can return to the present state later. The checkpoint takes more space on the volume as the virtual "
+        "You can return to the current state later. The checkpoint takes more space on the volume as the virtual "
         "machine changes its disks."
     ),
     "present-state-is-lost": lazy(
         "The virtual machine returns to the state of the checkpoint. Later changes are lost, unless you first create a "
-        "checkpoint of the present state."
+        "checkpoint of the current state."
     ),
     "checkpoint-is-deleted": lazy("The virtual machine does not change, but can no longer return to this checkpoint."),
     "storage-moves-in-use": lazy("Running virtual machines keep running while their disks are copied."),

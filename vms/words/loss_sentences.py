@@ -15,7 +15,7 @@ LOSSES = {
     "running-machine-loses-network": lazy("%(names)s: loses network connections while running."),
     "machine-loses-tpm": lazy("%(names)s: without the TPM, a guest with BitLocker starts only with its recovery key."),
     "present-state-not-kept": lazy(
-        "%(names)s: the present state is not kept. All changes since the checkpoint are lost."
+        "%(names)s: the current state is not kept. All changes since the checkpoint are lost."
     ),
     "checkpoint-not-restorable": lazy("A deleted checkpoint cannot be restored."),
     "checkpoints-not-restorable": lazy("The checkpoints that continue it are deleted, too, and cannot be restored."),

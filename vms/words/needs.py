@@ -48,7 +48,7 @@ TEXTS = {
         "libvirt does not live migrate %(name)s while it has snapshots. Remove them with virsh snapshot-delete; "
         "external ones need --metadata."
     ),
-    "present-run-unread": lazy("The owner node has not reported the present disks and snapshots of %(name)s."),
+    "present-run-unread": lazy("The owner node has not reported the current disks and snapshots of %(name)s."),
     "added-machine-may-not-fail-over": lazy("Other nodes may be unable to restart the machine. %(why)s"),
     "volume-may-fill": lazy(
         "%(disk)s has only %(free_mb)s free, and this may need %(needed_mb)s. A full volume pauses its machines."
@@ -124,7 +124,7 @@ REMEDIES = {
     "switch-not-external-there": lazy("Make the switch external on all nodes."),
     "processors-unread processor-type-unread host-unread machine-hardware-unread": CHECK_CONNECTION,
     "present-run-unread tpm-certificates-unread volume-space-unknown": CHECK_CONNECTION,
-    "host-parts-unread tpm-unread": lazy("Download it on the page Connection."),
+    "host-parts-unread tpm-unread": lazy("Download it on the Connection page."),
     "processor-may-differ": lazy("Switch on processor compatibility in the settings of the machine."),
     "host-processor-differs processor-model-in-doubt": lazy("Give the machine a processor model that all nodes have."),
     "host-part-may-be-missing": lazy("Remove that part, or check the other node and move the machine yourself."),

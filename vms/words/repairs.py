@@ -42,13 +42,13 @@ BEFORE = {
         "not start then."
     ),
     "repair-migration-transport": lazy(
-        "Live migrations connect to the other node as set on the page Connection, or over SSH. At present, they use "
+        "Live migrations connect to the other node as set on the Connection page, or over SSH. At present, they use "
         "TLS and need certificates on every node."
     ),
     "repair-live-migration": lazy(
         "Live migration is allowed (allow-migrate). At present, each move and drain stops the virtual machine."
     ),
-    "repair-migration-timeout": lazy("Live migrations get a timeout that suits the present memory."),
+    "repair-migration-timeout": lazy("Live migrations get a timeout that suits the current memory."),
     "repair-permanent-block": lazy(
         "The permanent setting on-fail=block is removed. At present, the virtual machine is not highly available after "
         "a failed live migration. Every node needs the current resource agent for this."

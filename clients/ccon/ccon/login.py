@@ -21,7 +21,7 @@ def login(call: Call) -> int:
     url = settings.address(call.arguments[0] if call.arguments else settings.variable("CCON_URL") or _typed_address())
     token = settings.token(getpass.getpass("Token: ") if sys.stdin.isatty() else input_line())
     if not token:
-        raise WrongUse("No token was entered.", "Create one on the console's page Tokens.")
+        raise WrongUse("No token was entered.", "Create one on the console's Tokens page.")
     ca_file = call.values.get("ca-file") or settings.variable("CCON_CA_FILE")
     chosen = settings.Settings(url, token, call.values.get("cluster", ""), ca_file and str(Path(ca_file).resolve()))
     connection = Connection(chosen, verbose="verbose" in call.values)
@@ -40,7 +40,7 @@ def login(call: Call) -> int:
 
 def logout(call: Call) -> int:
     settings_file().unlink(missing_ok=True)
-    tell("No token is stored on this computer now. A token stays valid until you end it on the page Tokens.")
+    tell("No token is stored on this computer now. A token stays valid until you revoke it on the Tokens page.")
     return DONE
 
 

@@ -49,7 +49,7 @@ class ApiTokenAdmin(KeptRecords):
         """Return the name of the highest scope."""
         return scope_name(token)
 
-    @admin.action(description=lazy("End the selected tokens"), permissions=["view"])
+    @admin.action(description=lazy("Revoke the selected tokens"), permissions=["view"])
     def end(self, request: HttpRequest, queryset: QuerySet[ApiToken]) -> None:
         """End the tokens."""
         for token in queryset.filter(ended_at=None):

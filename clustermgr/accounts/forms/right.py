@@ -74,11 +74,11 @@ class RightForm(forms.Form):
             (label, _options(holders)) for label, holders in ((_("Groups"), groups), (_("People"), users)) if holders
         ]
         self._offer("who", _options(users) if old else [("", _("Select…")), *lists], _("Person or group"))
-        self._offer("role", [(role.value, label) for role, label in ROLES.items()], _("Permission"))
+        self._offer("role", [(role.value, label) for role, label in ROLES.items()], _("Access role"))
         self._offer("limit", list(LIMITS.items()), _("Limit"))
         names = [(slug, cluster.name) for slug, cluster in self.clusters.items()]
         self._offer("cluster", [*names, (ALL, _("all clusters"))], _("Cluster"))
-        kept = [(KEEP, _("with the present end"))] if old and old.expires_at and old.is_valid(self.now) else []
+        kept = [(KEEP, _("with the current end"))] if old and old.expires_at and old.is_valid(self.now) else []
         self._offer("end", [*kept, *ENDS.items()], _("Duration"))
         self._offer("actions", [(name, name) for name in possible_actions(LimitKind.CLUSTER)], "")
 
@@ -178,7 +178,7 @@ def _options(holders: list[Holder]) -> list[tuple[str, str]]:
 def _administrator(holder: Holder) -> Right:
     if isinstance(holder, Group):
         raise ValidationError(
-            _("Select a person. An SSO group can make administrators in the mapped groups on the tab Sign-in.")
+            _("Select a person. An SSO group can make administrators in the mapped groups on the Sign-in tab.")
         )
     return Right(holder, AccessRole.ADMINISTRATOR)
 

@@ -131,7 +131,7 @@ def _older_powers(token: ApiToken) -> str:
 def _mark(token: ApiToken, now: datetime) -> StateMark | None:
     left = token.expires_at - now
     if token.ended_at is not None:
-        return StateMark("off", "calm", pgettext("token", "Ended"))
+        return StateMark("off", "calm", pgettext("token", "Revoked"))
     if left <= timedelta(0):
         return StateMark("off", "calm", pgettext("token", "Expired"))
     if not token.owner.is_active:

@@ -30,11 +30,11 @@ from clusters.domain.values.releases import Release
 from clusters.presenters.words.sentences import sentence
 
 TAG = "Alerts"
-NAME = "A name that no other alert address has."
-SERVICE = f"One of: {', '.join(SERVICES)}. `signed` is a signed webhook, and `other` any address of Apprise."
+NAME = "A name that no other alert receiver has."
+SERVICE = f"One of: {', '.join(SERVICES)}. `signed` is a signed webhook, and `other` any URL of Apprise."
 ADDRESS = "The URL or the e-mail address. It is stored encrypted, and never returned."
 SIGNING = "For a signed webhook: `whsec_`, followed by 24 to 64 random bytes in Base64. It is never returned."
-LEVEL = "With `critical`, the address gets no warnings."
+LEVEL = "With `critical`, the receiver gets no warnings."
 LANGUAGE = f"The language of the messages: {', '.join(dict(settings.LANGUAGES))}."
 HIDDEN: dict[str, Any] = {"format": "password", "writeOnly": True}
 
@@ -58,7 +58,7 @@ class AlertAddressList(Page):
 
 
 class AlertAddressFilters(Paging):
-    name: str | None = Field(None, max_length=80, description="Only the address with this name.")
+    name: str | None = Field(None, max_length=80, description="Only the receiver with this name.")
 
 
 class AlertAddressChange(ClusterSelection):
@@ -78,7 +78,7 @@ class NewAlertAddress(AlertAddressChange):
 
 @route("GET", "alert-addresses", Scope.ADMIN, response=AlertAddressList, tag=TAG, since=Release.V1_3)
 def list_alert_addresses(request: ApiRequest, query: Query[AlertAddressFilters]) -> HttpResponse:
-    """List the addresses that receive alerts, newest first."""
+    """List the alert receivers, newest first."""
     refuse_unknown_parameters(request, query)
     rows = Row.objects.prefetch_related("clusters")
     page, after = newest_first(rows if query.name is None else rows.filter(name=query.name), query)
@@ -87,22 +87,22 @@ def list_alert_addresses(request: ApiRequest, query: Query[AlertAddressFilters])
 
 @route("POST", "alert-addresses", Scope.ADMIN, response={201: AlertAddress}, tag=TAG, since=Release.V1_3)
 def create_alert_address(request: ApiRequest, body: NewAlertAddress) -> HttpResponse:
-    """Add an address that receives alerts, or a signed webhook.
+    """Add an alert receiver, or a signed webhook.
 
-    The address keeps receiving messages after this token has ended.
+    The receiver keeps getting messages after this token has expired or was revoked.
     """
     return json_response(_describe(_store(body, None)), 201)
 
 
 @route("GET", "alert-addresses/{number}", Scope.ADMIN, response=AlertAddress, tag=TAG, since=Release.V1_3)
 def get_alert_address(request: ApiRequest, number: str) -> HttpResponse:
-    """Show an alert address, without its URL and secret."""
+    """Show an alert receiver, without its URL and secret."""
     return json_response(_describe(row_of(Row.objects.all(), number)))
 
 
 @route("PATCH", "alert-addresses/{number}", Scope.ADMIN, response=AlertAddress, tag=TAG, since=Release.V1_3)
 def change_alert_address(request: ApiRequest, number: str, body: AlertAddressChange) -> HttpResponse:
-    """Change an alert address.
+    """Change an alert receiver.
 
     Fields that you leave out stay as they are. Another `service` needs `address`, too.
     """
@@ -111,14 +111,14 @@ def change_alert_address(request: ApiRequest, number: str, body: AlertAddressCha
 
 @route("DELETE", "alert-addresses/{number}", Scope.ADMIN, response={204: None}, tag=TAG, since=Release.V1_3)
 def delete_alert_address(request: ApiRequest, number: str) -> HttpResponse:
-    """Remove an alert address, with the messages that wait for it."""
+    """Remove an alert receiver, with the messages that wait for it."""
     row_of(Row.objects.all(), number).delete()
     return HttpResponse(status=204)
 
 
 @route("POST", "alert-addresses/{number}/test", Scope.ADMIN, response=AlertAddress, tag=TAG, since=Release.V1_3)
 def send_test_alert(request: ApiRequest, number: str) -> HttpResponse:
-    """Send a test message to an alert address.
+    """Send a test message to an alert receiver.
 
     If the message is not delivered, the answer is 409 with the reason.
     """

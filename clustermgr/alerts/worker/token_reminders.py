@@ -74,7 +74,7 @@ def _parcels(token: ApiToken) -> list[Parcel]:
     }
     subject = _("The token %(name)s expires on %(at)s") % values
     lead = _("The token %(name)s of %(owner)s expires on %(at)s. Scripts that use it then lose their access.") % values
-    text = f"{lead}\n\n{_('Renew or end tokens')}: {settings.CONSOLE_URL}{reverse('tokens')}\n"
+    text = f"{lead}\n\n{_('Renew or revoke tokens')}: {settings.CONSOLE_URL}{reverse('tokens')}\n"
     return [
         Parcel("mail", address, subject, text, id=f"token-{token.key}-{number}@{outbox.mail_domain()}")
         for number, address in enumerate(_recipients(token.owner))

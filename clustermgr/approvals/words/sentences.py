@@ -6,7 +6,7 @@ from clusters.presenters.words.sentences import Sentences
 
 APPROVALS = {
     "approval-required": lazy(
-        "Nothing has been changed yet. A second person must approve this on the page Requests within 4 hours. "
+        "Nothing has been changed yet. A second person must approve this on the Requests page within 4 hours. "
         "The id of the request is %(id)s."
     ),
     "approval-not-found": lazy("There is no request with the id %(id)s."),
@@ -18,14 +18,14 @@ APPROVALS = {
     ),
     "approval-unknown-token": lazy(
         "The console does not know who created the token of this service account, so administrators cannot decide. "
-        "Ask an operator, or renew the token on the page Tokens."
+        "Ask an operator, or renew the token on the Tokens page."
     ),
     "approval-by-program": lazy("Only people can decide about requests, service accounts cannot."),
     "approval-needs-superuser": lazy("Only administrators of the console can do this."),
     "approval-not-yours": lazy("Only the account that made the request can do this."),
     "approval-needs-reason": lazy("Enter the reason."),
     "approval-requester-gone": lazy("The account %(user)s has been disabled or deleted since the request."),
-    "approval-requester-denied": lazy("%(user)s no longer has the permission for this action."),
+    "approval-requester-denied": lazy("%(user)s no longer has the right for this action."),
     "approval-token-invalid": lazy("The token with which this was requested is no longer valid."),
     "approval-unreadable": lazy("Another version of the console stored this request. It must be requested again."),
     "approval-risk-has-risen": lazy(

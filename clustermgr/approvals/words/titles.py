@@ -25,7 +25,7 @@ LEVELS = {
         lazy("Actions that destroy"),
         lazy(
             "Actions that cannot be undone, such as turn off, delete, evict, and applying a checkpoint without "
-            "keeping the present state. Also removing the cluster and switching off delete protection."
+            "keeping the current state. Also removing the cluster and switching off delete protection."
         ),
     ),
     ApprovalLevel.INTERRUPTS: (

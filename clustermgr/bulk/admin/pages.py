@@ -142,7 +142,7 @@ def _preview(
         "reason": request.POST.get(REASON, ""),
         "ticked": request.POST.getlist("accept"),
     }
-    title = _("Reading the present settings") if content["reading"] else preview.title
+    title = _("Reading the current settings") if content["reading"] else preview.title
     return frame.render(request, row.kind, "preview", title, content, list_query(row))
 
 

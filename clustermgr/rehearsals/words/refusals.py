@@ -8,7 +8,7 @@ SENTENCES = Sentences(
     {
         "drill-cancelled": lazy("The run was cancelled."),
         "drill-interrupted": lazy("The console stopped three times during the rehearsals."),
-        "drill-needs-response": lazy("The cluster did not respond, so its present state was unknown."),
+        "drill-needs-response": lazy("The cluster did not respond, so its current state was unknown."),
         "drill-needs-quorum": lazy("The cluster had no quorum. Rehearsals begin with a running cluster."),
         "drill-simulator-failed": lazy("The simulator has failed. The log of the console has the details."),
         "drill-takes-too-long": lazy("The rehearsal took too long, and was stopped."),

@@ -92,6 +92,6 @@ def _information(survey: Survey, line: Replicated) -> Iterator[str]:
         elif side.replication.state not in (ReplicationState.REPLICATING, ReplicationState.UNKNOWN):
             yield word(STATES, side.replication.state)
     if not line.freshness.is_read:
-        yield _("The present age has not been read")
+        yield _("The current age has not been read")
     if line.pair.is_extended:
         yield word(MODES, line.pair.sides[-1].role.replication_mode)

@@ -73,7 +73,7 @@ def get_operation(request: ApiRequest, cluster: str, operation: str, query: Quer
 def wait_for_operations(request: ApiRequest, cluster: str, body: OperationsToWaitFor) -> HttpResponseBase:
     """Wait for many operations.
 
-    This changes nothing. It is a POST because the ids do not fit into an address.
+    This changes nothing. It is a POST because the ids do not fit into a URL.
     """
     found = request.caller.cluster(cluster)
     keys = list(dict.fromkeys(body.ids))

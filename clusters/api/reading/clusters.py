@@ -69,7 +69,7 @@ class CopyData(Output):
 class ClusterData(Age):
     """A cluster. Actions on it name the object `self`."""
 
-    id: Annotated[str, Field(description="The part of its address.")]
+    id: Annotated[str, Field(description="The part of its URL.")]
     name: str
     description: str
     backend: Annotated[str, Field(description="simulator, pacemaker or windows.")]

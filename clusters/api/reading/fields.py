@@ -12,5 +12,5 @@ Description = Mapping[str, Any]
 
 
 class Identity(Output):
-    id: Annotated[str, Field(description="Can contain any character, so encode it in addresses.")]
+    id: Annotated[str, Field(description="Can contain any character, so encode it in URLs.")]
     name: str

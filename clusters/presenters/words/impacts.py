@@ -66,7 +66,7 @@ SENTENCES = Sentences(
         "value-has-changed": lazy(
             "%(setting)s: the value has changed from “%(confirmed)s” to “%(now)s”, and would be overwritten."
         ),
-        "value-is-unread": lazy("%(setting)s: the present value has not been read, and may have changed."),
+        "value-is-unread": lazy("%(setting)s: the current value has not been read, and may have changed."),
     },
     {
         ("interruption-is-worse", "now"): _interruption,

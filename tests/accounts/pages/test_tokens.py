@@ -158,9 +158,9 @@ def test_the_list_shows_the_last_use_and_marks_a_new_address(erin):
 
 def test_a_token_ends_after_the_confirmation(erin):
     token, secret = stored(erin.user)
-    assert "End the token script" in erin.get(f"/tokens/{token.pk}/end/").text
+    assert "Revoke the token script" in erin.get(f"/tokens/{token.pk}/end/").text
     assert call(secret).status_code == 200
-    assert "Ended" in erin.post(f"/tokens/{token.pk}/end/", follow=True).text
+    assert "Revoked" in erin.post(f"/tokens/{token.pk}/end/", follow=True).text
     assert call(secret).status_code == 401
 
 
@@ -200,7 +200,7 @@ def test_the_administration_ends_tokens_and_deletes_them_only_with_their_owner(e
 @pytest.mark.parametrize(("choice", "status"), [({}, 200), ({"end_tokens": "on"}, 401)])
 def test_a_new_password_ends_tokens_only_on_request(erin, root, choice, status):
     (_own, secret), (_other, other_secret) = stored(erin.user), stored(root.user)
-    assert "Also end my token" in erin.get("/accounts/password_change/").text
+    assert "Also revoke my token" in erin.get("/accounts/password_change/").text
     new = dict.fromkeys(("new_password1", "new_password2"), "another long password")
     done = erin.post("/accounts/password_change/", {"old_password": PASSWORD, **new, **choice}, follow=True)
     assert ("Your tokens keep working" in done.text) is (status == 200)

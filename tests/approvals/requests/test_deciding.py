@@ -113,7 +113,7 @@ def test_the_decider_sees_the_settings(alice, olga):
 @pytest.mark.parametrize(
     ("change", "text"),
     [
-        (lambda: Grant.objects.filter(user__username="alice").update(tier=1), "alice no longer has the permission"),
+        (lambda: Grant.objects.filter(user__username="alice").update(tier=1), "alice no longer has the right"),
         (lambda: User.objects.filter(username="alice").update(is_active=False), "disabled or deleted"),
         (lambda: User.objects.filter(username="alice").delete(), "disabled or deleted"),
         (lambda: Approval.objects.update(content={"commands": [{"$": "clusters.new"}]}), "Another version"),

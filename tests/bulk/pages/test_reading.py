@@ -5,7 +5,7 @@ import pytest
 from clustermgr.bulk.models import BulkEdit
 from tests.bulk.office import planned, text_of
 
-READING = "Reading the present settings"
+READING = "Reading the current settings"
 
 
 @pytest.fixture

@@ -36,7 +36,7 @@ def test_a_saved_query_opens_with_one_click(sign_in: Callable[..., Page]) -> Non
     page.get_by_label("Operational").check()
     page.wait_for_url("**log=operational")
     page.get_by_role("button", name="Saved queries").click()
-    page.get_by_label("Save the present query as").fill("Starts and moves")
+    page.get_by_label("Save the current query as").fill("Starts and moves")
     with page.expect_navigation():
         page.get_by_role("button", name="Save", exact=True).click()
     page.goto(EVENTS)

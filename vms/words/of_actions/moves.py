@@ -43,7 +43,7 @@ TEXTS = {
             say("saved-and-restored"),
             say("loses-connections"),
         ),
-        hint=lazy("Saves it and continues on another node. Paused meanwhile."),
+        hint=lazy("The machine is paused while it is saved and restored on another node."),
     ),
     "move-machine-best": ActionText(
         lazy("Move to the best node"),

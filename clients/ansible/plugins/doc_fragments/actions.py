@@ -22,7 +22,7 @@ notes:
   - "V(add-storage): Add a disk from Available Storage to a role. If the role is running, the new resource comes online.
     Answers: C(free_disk) (required)."
   - "V(apply-checkpoint): Apply a checkpoint of a virtual machine. The virtual machine returns to the state of the
-    checkpoint. Later changes are lost, unless you first create a checkpoint of the present state. Clients lose the
+    checkpoint. Later changes are lost, unless you first create a checkpoint of the current state. Clients lose the
     connection. Answers: C(checkpoint) (required), C(keep_as)."
   - "V(assign-disk): Assign a disk to another role. The disk goes online and offline together with its role, and moves
     with it. Its data stays. Answers: C(assigned_role) (required)."
@@ -46,7 +46,7 @@ notes:
   - "V(confirm-off): Confirm that a node is off. Check at the machine itself that its power is off. If it still runs,
     its virtual machines will run twice and destroy the data on their disks. The cluster treats the node as fenced and
     starts its roles on other nodes."
-  - "V(create-checkpoint): Create a checkpoint of a virtual machine. You can return to the present state later. The
+  - "V(create-checkpoint): Create a checkpoint of a virtual machine. You can return to the current state later. The
     checkpoint takes more space on the volume as the virtual machine changes its disks. Answers: C(label), C(memory)."
   - "V(create-machine): Create a virtual machine. The virtual machine gets its own disk and becomes a role of the
     cluster. Answers: C(machine) (required), C(memory_mb), C(cpus), C(size_mb) (required)."
@@ -54,8 +54,8 @@ notes:
     available node. Answers: C(new_role) (required), C(role_type) (required), C(runs), C(access_name), C(address),
     C(free_disk)."
   - "V(create-windows-report): Let Windows validate the cluster. Windows tests all nodes, which takes several minutes.
-    Storage is not tested, so nothing is interrupted. Operators can then download the report on the page Validate
-    cluster."
+    Storage is not tested, so nothing is interrupted. Operators can then download the report on the Validate cluster
+    page."
   - "V(delete-checkpoint): Delete a checkpoint of a virtual machine. The virtual machine does not change, but can no
     longer return to this checkpoint. Answers: C(checkpoint) (required), C(with_later)."
   - "V(delete-machine): Delete a virtual machine with its disks and checkpoints."

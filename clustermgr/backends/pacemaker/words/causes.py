@@ -40,7 +40,7 @@ CAUSES: dict[str, Promise] = {
     "cause-network": lazy("The other node cannot be reached for the migration. Check its network and firewall."),
     "cause-certificate": lazy(
         "The nodes have no valid certificates for live migrations over TLS. Install certificates on every node, or use "
-        "SSH: choose it on the page Connection, and then repair the virtual machines."
+        "SSH: choose it on the Connection page, and then repair the virtual machines."
     ),
     "cause-refused": lazy(
         "The other node refused the connection for the migration. Check there that the SSH server is running or, for "

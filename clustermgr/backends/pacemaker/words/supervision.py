@@ -7,7 +7,7 @@ from clusters.presenters.words.sentences import Sentences
 SENTENCES = Sentences({
     "agent-is-outdated": lazy(
         "The setting on-fail=block stays, because these nodes have an older resource agent or do not respond: "
-        "%(nodes)s. Run the script from the page Connection on each, then repair the virtual machine again."
+        "%(nodes)s. Run the script from the Connection page on each, then repair the virtual machine again."
     ),
     "cancelled-for-fencing": lazy(
         "The console cancelled the live migration, because it delayed the fencing or failover of %(nodes)s. The "

@@ -1,6 +1,6 @@
 """The table of what the console assumes about Windows without proof.
 
-The self-test and docs/developers/tested.md are written from it. The lab has a switch with the name of each entry.
+The self-test and tests/winlab/README.md are written from it. The lab has a switch with the name of each entry.
 """
 
 from dataclasses import dataclass
@@ -64,7 +64,7 @@ ASSUMPTIONS = {
     "volume-state": Assumption(
         lazy("Only read-only accounts are refused the state of volumes."),
         lazy("The console refuses actions."),
-        lazy("Override this on the page Connection."),
+        lazy("Override this on the Connection page."),
     ),
     "logons": Assumption(
         lazy("Nodes accept the right password, also while starting."),
@@ -242,14 +242,14 @@ ASSUMPTIONS = {
         why_no_switch="needs Windows",
     ),
     "adding-roles": Assumption(
-        lazy("Adding a role needs no second hop. One public report disagrees."),
+        lazy("Adding a role needs no second hop."),
         lazy("Only that request fails."),
         lazy("Use delegation, or give the JEA endpoint a gMSA."),
         why_no_switch="needs Windows",
     ),
     "guest-services": Assumption(
         lazy("A node can ask a guest for its monitored services, although that is a second hop."),
-        lazy("The tab Services inside names the requirements."),
+        lazy("The Services inside tab names the requirements."),
         lazy("Use delegation, or give the JEA endpoint a gMSA."),
         why_no_switch="needs Windows",
     ),

@@ -46,7 +46,7 @@ ENVIRONMENT = {
         "Virtual Machine Manager manages this virtual machine. Refresh the machine there after a change."
     ),
     "hyperv-vmm-notes-unread": lazy(
-        "The console cannot read the present notes, so a change could remove the mark of Virtual Machine Manager. "
+        "The console cannot read the current notes, so a change could remove the mark of Virtual Machine Manager. "
         "Change the description there."
     ),
     "check-added-already": lazy(

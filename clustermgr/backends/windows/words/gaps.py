@@ -46,8 +46,8 @@ REMEDIES = {
 RESULTS = {
     "data-missing": lazy("Some data is missing. %(why)s"),
     "windows-endpoint-old": lazy(
-        "The JEA endpoint on %(node)s is from an earlier version, so some facts stay unknown. Download it on the page "
-        "Connection, and install it again."
+        "The JEA endpoint on %(node)s is from an earlier version, so some facts stay unknown. Download it on the "
+        "Connection page, and install it again."
     ),
     "windows-pools-needed-for": lazy("Until then, the console cannot say whether a node is safe to restart."),
     "hyperv-state-inferred": lazy(

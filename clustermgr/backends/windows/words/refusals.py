@@ -61,7 +61,7 @@ SENTENCES = Sentences({
     "windows-refused-is-witness": lazy("The resource is the witness of the cluster. Configure another witness first."),
     "windows-refused-unfit-witness": lazy("This disk cannot be the witness. Choose a disk from Available Storage."),
     "windows-refused-state": lazy(
-        "The present state of the object does not allow this. Wait until a start, stop or move has ended, check the "
+        "The current state of the object does not allow this. Wait until a start, stop or move has ended, check the "
         "state, then try again."
     ),
     "windows-refused-core": lazy(
@@ -181,7 +181,7 @@ SENTENCES = Sentences({
         "node."
     ),
     "windows-refused-machine-state": lazy(
-        "The present state of the virtual machine does not allow this. Wait until its other operations have ended. "
+        "The current state of the virtual machine does not allow this. Wait until its other operations have ended. "
         "Many settings change only while it is off."
     ),
     "windows-refused-machine-setting": lazy(

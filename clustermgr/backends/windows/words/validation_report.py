@@ -8,7 +8,7 @@ REPORT = {
     "report-interrupts-nothing": lazy(
         "Windows tests all nodes, which takes several minutes. Storage is not tested, so nothing is interrupted."
     ),
-    "report-is-on-validation-page": lazy("Operators can then download the report on the page Validate cluster."),
+    "report-is-on-validation-page": lazy("Operators can then download the report on the Validate cluster page."),
     "report-needs-endpoint": lazy(
         "Windows must reach all nodes for this report, which an ordinary session may not. Install the JEA endpoint "
         "with a group managed service account (writeendpoint --account), or use Failover Cluster Manager."
@@ -20,7 +20,7 @@ REPORT = {
     ),
     "report-tests-running": lazy("Windows is running its tests, and reports no progress until they end."),
     "report-arriving": lazy("The console is receiving the report."),
-    "report-is-ready": lazy("Download the report on the page Validate cluster. It contains the results of the tests."),
+    "report-is-ready": lazy("Download the report on the Validate cluster page. It contains the results of the tests."),
     "report-cancelled": lazy("No report was saved."),
     "report-refused": lazy(
         "%(why)s If Windows is in another language, it may not know the English names of the test categories. Use "

@@ -162,7 +162,7 @@ STORAGE: dict[str, Advice] = {
         "evacuate-volume",
     ),
     "found-failover-failed": Advice(
-        lazy("If the present owner fails, this node cannot take over the disk."),
+        lazy("If the current owner fails, this node cannot take over the disk."),
         lazy("Check the connection of the node to the storage system."),
     ),
 }

@@ -16,7 +16,7 @@ ADVICE = {
     ),
     "found-migration-not-tested": Advice(
         lazy("Live migrations, drains and patching may fail."),
-        lazy("Test the connection on the page Connection. It says whether the account needs a permission."),
+        lazy("Test the connection on the Connection page. It says whether the account needs a permission."),
     ),
     "found-migration-fails": Advice(
         lazy("Virtual machines cannot leave these nodes without an interruption, so drains and patching fail."),
@@ -57,7 +57,7 @@ ADVICE = {
     "found-permanent-block": Advice(
         lazy("If a live migration fails while a node shuts down, the virtual machine is turned off and stays off."),
         lazy(
-            "Run the script from the page Connection on every node. Then repair them; they continue without a restart."
+            "Run the script from the Connection page on every node. Then repair them; they continue without a restart."
         ),
         "repair-machine",
     ),

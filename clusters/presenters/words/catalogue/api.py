@@ -6,17 +6,17 @@ from clusters.presenters.words.sentences import Sentences
 
 TOKENS = {
     "token-missing": lazy("The request has no token. Send one in the header Authorization, after the word Bearer."),
-    "no-valid-token": lazy("The token is not valid. Copy it again, or create a new one on the page Tokens."),
-    "token-ended": lazy("The token has been ended. Create a new one on the page Tokens."),
-    "token-expired": lazy("The token has expired. Create a new one on the page Tokens."),
+    "no-valid-token": lazy("The token is not valid. Copy it again, or create a new one on the Tokens page."),
+    "token-ended": lazy("The token has been revoked. Create a new one on the Tokens page."),
+    "token-expired": lazy("The token has expired. Create a new one on the Tokens page."),
     "token-owner-disabled": lazy("The account of this token is disabled."),
     "token-wrong-network": lazy("This token may not be used from %(address)s."),
     "too-many-wrong-tokens": lazy("This IP address has sent too many wrong tokens. Check the token, then try again."),
     "token-is-older": lazy(
         "This token was created in version %(created)s of the console, and keeps the powers that it had then. This "
-        "request needs a token from version %(since)s or later. Renew the token on the page Tokens."
+        "request needs a token from version %(since)s or later. Renew the token on the Tokens page."
     ),
-    "scope-missing": lazy("This needs a token with the scope %(scope)s. Create one on the page Tokens."),
+    "scope-missing": lazy("This needs a token with the scope %(scope)s. Create one on the Tokens page."),
     "api-needs-superuser": lazy("Only superusers may do this, with a token for all clusters."),
 }
 

@@ -14,7 +14,7 @@ SENTENCES = Sentences({
         "read."
     ),
     "forecast-simulator-failed": lazy(
-        "The simulator cannot continue from the present state of the cluster. The log of the console has the details."
+        "The simulator cannot continue from the current state of the cluster. The log of the console has the details."
     ),
     "forecast-assumes-owners": lazy(
         "The possible owners of virtual machines are not read from Windows. The forecast assumes that each may run on "

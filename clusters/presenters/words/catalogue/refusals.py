@@ -9,31 +9,28 @@ from clusters.presenters.words.sentences import Sentences
 PERMISSIONS = {
     "needs-operator": lazy("You have read-only access to this cluster."),
     "needs-whole-cluster": lazy("Only operators of the whole cluster can do this."),
-    "action-not-permitted": lazy("Your permissions do not include this action."),
+    "action-not-permitted": lazy("Your rights do not include this action."),
     "only-with-tag": lazy("You may do this only for machines with the tag %(tags)s."),
     "only-on-node": lazy("You may do this only on the node %(names)s."),
     "only-for-machine": lazy("You may do this only for the machine %(names)s."),
     "only-for-machines": lazy("You may do this only for virtual machines."),
-    "outside-limits": lazy("Your permissions for this action do not include this object."),
+    "outside-limits": lazy("Your rights for this action do not include this object."),
     "affects-role-outside-limits": lazy("This also affects %(name)s, for which you may not do this."),
-    "tag-gives-rights": lazy(
-        "The tag %(tag)s gives permissions. Only operators of the whole cluster can add or remove it."
-    ),
+    "tag-gives-rights": lazy("The tag %(tag)s gives rights. Only operators of the whole cluster can add or remove it."),
     "priority-needs-cluster": lazy(
-        "A high priority can take other roles offline. You need a permission for the whole cluster to set it."
+        "A high priority can take other roles offline. You need a right for the whole cluster to set it."
     ),
     "quorum-needs-cluster": lazy(
-        "Without this node, the cluster could lose its quorum. You need a permission for the whole cluster to stop it."
+        "Without this node, the cluster could lose its quorum. You need a right for the whole cluster to stop it."
     ),
     "other-machines-need-cluster": lazy(
-        "You need a permission for the whole cluster to stop virtual machines outside the cluster."
+        "You need a right for the whole cluster to stop virtual machines outside the cluster."
     ),
     "offline-action-needs-turn-off": lazy("With this setting the machine gets turned off, which you may not do."),
     "file-needs-cluster": lazy(
-        "An existing file can contain the data of another machine. You need a permission for the whole cluster to "
-        "attach it."
+        "An existing file can contain the data of another machine. You need a right for the whole cluster to attach it."
     ),
-    "mac-address-needs-cluster": lazy("You need a permission for the whole cluster to choose a MAC address."),
+    "mac-address-needs-cluster": lazy("You need a right for the whole cluster to choose a MAC address."),
     "needs-superuser": lazy("Only administrators of this console can do this."),
     "no-access": lazy("You do not have access to this cluster. Contact the console's administrator."),
 }

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.placement.role_needs import NOT_UNDERSTOOD
 from clusters.domain.verdicts.pools import UNREAD_POOL
 
-CHECK_CONNECTION = lazy("If this lasts, look for the cause on the page Connection.")
+CHECK_CONNECTION = lazy("If this lasts, look for the cause on the Connection page.")
 ASK_LATER = lazy("Ask again when that has ended.")
 
 REMEDIES = {
@@ -24,7 +24,7 @@ REMEDIES = {
     "nodes-without-common-network": lazy("Repair their networks."),
     "disk-paths-unknown": lazy("Repair the paths."),
     "verdict-fault-not-judged": lazy("The forecast shows its effects."),
-    "verdict-witness-unknown": lazy("Check the witness on the page Quorum."),
+    "verdict-witness-unknown": lazy("Check the witness on the Quorum page."),
     "verdict-node-unknown verdict-role-state-unknown": lazy("Wait until the node has returned, or is down."),
     "node-unclean node-unclean-online": lazy("Ask again after the fencing."),
     "node-fencing-unknown": lazy("Name the node in pcmk_host_list or pcmk_host_map of its fencing device."),

@@ -16,7 +16,7 @@ UPDATING = {
         "role. Roles that cannot live migrate are interrupted."
     ),
     "updating-cannot-be-stopped": lazy("The console cannot stop this run. To stop it, use Stop-CauRun on a node."),
-    "updating-has-begun": lazy("Cluster-Aware Updating has begun. The page Patch nodes shows its state."),
+    "updating-has-begun": lazy("Cluster-Aware Updating has begun. The Patch nodes page shows its state."),
     "updating-begin-unread": lazy(
         "Windows has accepted the start, but the console cannot read whether the run has begun. Check with Get-CauRun "
         "on a node."

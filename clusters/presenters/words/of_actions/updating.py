@@ -7,7 +7,7 @@ from clusters.presenters.words.action_texts import ActionText, OperationText
 
 TEXTS = {
     "start-updating": ActionText(
-        lazy("Start the cluster's own updating"),
+        lazy("Start Cluster-Aware Updating"),
         lazy("Start Cluster-Aware Updating"),
         description=(
             "Start Cluster-Aware Updating.",
