@@ -3,10 +3,11 @@
 from playwright.sync_api import expect
 
 from tests.bulk.browser import pages
-from tests.pictures.camera import Film, photograph
+from tests.pictures.camera import MAX_SCENE_SECONDS, Film, photograph
 
 MACHINE = "APP-PROD-07"
 FAILING_NODE = "AMS-HV03"
+CAUSE = "without a shutdown"
 CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
 
 
@@ -36,6 +37,7 @@ def follow_tour(page):
     _live_migrate(page, film)
     _cut_the_power(page, film)
     film.save("failover")
+    _repair(page)
 
 
 def _first_step(page, name):
@@ -96,4 +98,14 @@ def _cut_the_power(board, film):
     film.show(3000)
     with board.expect_navigation(wait_until="networkidle"):
         node.get_by_role("link", name="Show the incident").click()
-    photograph(board, "incident")
+
+
+def _repair(incident):
+    """Bring the node back, so that its incident has the cause from its log."""
+    panel = incident.context.new_page()
+    panel.goto("/clusters/amsterdam/break/")
+    panel.get_by_role("button", name="Repair everything").click()
+    expect(incident.locator("#main")).to_contain_text(CAUSE, timeout=1000 * MAX_SCENE_SECONDS)
+    panel.close()
+    incident.reload(wait_until="networkidle")
+    photograph(incident, "incident")

@@ -16,6 +16,7 @@ from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES
 from clustermgr.server.backend_table.real import WINDOWS_HANDLERS
 from clusters.domain.actions.definition import Action, ActionContext, Group
 from clusters.domain.actions.registry import ACTIONS
+from clusters.domain.commands import RestartOfRole
 from clusters.domain.items import key_of
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -86,6 +87,8 @@ def _sample(**info) -> State:
 
 def _handled(action: Action, pacemaker: Libvirt) -> tuple[bool, ...]:
     command = action.command
+    if issubclass(command, RestartOfRole):  # the console sends a stop and a start
+        command = command.stops_with
     on_pacemaker = pacemaker.refusal(command, Key("role", "")).code in ("", *UNTIL_OBSERVED)
     if command is SetMachine and action.questions:
         on_pacemaker &= any(question.name in (*IN_DEFINITION, *IN_CLUSTER) for question in action.questions)

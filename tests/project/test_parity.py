@@ -44,7 +44,7 @@ def test_the_tables_of_the_kinds_of_clusters_are_current() -> None:
 
 def test_the_tables_tell_the_kinds_of_clusters_apart() -> None:
     abilities = parity_tables.abilities()
-    assert abilities["live-migrate"] == (True, True, True)
+    assert abilities["live-migrate"] == abilities["restart-machine"] == (True, True, True)
     assert abilities["create-role"] == abilities["pause"] == abilities["force-quorum"] == (True, True, False)
     assert abilities["set-monitoring"] == abilities["set-migration-networks"] == (True, True, False)
     assert abilities["add-node"] == abilities["reset-monitored"] == (True, False, False)

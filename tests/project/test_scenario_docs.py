@@ -24,8 +24,8 @@ def test_an_example_gives_the_documented_output(example: str) -> None:
     assert result.text.strip() == example.strip()
 
 
-def test_there_are_three_examples() -> None:
-    assert len(EXAMPLES) == 3
+def test_there_are_two_examples() -> None:
+    assert len(EXAMPLES) == 2
 
 
 def test_every_scenario_verb_is_documented() -> None:

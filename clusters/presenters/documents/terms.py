@@ -8,7 +8,10 @@ from clusters.presenters.documents.library import folder
 
 ROW = re.compile(r"^\| (?!term )(.+) \|$", re.MULTILINE)
 ORDINARY_WORDS = frozenset(
-    "move action display drift copy impact cluster node role verplaatsing actie afwijking kopie knooppunt rol".split()
+    """
+    move action display drift copy impact cluster node role right
+    verplaatsing actie afwijking kopie knooppunt rol recht
+    """.split()
 )
 """Terms that headings also use in their ordinary meaning, such as "Latest moves", or that every reader knows."""
 

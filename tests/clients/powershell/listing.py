@@ -1,4 +1,4 @@
-"""Writes the exports of the manifest and the manual's table from the module's code.
+"""Writes the exports of the manifest and the manual's list from the module's code.
 
 Run it after adding a command: make generate
 """
@@ -17,11 +17,20 @@ INTRODUCTION = """\
 # PowerShell commands
 
 The commands of the [module](../programs/powershell.md). With `-ReplaceFailoverClusters`, each also has its name without
-`Con`, except `Test-ConScript`. `Get-Help` shows parameters and examples. This page is written from the code.
+`Con`, except `Test-ConScript`. `Get-Help` says what a command does, and where it differs from Microsoft's. This page is
+written from the code.
 
-| command | what it does |
-|---|---|
 """
+SUBJECTS = {
+    "Virtual machines": "VM|VHD|VirtualMachine",
+    "Placement": "Affinity|Set(Dependency)?$|FaultDomain|OwnerNode",
+    "Nodes": "Node",
+    "Storage": "Disk|Volume|Storage",
+    "Roles and resources": "Group|Role|Resource|Parameter",
+    "Networks": "Network",
+    "Clusters and the console": "",
+}
+"""A command belongs to the first subject whose pattern its name matches."""
 REFUSED = """\
 ## Commands that refuse
 
@@ -43,19 +52,23 @@ def manifest() -> str:
 
 
 def page() -> str:
-    rows = [f"| `{name}` | {_synopsis(code)} |\n" for name, code in commands().items()]
-    names = textwrap.fill(", ".join(f"`{name}`" for name in refused()) + ".", 120, break_on_hyphens=False)
-    return f"{INTRODUCTION}{''.join(rows)}\n{REFUSED}\n{names}\n"
+    subjects = {subject: [] for subject in SUBJECTS}
+    for name in commands():
+        subject = next(subject for subject, noun in SUBJECTS.items() if re.search(noun, name))
+        subjects[subject].append(name)
+    lines = "".join(_list_of(names, f"- **{subject}:** ", "  ") for subject, names in subjects.items())
+    return f"{INTRODUCTION}{lines}\n{REFUSED}\n{_list_of(refused())}"
+
+
+def _list_of(names, start="", indent=""):
+    text = start + ", ".join(f"`{name}`" for name in names) + "."
+    return textwrap.fill(text, 120, subsequent_indent=indent, break_on_hyphens=False) + "\n"
 
 
 def refused() -> list[str]:
     """Return the names of Microsoft's commands that the module lacks."""
     lists = re.findall(r"-split '([^']+)'", (MODULE / "frame/MicrosoftNames.ps1").read_text("ascii"))
     return sorted(set(" ".join(lists).split()) - {name.replace("-Con", "-") for name in commands()})
-
-
-def _synopsis(code: str) -> str:
-    return code.split(".SYNOPSIS")[1].strip().splitlines()[0]
 
 
 def files() -> dict[Path, str]:

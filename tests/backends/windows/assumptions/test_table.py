@@ -23,10 +23,9 @@ COLUMNS = {
 }
 
 
-@pytest.mark.parametrize("document", ["docs/developers/tested.md", "tests/winlab/README.md"])
-def test_a_document_has_the_current_table(document):
+def test_the_readme_of_the_lab_has_the_current_table():
     """The header in the document chooses the columns."""
-    path = ROOT / document
+    path = ROOT / "tests/winlab/README.md"
     text = path.read_text(encoding="utf-8")
     table = re.search(r"^\| (assumption \|.*) \|\n(\|.*\n)*", text, re.MULTILINE)
     columns = table[1].split(" | ")

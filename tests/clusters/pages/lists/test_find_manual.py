@@ -7,6 +7,8 @@ import pytest
 from clusters.domain.text.questions import MANUAL_TERMS
 from clusters.presenters.documents.index import manual_index
 
+RESET = "access#reset-a-forgotten-password-or-a-lost-second-factor"
+
 
 def results(client, text):
     response = client.get("/find/", {"q": text}, headers={"HX-Request": "true"})
@@ -40,15 +42,39 @@ def sections(client, text):
         ("Kerbreos", "windows#kerberos"),
         ("bewaartermijn", "settings#retention"),
         ("JEA-eindpunt installeren", "windows#install-the-jea-endpoint"),
-        ("How do I reset the admin password?", "install#troubleshooting"),
+        ("How do I reset the admin password?", RESET),
         ("azure witness", "clusters#configure-the-quorum-witness"),
         ("saml adfs", "sign-in"),
-        ("wachtwoord vergeten", "install#troubleshooting"),
+        ("wachtwoord vergeten", RESET),
         ("please forward syslog to QRadar", "audit-log#forward-to-syslog-or-a-siem"),
     ],
 )
 def test_the_first_section_answers_the_question(alice, text, section):
     assert sections(alice, text)[0] == section
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("text", "section"),
+    [
+        ("how do I add a user", "access#add-a-user"),
+        ("remove the demo clusters", "install#remove-the-demo-or-start-without-it"),
+        ("system requirements", "install#system-requirements"),
+        ("shut down the whole cluster for a power outage", "clusters#shut-down-and-start-the-whole-cluster"),
+        ("revoke token", "api#revoke-a-token"),
+        ("uninstall the console", "install#uninstall-the-console"),
+        ("add a node", "clusters#add-a-node"),
+        ("evict a node", "clusters#remove-evict-a-node"),
+        ("cancel a migration", "actions#cancel-a-migration-or-another-operation"),
+        ("colleague lost his phone and can't get past 2fa", RESET),
+    ],
+)
+def test_a_task_of_the_first_week_has_its_section(alice, text, section):
+    assert sections(alice, text)[0] == section
+
+
+def test_the_listing_of_the_source_answers_no_question(alice):
+    assert "architecture#the-tree" not in sections(alice, "who restarted this vm last night")[:3]
 
 
 def test_a_section_is_listed_once_with_the_line_that_has_the_word(alice):

@@ -1,10 +1,9 @@
-"""Generates docs/reference/states.md from the tables of the program, so that the diagrams are always correct.
+"""Generates docs/reference/states.md from the tables of the program, so that it is always correct.
 
 make generate
 """
 
 from collections.abc import Mapping, Set
-from enum import StrEnum
 from typing import Any
 
 from clusters.domain import operations
@@ -16,14 +15,10 @@ INTRODUCTION = """\
 The states of nodes, drains, resources, roles and operations, and the possible changes between them. Simulated clusters
 make only these changes. For real clusters, the console shows every state that the cluster reports.
 
-Nodes, resources and roles can change from `unknown` to every other state. The diagrams leave out these arrows.
-
-This page is generated from `clusters/domain/observing/lifecycle.py` and `clusters/domain/operations.py`.
-After a change in these files, run
-`make generate`.
+Nodes, resources and roles can change from `unknown` to every other state. `make generate` writes this page.
 """
 
-DIAGRAMS: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
+TABLES: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
     ("Node", "A paused node is still paused when it returns. A node that forms the cluster changes directly from down"
      " to up.",
      lifecycle.NODE),
@@ -41,21 +36,10 @@ DIAGRAMS: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
 
 def document() -> str:
     """Return the text of docs/reference/states.md."""
-    return "\n".join([INTRODUCTION, *(_diagram(*diagram) for diagram in DIAGRAMS)])
+    return "\n".join([INTRODUCTION, *(_section(*table) for table in TABLES)])
 
 
-def _diagram(name: str, reason: str, table: Mapping[Any, Set[Any]]) -> str:
-    arrows = [
-        f"    {_id(before)} --> {_id(after)}" for before in table for after in sorted(_transitions(before, table))
-    ]
-    names = [f'    state "{state.value}" as {_id(state)}' for state in table if _id(state) != state.value]
-    return "\n".join([f"## {name}", "", reason, "", "```mermaid", "stateDiagram-v2", *names, *arrows, "```", ""])
-
-
-def _transitions(before: StrEnum, table: Mapping[Any, Set[Any]]) -> Set[StrEnum]:
-    """Return the states that can follow. None follow unknown, because the arrows would make the diagram unreadable."""
-    return frozenset() if before.name == "UNKNOWN" else table[before]
-
-
-def _id(state: StrEnum) -> str:
-    return state.value.replace("-", "_")
+def _section(name: str, reason: str, table: Mapping[Any, Set[Any]]) -> str:
+    known = {before: after for before, after in table.items() if after and before.name != "UNKNOWN"}
+    rows = [f"| `{before}` | {', '.join(f'`{state}`' for state in sorted(after))} |" for before, after in known.items()]
+    return "\n".join([f"## {name}", "", reason, "", "| state | can become |", "|---|---|", *rows, ""])
