@@ -195,8 +195,8 @@ LEASE_SECONDS = 15  # a controller that does not renew its lease for this long l
 CONTROLLER_POLL_SECONDS = 1  # requests of other processes are found at the latest after this time
 TOMBSTONE_HOURS = 24  # browsers that were offline for longer load their page again
 AUDIT_DAYS = number("CLUSTERMGR_AUDIT_DAYS", 400)  # older entries of the audit log are deleted
-# Older changes are deleted, except the newest value of each object. Handover looks back for a week.
-HISTORY_DAYS = number("CLUSTERMGR_HISTORY_DAYS", 90, least=7, most=36_500)
+# Older changes are deleted, except the newest value of each object. Pages count alerts and list tokens for 30 days.
+HISTORY_DAYS = number("CLUSTERMGR_HISTORY_DAYS", 90, least=30, most=36_500)
 
 # Languages and time
 LANGUAGE_CODE = "en"

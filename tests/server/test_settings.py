@@ -121,16 +121,16 @@ def test_an_invalid_number_is_reported_with_its_variable(tmp_path: Path, hours: 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("days", "expected"), [("", "90"), (' "400" ', "400"), ("7", "7")])
+@pytest.mark.parametrize(("days", "expected"), [("", "90"), (' "400" ', "400"), ("30", "30")])
 def test_the_retention_of_the_history_is_a_setting(tmp_path, days, expected):
     assert setting(tmp_path, "HISTORY_DAYS", CLUSTERMGR_HISTORY_DAYS=days) == expected
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("days", ["0", "6", "1y", "999999"])
+@pytest.mark.parametrize("days", ["0", "29", "1y", "999999"])
 def test_a_retention_out_of_range_stops_the_start(tmp_path, days):
     refusal = setting(tmp_path, "HISTORY_DAYS", CLUSTERMGR_HISTORY_DAYS=days).splitlines()[-1]
-    assert f"CLUSTERMGR_HISTORY_DAYS: '{days}' is not a whole number from 7 to 36500" in refusal
+    assert f"CLUSTERMGR_HISTORY_DAYS: '{days}' is not a whole number from 30 to 36500" in refusal
 
 
 @pytest.mark.slow

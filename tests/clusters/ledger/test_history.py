@@ -68,7 +68,7 @@ def test_objects_that_were_removed_long_ago_are_deleted(books: LedgerWriter) -> 
     assert list(Change.objects.values_list("key", flat=True)) == [N1.id]
 
 
-@pytest.mark.parametrize("days", [7, 400])
+@pytest.mark.parametrize("days", [30, 400])
 def test_the_history_is_kept_for_the_configured_days(books, settings, days):
     settings.HISTORY_DAYS = days
     books.see(N1, N2)
