@@ -6,6 +6,7 @@ from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups
 from clusters.domain.placement.leaving_nodes import drains_on_shutdown, stops_cluster
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
+from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, DrainState, RoleState, RoleType
 from clusters.domain.values.traits import Trait
@@ -91,7 +92,9 @@ def force_quorum_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 
 def evict_effects(state: State, key: Key) -> tuple[Message, ...]:
-    return (*_storage_risks(state, key), *_failing_over(state, key), say("evicted-must-be-added-again"))
+    """Return the effects of an eviction. A pool keeps waiting for the disks of the node, and repairs nothing."""
+    pool = (say("evict-degrades-pool"),) if has_direct_storage(state) else ()
+    return (*pool, *_storage_risks(state, key), *_failing_over(state, key), say("evicted-must-be-added-again"))
 
 
 def end_quarantine_effects(state: State, key: Key) -> tuple[Message, ...]:

@@ -68,6 +68,10 @@ NODES = {
     ),
     "role-managed-again": lazy("The cluster manages the role again."),
     "failures-are-cleared": lazy("The cluster clears the recorded failures and tries again what they had blocked."),
+    "evict-degrades-pool": lazy(
+        "The storage pool loses the disks of this node, and its volumes stay degraded until the node is added again. "
+        "To remove the node permanently, run Remove-ClusterNode with -CleanUpDisks instead."
+    ),
     "evicted-must-be-added-again": lazy("To use this node again, you must add it to the cluster again."),
     "quarantine-has-a-cause": lazy(
         "The node left the cluster too often within an hour. Make sure that the cause is fixed."
