@@ -68,6 +68,12 @@ def close_pages_on_account_change(
         transaction.on_commit(partial(notify.account_changed, instance.pk))
 
 
+def end_sessions_of_disabled_user(sender: object, instance: AbstractBaseUser, **also: Any) -> None:
+    """Receiver of `post_save` of users. Django only ignores these sessions, until the account is enabled again."""
+    if not instance.is_active:
+        end_others(instance, None)
+
+
 def check_pages_on_group_change(sender: object, action: str = "post_save", **also: object) -> None:
     """Receiver of signals about groups: make open pages check their permissions."""
     if action.startswith("post_"):

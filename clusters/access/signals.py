@@ -16,6 +16,7 @@ RECEIVERS = (
     on(user_logged_out, sessions.close_pages_on_sign_out),
     on(post_delete, company_accounts.apply_remaining_mappings, sender=DirectoryGroup),
     on(post_save, sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL),
+    on(post_save, sessions.end_sessions_of_disabled_user, sender=settings.AUTH_USER_MODEL),
     on(post_delete, sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL),
     on(post_save, sessions.check_pages_on_group_change, sender=GroupGrant),
     on(post_delete, sessions.check_pages_on_group_change, sender=GroupGrant),

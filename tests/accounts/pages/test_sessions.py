@@ -113,3 +113,15 @@ def test_the_name_of_a_browser_is_escaped(erin: User) -> None:
 )
 def test_browsers_have_their_common_names(agent: str, expected: str) -> None:
     assert line(SignedInSession("", agent, "", None, None, False)).browser == expected
+
+
+def test_a_session_does_not_return_when_its_account_is_enabled_again(erin):
+    User.objects.create_user("finn", password=PASSWORD)
+    own, other = signed_in(), signed_in(name="finn")
+    erin.save()
+    assert is_signed_in(own)
+    for is_active in (False, True):
+        erin.is_active = is_active
+        erin.save()
+    assert not is_signed_in(own)
+    assert is_signed_in(other)
