@@ -52,6 +52,7 @@ class Evaluator:
         self._pause = CHECK_SOON  # until the next evaluation if nothing changes
         self._saved_at: datetime | None = None  # wall time when the position was stored
         self._reports = Reports(cluster_id)
+        self._starting = frozenset[str]()  # the roles with an open start in the last step
         # Open incidents, and those that may continue.
         self._known: dict[Identity, Incident] = {}
         self._absences = Absences(cluster_id)
@@ -119,7 +120,17 @@ class Evaluator:
                 del self._known[identity]
                 successors[identity] += 1
             missing = self._absences.missing_from_quorum()
-            step = ObservedStep(self._state, moment.state, moment.at, problems, self._reports.patched, missing)
+            step = ObservedStep(
+                self._state,
+                moment.state,
+                moment.at,
+                problems,
+                self._reports.patched,
+                missing,
+                starting=self._reports.starting,
+                starting_before=self._starting,
+            )
+            self._starting = step.starting
             latest = history.latest(self.cluster_id, moment)
             for incident in continue_incidents(self._known.values(), step, thresholds, latest):
                 identity = incident.identity

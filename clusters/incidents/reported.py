@@ -10,6 +10,7 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet
 
 from clusters.contract.backend import LOGON_SOURCE, STILL_READING, VITAL
 from clusters.domain import codec
+from clusters.domain.commands import StartRole
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.lasting import LastingProblems
@@ -20,7 +21,7 @@ from clusters.domain.incidents.trials import is_trial
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.operations import Status
+from clusters.domain.operations import OPEN, Status
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.state import State
@@ -59,6 +60,7 @@ class Reports:
         self._failed: tuple[FailedOperation, ...] = ()
         self._reported: dict[str, tuple[ObjectProblem, ...]] = {}  # by the keys of REPORTERS
         self.patched = frozenset[str]()  # the nodes that a patching run has taken out of service
+        self.starting = frozenset[str]()  # the roles whose start is an open operation
 
     def read(self, changed: Collection[str], snapshot: Snapshot, now: datetime) -> None:
         """Read what may have changed. `changed` are kinds of objects, and `now` is wall time."""
@@ -70,6 +72,7 @@ class Reports:
             self._lacking = [row for _name, row in sorted(found.items()) if _lacks_vital_data(row)]
         if "operation" in changed:
             self._failed = tuple(_failed_operations(self._cluster_id, snapshot, now))
+            self.starting = _starting_roles(self._cluster_id)
         if any(kind in changed for kind in REPORTERS) or (self.patched and Node.kind in changed):
             self.patched = frozenset(node for find in NODES_IN_WORK for node in find(self._cluster_id))
         for kind, report in REPORTERS.items():
@@ -133,6 +136,11 @@ class Reports:
                 reason = codec.decode(source.error)
                 yield ObjectProblem(rule.code.value, Key("cluster", "self"), source.cluster.name, rule.level, reason)
                 return
+
+
+def _starting_roles(cluster_id: int) -> frozenset[str]:
+    starts = Operation.objects.filter(cluster_id=cluster_id, status__in=OPEN, action=StartRole.name)
+    return frozenset(starts.values_list("subject", flat=True))
 
 
 def _lacks_vital_data(source: Source) -> bool:

@@ -46,6 +46,8 @@ class ObservedStep:
     reported: tuple[ObjectProblem, ...] = ()
     patched: frozenset[str] = frozenset()  # the nodes that a patching run has taken out of service
     missing_since: Mapping[Key, datetime] = field(default_factory=dict)  # the nodes that the quorum has lacked
+    starting: frozenset[str] = frozenset()  # the roles whose start is an open operation
+    starting_before: frozenset[str] = frozenset()
 
 
 def continue_incidents(
@@ -73,9 +75,10 @@ class _Evaluation:
         self._at = step.at
         self._patched = step.patched
         self._missing_since = step.missing_since
+        self._starting = step.starting
         self._latest = latest
         # Roles that depend on others come last: they belong to the incident of those.
-        changes = role_changes(step.before, step.after)
+        changes = _changes_to_follow(step)
         self._changes = sorted(changes, key=lambda change: change.after is not None and any(partners(change.after)))
         # By incident that this step changes: its roles.
         self._roles: dict[Identity, dict[str, AffectedRole]] = {}
@@ -152,6 +155,8 @@ class _Evaluation:
             self._beginnings[problem.identity] = began_at
         if self._begins(problem):
             if maintenance.explains(problem, self._state, last, losing):
+                return
+            if maintenance.is_about_to_start(problem, self._state, self._starting):
                 return
             if patching_explains(problem, self._state, self._patched, losing):
                 return
@@ -248,6 +253,15 @@ class _Evaluation:
         if identity not in self._roles:
             self._roles[identity] = {role.id: role for role in self.incidents[identity].roles}
         return self._roles[identity]
+
+
+def _changes_to_follow(step: ObservedStep) -> list[RoleChange]:
+    """Return the changed roles, and those whose start has ended without a change."""
+    changes = {change.id: change for change in role_changes(step.before, step.after)}
+    for identity in sorted(step.starting_before - step.starting):
+        if role := step.after.find(Role, identity):
+            changes.setdefault(identity, RoleChange(identity, role, role))
+    return list(changes.values())
 
 
 def _runs_on(change: RoleChange) -> bool:

@@ -45,6 +45,17 @@ def explains(problem: ObjectProblem, state: State, last: Last, losing: Collectio
     return bool(away) and margin_with(away, state) > state.cluster.survives
 
 
+def is_about_to_start(problem: ObjectProblem, state: State, starting: Collection[str]) -> bool:
+    """Return whether a role is only off because its requested start has not begun.
+
+    Pacemaker first ends its running actions. If the start fails, the problem is judged again.
+    """
+    role = state.get(problem.subject)
+    if not isinstance(role, Role) or problem.rule != RuleCode.ROLE_FAILED or role.id not in starting:
+        return False
+    return role.state is RoleState.OFFLINE and role.status not in WAITING_STATUSES
+
+
 def is_planned(last: Transition | None) -> bool:
     """Return whether a user requested the change, in the console or elsewhere."""
     return last is not None and (last.cause in (Cause.USER, Cause.DRAIN) or bool(last.operation))

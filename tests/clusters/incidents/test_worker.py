@@ -245,6 +245,22 @@ def test_a_failed_operation_is_an_incident_until_one_succeeds(console: Console, 
     assert console.evaluate(71) == []
 
 
+@pytest.mark.parametrize(("result", "expected"), [(Status.SUCCEEDED, []), (Status.FAILED, ["role-failed web"])])
+def test_a_role_whose_start_has_not_begun_is_no_incident_unless_it_fails(console, alice, result, expected):
+    """After a restart of a whole Pacemaker cluster, no stop by a user explains that the role is off."""
+    off = replace(WEB, state=RoleState.OFFLINE, status="off", persistent_online=False)
+    console.see(off, at=30)
+    assert console.evaluate(31) == []
+    operation = services.request(console.books.cluster, StartRole("web"), alice)
+    console.see(replace(off, persistent_online=True), at=40)
+    assert console.evaluate(41) == []
+    if result is Status.SUCCEEDED:
+        console.see(WEB, at=45)
+    Operation.objects.filter(pk=operation.pk).update(status=result, ended_at=after(55))
+    assert console.evaluate(4000) == expected
+    assert Row.objects.count() == len(expected)
+
+
 def test_changed_settings_do_not_hide_a_failed_operation(console: Console, alice: User) -> None:
     console.see(replace(WEB, drift=(say("changed-setting", setting="cpus"),)), at=30)
     assert console.evaluate(4000) == ["drift web"]
