@@ -40,7 +40,11 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
         "delete-copy": {EVERYWHERE: ("remove copy",)},
         "fence": {EVERYWHERE: ("stonith",)},
         "clean-up": {PACEMAKER: ("cleanup", "resource cleanup")},
-        "evict": {VSPHERE: ("remove host",), PROXMOX: ("delnode",), EVERYWHERE: ("remove node", "remove a node")},
+        "evict": {
+            VSPHERE: ("remove host",),
+            PROXMOX: ("delnode",),
+            EVERYWHERE: ("remove node", "remove a node", "knooppunt verwijderen"),
+        },
         "add-node": {VSPHERE: ("add host",), PROXMOX: ("join cluster",), EVERYWHERE: ("add a node",)},
         "stop-cluster": {EVERYWHERE: ("shut down the whole cluster",)},
         "move-role": {PROXMOX: ("relocate",), EVERYWHERE: ("switch over", "switchover")},
@@ -128,7 +132,17 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
         "bulk-edit": {EVERYWHERE: ("bulk edit", "edit machines", "mass edit", "change many machines", "bulkbewerking")},
         "approvals": {EVERYWHERE: ("approval", "four eyes", "goedkeuring")},
         "break": {EVERYWHERE: ("simulate a failure", "chaos", "fault injection", "training")},
-        "connection": {EVERYWHERE: ("SSH key", "credentials", "time zone", "tijdzone")},
+        "connection": {
+            EVERYWHERE: (
+                "SSH key",
+                "credentials",
+                "time zone",
+                "disable cluster",
+                "remove cluster",
+                "tijdzone",
+                "cluster verwijderen",
+            )
+        },
         "incidents": {EVERYWHERE: ("outages", "problems", "storingen")},
         "housekeeping": {EVERYWHERE: ("orphaned disks", "rightsizing", "reclaim")},
         "replication": {EVERYWHERE: ("disaster recovery", "recovery plan", "rpo", "uitwijk")},
@@ -139,12 +153,28 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
         },
         "alert-receiver": {EVERYWHERE: ("add an address", "send alerts", "alarmen versturen")},
         "alert-quiet-hours": {EVERYWHERE: ("do not disturb", "niet storen")},
-        "alert-silences": {EVERYWHERE: ("maintenance window", "mute", "downtime", "onderhoudsvenster")},
+        "alert-silences": {
+            EVERYWHERE: (
+                "add a silence",
+                "maintenance window",
+                "mute",
+                "downtime",
+                "onderhoudsvenster",
+                "onderdrukking toevoegen",
+            )
+        },
         "walls": {EVERYWHERE: ("dashboard", "TV", "kiosk", "NOC", "displays", "screens")},
         "administration": {EVERYWHERE: ("administration", "groups", "beheer")},
         "new-account": {EVERYWHERE: ("add a user", "create a user", "new user", "gebruiker toevoegen")},
         "accounts": {
-            EVERYWHERE: ("users", "disable a user", "delete a user", "reset a password", "gebruikers"),
+            EVERYWHERE: (
+                "users",
+                "account and groups",
+                "disable a user",
+                "delete a user",
+                "reset a password",
+                "gebruikers",
+            ),
         },
         "access": {
             EVERYWHERE: (
