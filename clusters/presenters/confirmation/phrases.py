@@ -74,7 +74,7 @@ def but(good: str, bad: str) -> str:
 
 def _subject(count: int, *, are_machines: bool, is_alone: bool) -> str:
     if is_alone:
-        return _("the machine") if are_machines else _("the access role")
+        return _("the machine") if are_machines else _("the role")
     if are_machines:
         return ngettext("%(count)s machine", "%(count)s machines", count) % {"count": count}
     return count_text("roles", count)
