@@ -32,6 +32,7 @@ CI = (
     Step("slow", PARALLEL, Selection("ci", "nothing")),
     Step("sign-in", "make .venv/.sign-in", is_concurrent=True),  # after these tests, which must pass without it
     Step("quick-start", ".ci/unprivileged python3 .ci/quickstart.py", is_concurrent=True),
+    Step("lint", "make lint", is_concurrent=True),
     Step("browsers", PARALLEL, Selection("ci", "browser")),
     # The longest steps come first, so that all processors have work until the end.
     Step("lab", PYTEST, Selection("ci", "lab"), is_concurrent=True),
@@ -39,7 +40,6 @@ CI = (
     Step("servers", SERVERS, Selection("ci", "servers"), is_concurrent=True),
     Step("kill", PYTEST, Selection("ci", "kill"), is_concurrent=True),
     Step("postgresql", SERVERS, Selection("quick", "nothing", STORAGE), is_concurrent=True),
-    Step("lint", "make lint", is_concurrent=True),
     Step("wheel", f"{QUICK_START} wheel", is_concurrent=True),
 )
 

@@ -19,11 +19,11 @@ from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.servers
 
-# CI runs the first. Its permissions have other numbers than in a new database.
+# The permissions of the first have other numbers than in a new database.
 COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab")
 
 
-@pytest.mark.thorough_variants
+@pytest.mark.thorough
 @pytest.mark.timeout(3 * COMMAND_SECONDS)
 @pytest.mark.parametrize("commit", COMMITS)
 def test_the_move_keeps_all_values_and_permissions(commit: str, tmp_path: Path) -> None:

@@ -86,7 +86,7 @@ def test_a_cluster_does_not_look_better_when_it_loses_its_quorum(db, monkeypatch
 
 @pytest.mark.parametrize(
     "seed",
-    [pytest.param(seed, marks=pytest.mark.slow if seed in (0, 6) else pytest.mark.thorough) for seed in range(16)],
+    [pytest.param(seed, marks=pytest.mark.slow if seed == 6 else pytest.mark.thorough) for seed in range(16)],
 )
 def test_all_pages_give_the_same_answer(db, monkeypatch, seed):
     chance, office = Random(seed), Office(monkeypatch)

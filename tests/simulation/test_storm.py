@@ -73,6 +73,7 @@ def test_no_rule_is_broken_in_three_thousand_runs(seeds: range) -> None:
     assert not breaches(seeds)
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", REPLAYED)
 def test_restarts_of_the_simulator_do_not_change_the_result(seed: int) -> None:

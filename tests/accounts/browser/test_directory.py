@@ -8,6 +8,7 @@ from tests.accounts.directories.openldap import OpenLdap
 pytestmark = pytest.mark.browser
 
 
+@pytest.mark.thorough
 def test_a_person_signs_in_and_loses_the_open_page_when_removed(chromium, tmp_path):
     with OpenLdap(tmp_path) as server:
         anna = server.add_person("anna")

@@ -101,7 +101,7 @@ CASES = [
 def _cases():
     for number, case in enumerate(CASES):
         for kind in case.kinds:
-            is_main = (kind == case.kinds[0] and number % 3 == 0) or case.setting == "memory_mb"
+            is_main = (kind == case.kinds[0] and number % 6 == 0) or case.setting == "memory_mb"
             level = () if (number, kind) == (0, SIMULATOR) else pytest.mark.slow if is_main else pytest.mark.thorough
             yield pytest.param(case, kind, marks=level, id=f"{case.setting} {case.typed[:10]} {kind}")
 

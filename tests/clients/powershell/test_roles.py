@@ -11,9 +11,8 @@ from tests.clients.powershell.programs import FOLDER, act, call, environment, ne
 pytestmark = [pytest.mark.clients, needs_powershell]
 
 
-@pytest.mark.parametrize(
-    "subject", ["groups", *(pytest.param(name, marks=pytest.mark.thorough) for name in ("resources", "placement"))]
-)
+@pytest.mark.thorough
+@pytest.mark.parametrize("subject", ["groups", "resources", "placement"])
 def test_scripts_for_failover_clusters(served, add_cluster, subject):
     options = OPTIONS | {"AutoBalancerMode": 0, "node_names": "R1, R2, R3", "began": datetime.now(UTC).isoformat()}
     slug = add_cluster(**options)

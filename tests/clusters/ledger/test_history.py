@@ -33,6 +33,7 @@ def some_nodes(chance: Random) -> list[Item]:
     return [replace(node, paused=chance.random() < 0.5) for node in NODES if chance.random() < 0.7]
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_every_recorded_moment_can_be_shown(books: LedgerWriter, seed: int) -> None:

@@ -37,7 +37,7 @@ class Reader:
             tail = tail[-200:] + received
 
 
-@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_slow_browser_delays_no_other_and_gets_no_outdated_updates(console: Console) -> None:
     loaded = console.ask("load", slug="lab", nodes=3, roles=100)
     quick, slow = (Reader(console, loaded["cluster"]) for _ in range(2))

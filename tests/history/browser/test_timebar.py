@@ -41,6 +41,7 @@ def press(page: Page, key: str) -> str:
     return shown(page)
 
 
+@pytest.mark.thorough
 def test_an_incident_is_opened_stepped_through_dragged_and_played(console, sign_in):
     page = sign_in()
     page.context.new_cdp_session(page).send("Emulation.setTimezoneOverride", {"timezoneId": BROWSER_ZONE})

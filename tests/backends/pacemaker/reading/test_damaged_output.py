@@ -41,6 +41,7 @@ def _replacement(changed: str, _recording: str) -> str:
     return changed
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_missing_attribute_of_crm_mon_never_improves_a_state(name: str) -> None:
@@ -53,6 +54,7 @@ def test_a_missing_attribute_of_crm_mon_never_improves_a_state(name: str) -> Non
         assert after <= before, attribute
 
 
+@pytest.mark.thorough_variants
 @pytest.mark.slow
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_a_missing_attribute_of_the_cib_never_improves_a_state(name: str) -> None:

@@ -99,7 +99,10 @@ async def state_of(backend):
     return (await backend.observe("")).state
 
 
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 8))])
+@pytest.mark.parametrize(
+    "seed",
+    [1, *(pytest.param(seed, marks=pytest.mark.slow if seed == 2 else pytest.mark.thorough) for seed in range(2, 8))],
+)
 async def test_a_reused_state_equals_a_new_one(seed, idle_clock):
     cluster = ChangingCluster(seed)
     reusing, calculating = cluster.backend(), cluster.backend()

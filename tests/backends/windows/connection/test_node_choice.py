@@ -23,7 +23,7 @@ async def notices_a_change(console):
         pytest.param(lambda node: node.stop_service(), id="WinRM stops"),
         pytest.param(lambda node: setattr(node, "is_silent", True), id="node hangs", marks=longer),
         pytest.param(lambda node: setattr(node, "hanging", {"beat", "Get-WsfcSnapshot"}), id="WMI hangs", marks=longer),
-        pytest.param(lambda node: setattr(node, "trickle_s", 5), id="bytes trickle", marks=longer),
+        pytest.param(lambda node: setattr(node, "trickle_s", 5), id="bytes trickle", marks=pytest.mark.thorough),
     ],
 )
 async def test_another_node_is_read_and_nothing_changes_when_only_the_connection_fails(winlab, fail):

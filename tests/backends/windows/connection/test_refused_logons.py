@@ -54,13 +54,10 @@ async def test_a_node_that_refuses_is_named_and_tried_again(monkeypatch):
         await console.until(lambda: not errors(console.observations[-1]))
 
 
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("boot_s", "how"),
-    [
-        pytest.param(0.5, "restarts", marks=pytest.mark.slow),
-        pytest.param(0.5, "runs_command", marks=pytest.mark.thorough),
-        pytest.param(60, "restarts", marks=[pytest.mark.thorough, pytest.mark.timeout(1200)]),
-    ],
+    [(0.5, "restarts"), (0.5, "runs_command"), pytest.param(60, "restarts", marks=pytest.mark.timeout(1200))],
 )
 async def test_a_patching_run_ends_although_each_node_refuses_after_its_restart(monkeypatch, boot_s, how):
     shorten_pauses(monkeypatch, refused_logons.NODE_PAUSE_SECONDS * boot_s / 60)

@@ -56,7 +56,7 @@ def failure_after(lab, *lines, **options):
     return failure
 
 
-@pytest.mark.slow_variants
+@pytest.mark.thorough_variants
 @pytest.mark.parametrize(
     ("lines", "sentence", "event_id"),
     [

@@ -64,6 +64,7 @@ async def test_a_complete_read_corrects_a_lost_notification(winlab):
         await until(lambda: console.find(Role, "VM-0001").state is RoleState.OFFLINE)
 
 
+@pytest.mark.thorough_variants
 @longer
 @pytest.mark.parametrize("fault", [{"failing": {"Watch-WsfcCluster"}}, {"hanging": {"beat"}}], ids=str)
 async def test_without_notifications_the_cluster_is_read_at_intervals(winlab, fault):

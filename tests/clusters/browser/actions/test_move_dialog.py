@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 from clusters.domain.actions.registry import ACTIONS
 from tests.support.console_process import Console, Visitor
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.thorough]
 
 MACHINE = "VM-0001"
 SCREENS = (((1440, 900), "light", "en"), ((1280, 720), "dark", "en"), ((390, 844), "dark", "nl"))
@@ -92,12 +92,8 @@ def dialog_addresses(visitor, nodes):
     return [f"/clusters/n{nodes}/do/{one.name}?{urlencode({'kind': kind, 'key': keys[kind]})}" for one, kind in pairs]
 
 
-@pytest.mark.parametrize(
-    "screen",
-    [pytest.param(one, marks=[pytest.mark.thorough] * (one[0][0] > 390)) for one in SCREENS],
-    ids=lambda screen: str(screen[0][0]),
-)
-@pytest.mark.parametrize("nodes", [pytest.param(size, marks=[pytest.mark.thorough] * (size < 64)) for size in SIZES])
+@pytest.mark.parametrize("screen", SCREENS, ids=lambda screen: str(screen[0][0]))
+@pytest.mark.parametrize("nodes", SIZES)
 def test_every_dialog_shows_its_button_and_what_it_needs_without_scrolling(console, sign_in, nodes, screen):
     page = sign_in(*screen)
     hidden, opened = {}, 0

@@ -91,11 +91,9 @@ PLACES_IN_HEADER = """() => Object.fromEntries([...document.querySelectorAll('.f
   .map((element) => [element.className, Math.round(element.getBoundingClientRect().left)]))"""
 
 
+@pytest.mark.thorough
 @pytest.mark.timeout(1800)  # on a busy computer, each page takes several seconds
-@pytest.mark.parametrize(
-    ("language", "widths"),
-    [pytest.param("en", WIDTHS[::3], id="en", marks=pytest.mark.thorough), pytest.param("nl", WIDTHS, id="nl")],
-)
+@pytest.mark.parametrize(("language", "widths"), [("en", WIDTHS[::3]), ("nl", WIDTHS)], ids=["en", "nl"])
 def test_texts_fit_on_every_page_and_the_header_keeps_its_place(
     sign_in: Callable[..., Page], language: str, widths: tuple[int, ...]
 ) -> None:

@@ -174,7 +174,6 @@ NOT_IN_TABLE = (commands.AddMachine, commands.ShutDownMachine)
 IN_CI = {
     (SetMachine, "more devices, running"),
     (commands.ApplyCheckpoint, "with memory, running"),
-    (commands.RepairMachine, "running"),
 }
 CASES = [
     pytest.param(job, situation, only_changes, marks=pytest.mark.slow if only_changes else THOROUGH)
