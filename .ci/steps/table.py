@@ -20,7 +20,7 @@ WINDOWS = "^tests/backends/windows/"
 WINDOWS_ACTIONS = f"{WINDOWS}(acting|assumptions|storm)/"
 STORMS = r"^tests/lab/test_storm.*\[\d+\]"
 FIRST_STORMS = r"^tests/lab/test_storm.*\[[1-4]\]"
-FURTHER_MACHINES = "^tests/lab/machines/test_(patch_night|queued_migrations|ties_to_a_node)"
+FURTHER_MACHINES = "^tests/lab/machines/test_(cloning|machine_actions|patch_night|queued_migrations|ties_to_a_node)"
 LAB_PARTS = "^tests/lab/(machines/|browser/|guest/|safety/|test_storm)"
 
 CI = (
