@@ -66,7 +66,7 @@ def reset_machines(lab: Lab, machines: dict[str, str]) -> dict[str, str]:
     lab.settle()
     for name in machines:
         for node in lab.runs(name, *HOSTS):  # QEMU keeps the speed limit after a migration
-            lab.run("exec", node, "virsh", "migrate-setspeed", name, UNLIMITED)
+            lab.limit_migrations(name, node, UNLIMITED)
     for name, node in machines.items():
         if owner_node(lab, name) != node and not move_machine(lab, name, node):
             allow_machines(lab, node)

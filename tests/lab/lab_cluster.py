@@ -22,6 +22,8 @@ from tests.lab.configuration_changes import differences, lines
 MAX_SECONDS = 180
 MAX_WAIT_SECONDS = 60
 PAUSE_SECONDS = 0.3
+DEFAULT_DOWNTIME_MS = 300
+COPIED_DURING_DOWNTIME_MB = 6  # more than a guest of the lab changes during a migration
 LOCKED_FOLDER = "/run"  # locked while tests use the lab; no file is written
 MAX_LOCK_WAIT_SECONDS = 100
 ACCOUNT_EXISTS = 9  # the exit code of useradd
@@ -93,6 +95,15 @@ class Lab:
     def runs(self, machine: str, *hosts: str) -> list[str]:
         """Return the hosts on which the hypervisor runs the machine."""
         return [host for host in hosts if machine in self.run("exec", host, "virsh", "list", "--name").split()]
+
+    def limit_migrations(self, machine: str, host: str, speed: str) -> None:
+        """Limit the live migrations of a machine to `speed` MiB a second, and let them end after one round.
+
+        Without KVM, QEMU before 9.0 can lose pages that are written during a further round, which crashes the guest.
+        """
+        downtime_ms = max(DEFAULT_DOWNTIME_MS, 1000 * COPIED_DURING_DOWNTIME_MB // int(speed))
+        self.run("exec", host, "virsh", "migrate-setspeed", machine, speed)
+        self.run("exec", host, "virsh", "migrate-setmaxdowntime", machine, str(downtime_ms))
 
     def settle(self) -> None:
         """Wait until the cluster has nothing left to do."""

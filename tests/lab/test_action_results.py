@@ -52,7 +52,7 @@ async def test_a_cancelled_drain_ends_and_the_other_machine_is_not_moved(
     await until(backend, is_clean(lab))
     guests = {name: Guest(lab, name) for name in reset_machines}
     for name in reset_machines:
-        lab.run("exec", "node1", "virsh", "migrate-setspeed", name, MODERATE)
+        lab.limit_migrations(name, "node1", MODERATE)
     await backend.submit("unwanted-drain", PauseNode(ids["node1"]))
     (first,) = migrating_machines((await until(backend, lambda seen: bool(migrating_machines(seen))))[-1])
     (second,) = set(reset_machines) - {first}

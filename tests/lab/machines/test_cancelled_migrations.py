@@ -29,7 +29,7 @@ def is_migrating(seen: Observation) -> bool:
 async def start_slow_migration(lab: Lab, backend: Libvirt, key: str, speed: str = SLOW) -> dict[str, str]:
     """Start a slow live migration of vm1 away from node1."""
     ids = await names(backend)
-    lab.run("exec", "node1", "virsh", "migrate-setspeed", "vm1", speed)
+    lab.limit_migrations("vm1", "node1", speed)
     await backend.submit(key, LiveMigrate("vm1", ids["node2"]))
     await until(backend, is_migrating)
     return ids

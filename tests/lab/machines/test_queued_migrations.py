@@ -95,7 +95,7 @@ async def test_a_resume_cancels_a_drain_without_interrupting_machines(
     await until(backend, is_clean(lab))
     guests = {name: Guest(lab, name) for name in reset_machines}
     for name in reset_machines:
-        lab.run("exec", "node1", "virsh", "migrate-setspeed", name, MODERATE)
+        lab.limit_migrations(name, "node1", MODERATE)
     await backend.submit(f"drain-{failback}", PauseNode(ids["node1"]))
     observations = await until(backend, lambda seen: bool(migrating_machines(seen)))
     (first,) = migrating_machines(observations[-1])
