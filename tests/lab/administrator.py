@@ -83,6 +83,7 @@ class Administrator:
 
     def sees_no_row(self, name: str) -> None:
         """Wait, without reloading the page, until the open list does not contain the object."""
+        self.page.mouse.move(0, 0)  # a list keeps removed rows while the pointer is in it
         expect(self.row(name)).to_have_count(0, timeout=MAX_WAIT_MS)
         self._prints_time(f"{name}: gone")
 
@@ -170,7 +171,9 @@ class Administrator:
                 box.set_checked(box.evaluate(LABEL_WITHOUT_HINT) in answer)
             expect(field.and_(self.page.locator(":checked"))).to_have_count(len(answer))
         elif field.evaluate("field => field.tagName") == "SELECT":
-            field.select_option(label=answer)
+            label = re.compile(rf"^\s*{re.escape(answer)}( \(.+ free\))?\s*$")  # volumes show their free space
+            option = field.locator("option", has_text=label)
+            field.select_option(value=option.get_attribute("value") or "")
         else:
             field.fill(answer)
 
