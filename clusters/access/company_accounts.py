@@ -13,7 +13,6 @@ from django.contrib.auth.models import AbstractBaseUser, AnonymousUser, Group, U
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from clusters.access import sessions
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 from clusters.domain.text.company_names import comparable_group, user_names
@@ -85,7 +84,7 @@ def admit(source: str, identifier: str, name: str, email: str, groups: Iterable[
 
 
 def remove(account: CompanyAccount, now: datetime, reason: str = "removed") -> None:
-    """Disable the user and end the sessions. Tokens do not work until the source admits the person again."""
+    """Disable the user, which ends the sessions. Tokens do not work until the source admits the person again."""
     with transaction.atomic():
         account = _locked(account)
         user = account.user
@@ -103,7 +102,6 @@ def remove(account: CompanyAccount, now: datetime, reason: str = "removed") -> N
         account.removed_at = account.removed_at or now
         account.source_groups = []
         account.save()
-    sessions.end_others(user, None)
 
 
 def apply_mappings(source: str, now: datetime) -> None:

@@ -74,6 +74,15 @@ def end_sessions_of_disabled_user(sender: object, instance: AbstractBaseUser, **
         end_others(instance, None)
 
 
+def end_sessions_before_enabling(
+    sender: object, instance: User, update_fields: Collection[str] | None = None, **also: Any
+) -> None:
+    """Receiver of `pre_save` of users. Earlier versions kept the sessions of an account that they disabled."""
+    saves_state = update_fields is None or "is_active" in update_fields
+    if saves_state and instance.is_active and User.objects.filter(pk=instance.pk, is_active=False).exists():
+        end_others(instance, None)
+
+
 def check_pages_on_group_change(sender: object, action: str = "post_save", **also: object) -> None:
     """Receiver of signals about groups: make open pages check their permissions."""
     if action.startswith("post_"):

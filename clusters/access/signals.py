@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.contrib.auth.signals import user_logged_in, user_logged_out
-from django.db.models.signals import m2m_changed, post_delete, post_save
+from django.db.models.signals import m2m_changed, post_delete, post_save, pre_save
 
 from clusters.access import company_accounts, session_keys, sessions, signin, tokens
 from clusters.extending import on
@@ -17,6 +17,7 @@ RECEIVERS = (
     on(post_delete, company_accounts.apply_remaining_mappings, sender=DirectoryGroup),
     on(post_save, sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL),
     on(post_save, sessions.end_sessions_of_disabled_user, sender=settings.AUTH_USER_MODEL),
+    on(pre_save, sessions.end_sessions_before_enabling, sender=settings.AUTH_USER_MODEL),
     on(post_delete, sessions.close_pages_on_account_change, sender=settings.AUTH_USER_MODEL),
     on(post_save, sessions.check_pages_on_group_change, sender=GroupGrant),
     on(post_delete, sessions.check_pages_on_group_change, sender=GroupGrant),

@@ -125,3 +125,13 @@ def test_a_session_does_not_return_when_its_account_is_enabled_again(erin):
         erin.save()
     assert not is_signed_in(own)
     assert is_signed_in(other)
+
+
+@pytest.mark.parametrize("fields", [None, ["is_active"]])
+def test_enabling_ends_the_sessions_that_an_earlier_version_kept(erin, fields):
+    User.objects.create_user("finn", password=PASSWORD)
+    own, other = signed_in(), signed_in(name="finn")
+    User.objects.filter(pk=erin.pk).update(is_active=False)
+    erin.save(update_fields=fields)
+    assert not is_signed_in(own)
+    assert is_signed_in(other)
