@@ -53,6 +53,14 @@ DIFFERENCES = (
         "The test lists the installed folders, and each version adds one. "
         "Today's test of that name also imports the module as 1.4.0.",
     ),
+    Difference(
+        "a9e6d7ab",
+        BOTH,
+        "powershell/test_versions.py",
+        "test_an_upgrade_keeps_the_former_module_and_the_newest_is_the_default",
+        "At index 0 diff: '0.1.0 1.4.0 1.5.0 1.6.0 ",
+        "The test lists the installed folders, and each version adds one.",
+    ),
 )
 
 
