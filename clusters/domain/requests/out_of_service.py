@@ -6,7 +6,7 @@ from dataclasses import replace
 from clusters.domain.actions.definition import ActionContext
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import PatchNode
-from clusters.domain.items import Node, Role, key_of
+from clusters.domain.items import Node, Role, VolumeAccess, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
@@ -18,6 +18,7 @@ from clusters.domain.verdicts.emptied_nodes import is_emptied
 from clusters.domain.verdicts.loses import OutageAnalysis, loses
 from clusters.domain.verdicts.outage import drain, restart, stop
 from clusters.domain.verdicts.pools import UNREAD_POOL
+from clusters.domain.verdicts.storage import hides_paths
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.domain.versions.windows_versions import windows_version
 
@@ -83,6 +84,12 @@ def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     if role:
         return say("patching-roles-without-target", node=node, role=role.name, count=len(verdict.lost_roles))
     return first.message
+
+
+def ends_with_pause(state: State, reason: Message) -> bool:
+    """Return whether the reason is about a volume that is paused for a moment, as after a drain or a failback."""
+    paused = (access.disk for access in state.all(VolumeAccess) if hides_paths(access))
+    return any(reason == say("volume-access-unknown", disk=volume) for volume in paused)
 
 
 def immediate_restart_refusal(state: State, node: Node, verdict: Verdict) -> Message:

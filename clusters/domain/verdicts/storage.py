@@ -32,6 +32,11 @@ def verdict_on_pools(state: State, outage: Outage) -> Verdict:
     return pools.verdict(outage, Absence(frozenset(), frozenset(), has_witness=True)) if pools else YES
 
 
+def hides_paths(access: VolumeAccess) -> bool:
+    """Return whether the access is paused without a known reason, as Windows reports a change of the coordinator."""
+    return access.state is AccessState.PAUSED and access.reason not in (NO_PATH, NEW_COORDINATOR)
+
+
 class Storage:
     """The nodes through which each working shared volume is reached."""
 
@@ -42,8 +47,8 @@ class Storage:
         self.pools = Pools(state, self.without_volume) if has_direct_storage(state) else None
         read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
         for access in state.all(VolumeAccess):
-            if access.state is AccessState.PAUSED and access.reason not in (NO_PATH, NEW_COORDINATOR):
-                continue  # it says nothing about the paths
+            if hides_paths(access):
+                continue
             read[access.disk].add(access.node)
             if access.state not in WITHOUT_ACCESS and access.reason != NO_PATH:
                 direct[access.disk].add(access.node)

@@ -10,6 +10,8 @@ from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.services import patching
 from clusters.domain.commands import ShutDownNode
+from clusters.domain.items import VolumeAccess
+from clusters.domain.states import AccessState
 from clusters.domain.values.traits import Trait
 from clusters.domain.values.updating import Updating
 from clusters.ledger import clocks, notify, snapshots
@@ -58,6 +60,21 @@ def test_a_node_that_the_console_is_about_to_stop_counts_as_down(api, cluster, b
     assert (refusals(api), refusals(api, "ams-hv02")) == (["patching-costs-quorum"], [])
     stop = api.post("clusters/ams/actions/stop-node", {"objects": ["AMS-HV01"], "only_if_safe": True})
     assert stop.json()["code"] == "not-safe"
+
+
+@pytest.mark.parametrize("is_paused", [True, False])
+def test_a_program_waits_for_a_paused_volume_but_not_for_an_unread_one(reader, cluster, is_paused):
+    change(cluster, profile="", votes_present=7)
+    state = snapshots.current(cluster.pk).state
+    accesses = [access for access in state.all(VolumeAccess) if access.disk == state.all(VolumeAccess)[0].disk]
+    if is_paused:
+        paused = [replace(access, state=AccessState.PAUSED, reason="") for access in accesses]
+        sample_cluster.store(cluster, instead=(state.cluster, *paused))
+    else:
+        sample_cluster.store(cluster, instead=(state.cluster,), without=tuple(access.id for access in accesses))
+    Source.objects.update(seen_at=timezone.now())
+    assert refusals(reader) == ["volume-access-unknown"]
+    assert reader.get(f"{CHECK}AMS-HV01").json()["ask_again"] == is_paused
 
 
 def test_old_data_is_a_refusal(reader):

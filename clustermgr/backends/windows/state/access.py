@@ -1,5 +1,6 @@
 """How each node reaches a shared volume."""
 
+from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import Record
 from clusters.domain.items import Disk, Node, VolumeAccess
@@ -19,6 +20,8 @@ REASONS = {
     "BlockRedirectedIOReason": {1: "NoDiskConnectivity", 2: "StorageSpaceNotAttached", 4: "VolumeReplicationEnabled"},
 }  # fmt: skip
 REFS = 32
+PAUSE_SECONDS = 2.0
+"""A paused volume is read again after so long, because no notification says when the pause ends."""
 
 
 def accesses_of(facts: Facts, disk: Disk, name: str) -> list[VolumeAccess]:
@@ -30,6 +33,8 @@ def accesses_of(facts: Facts, disk: Disk, name: str) -> list[VolumeAccess]:
         old = facts.draft.find(VolumeAccess, identity)
         if found := _certain(disk, node) or (_reported(rows[node.id]) if node.id in rows else None):
             accesses.append(VolumeAccess(identity, disk.name, disk.id, node.id, *found))
+            if found[0] is AccessState.PAUSED:
+                facts.plans.add(Read(Part.STORAGE), PAUSE_SECONDS)
         elif node.state not in IN_SERVICE and ("access" in facts.tables or old is None):
             accesses.append(VolumeAccess(identity, disk.name, disk.id, node.id, AccessState.UNAVAILABLE, "NodeDown"))
         elif old is not None:

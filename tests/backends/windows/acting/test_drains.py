@@ -3,9 +3,10 @@
 import pytest
 
 from clusters.domain.commands import PauseNode, ResumeNode
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Disk, Node, Role, VolumeAccess
 from clusters.domain.operations import Phase
-from clusters.domain.states import DrainState, NodeState
+from clusters.domain.states import DiskUse, DrainState, NodeState
+from clusters.domain.verdicts.storage import hides_paths
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.acting.controlled_lab import controlled
@@ -128,3 +129,14 @@ async def test_a_role_that_does_not_fail_back_is_named(version):
         task = await console.carry_out(ResumeNode(node))
         assert text(console, task) == "These roles did not return to this node: VM-0002. Move them manually."
         assert console.owner("VM-0004") == "N2"
+
+
+async def test_the_end_of_a_volumes_pause_is_seen_without_a_notification():
+    def is_paused():
+        return any(hides_paths(access) for access in console.state.all(VolumeAccess))
+
+    async with controlled(Lab.sized(nodes=2, machines=6)) as console:
+        coordinator = next(disk.owner for disk in console.state.all(Disk) if disk.use is DiskUse.SHARED_VOLUME)
+        await console.begin(PauseNode(coordinator))
+        await console.until(is_paused, step_s=0.5)
+        await console.until(lambda: not is_paused(), step_s=0.5)

@@ -194,6 +194,12 @@ def test_each_node_has_its_access_to_a_volume():
     ]
 
 
+def test_a_paused_volume_is_read_again_until_the_pause_has_ended():
+    observed = seen(small())
+    assert observed.take(Part.STORAGE, small().change("access", None, StateInfo=1))[Read(Part.STORAGE)] == 2
+    assert Read(Part.STORAGE) not in observed.take(Part.STORAGE, small())
+
+
 def test_redirection_because_of_refs_is_normal():
     observed = seen(
         small().change("access", None, StateInfo=3, FileSystemRedirectedIOReason=32, BlockRedirectedIOReason=0)
