@@ -17,7 +17,7 @@ from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.messages import say
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
-from clusters.domain.requests.out_of_service import ends_with_pause
+from clusters.domain.requests.out_of_service import is_about_paused_volume
 from clusters.domain.requests.scopes import Scope
 from clusters.presenters.words.names import names_of
 
@@ -57,7 +57,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
     else:
         reasons = checks_for_programs.refusals(found, moment.snapshot, checked.id, verdict, timezone.now())
     refusals = [message_json(reason, names) for reason in reasons]
-    ask_again = any(one in ASK_AGAIN or ends_with_pause(state, one) for one in reasons)
+    ask_again = any(one in ASK_AGAIN or is_about_paused_volume(state, one) for one in reasons)
     return json_response(
         PatchingCheck(
             id=checked.id,

@@ -86,7 +86,7 @@ def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     return first.message
 
 
-def ends_with_pause(state: State, reason: Message) -> bool:
+def is_about_paused_volume(state: State, reason: Message) -> bool:
     """Return whether the reason is about a volume that is paused for a moment, as after a drain or a failback."""
     paused = (access.disk for access in state.all(VolumeAccess) if hides_paths(access))
     return any(reason == say("volume-access-unknown", disk=volume) for volume in paused)

@@ -21,7 +21,7 @@ REASONS = {
 }  # fmt: skip
 REFS = 32
 PAUSE_SECONDS = 2.0
-"""A paused volume is read again after so long, because no notification says when the pause ends."""
+"""A paused volume is read again after so long, because the end of a pause may come without a notification."""
 
 
 def accesses_of(facts: Facts, disk: Disk, name: str) -> list[VolumeAccess]:
