@@ -6,8 +6,8 @@ from django.http import HttpResponse
 from django.utils import timezone
 from pydantic import Field
 
-from clustermgr.maintenance.domain.patching.other_updating import ASK_AGAIN
 from clustermgr.maintenance.domain.patching.repairs import departure_refusal
+from clustermgr.maintenance.domain.patching.transient_refusals import is_transient
 from clustermgr.maintenance.services import checks_for_programs
 from clusters.api.caller import ApiRequest
 from clusters.api.reading.finding import find
@@ -17,7 +17,6 @@ from clusters.api.schemas import MessageOut, Output, json_response, message_json
 from clusters.api.verdict_values import VerdictValue, verdict_json
 from clusters.domain.messages import say
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
-from clusters.domain.requests.out_of_service import is_about_paused_volume
 from clusters.domain.requests.scopes import Scope
 from clusters.presenters.words.names import names_of
 
@@ -57,7 +56,6 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
     else:
         reasons = checks_for_programs.refusals(found, moment.snapshot, checked.id, verdict, timezone.now())
     refusals = [message_json(reason, names) for reason in reasons]
-    ask_again = any(one in ASK_AGAIN or is_about_paused_volume(state, one) for one in reasons)
     return json_response(
         PatchingCheck(
             id=checked.id,
@@ -65,7 +63,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
             is_ready=not reasons,
             refusals=refusals,
             verdict=verdict_json(verdict, names),
-            ask_again=ask_again,
+            ask_again=any(is_transient(state, reason) for reason in reasons),
             waits_for_storage=bool(departure_refusal(state, checked.id)),
             needs_storage_maintenance=needs_maintenance_step(state),
         )
