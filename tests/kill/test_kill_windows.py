@@ -7,7 +7,9 @@ import os
 
 import pytest
 from django.contrib.auth.models import User
+from django.core.management import call_command
 
+from clustermgr.backends.windows.remoting.runspace import ABANDONED_SECONDS
 from clusters.credentials import of_clusters as credentials
 from clusters.domain.commands import MoveRole, StopRole
 from clusters.domain.items import Role
@@ -56,7 +58,7 @@ def lab():
 @pytest.fixture
 def console(tmp_path, settings):
     settings.CREDENTIAL_KEYS_FILE = tmp_path / "credential-keys"
-    console = Console("tests.settings", tmp_path)
+    console = Console("tests.settings", tmp_path, CLUSTERMGR_AUDIT_KEYS=settings.AUDIT_KEYS[0])
     yield console
     console.clean_up()
 
@@ -71,19 +73,28 @@ def test_actions_continue_after_a_kill_and_none_is_sent_twice(lab, console):
         for command, _ in ACTIONS[first : first + GROUP_SIZE]:
             before = arrived(lab)
             services.request(cluster, command, user)
-            wait_until(lambda before=before: arrived(lab) > before, END_SECONDS)
+            wait_until(lambda before=before: arrived(lab) > before, END_SECONDS, operations)
         console.kill()  # the lab's clock stands still, so these actions have not ended
+        abandoned = [session for node in lab.nodes.values() for session in list(node.sessions.values())]
         lab.advance(3)
         console.start()
         lab.follow_real_time(10)
-        wait_until(lambda: not Operation.objects.filter(status__in=list(OPEN)).exists(), END_SECONDS)
+        wait_until(lambda: not Operation.objects.filter(status__in=list(OPEN)).exists(), END_SECONDS, operations)
         lab.follow_real_time(0)
+        # Five kills within the idle timeout would use up MaxShellsPerUser, so that time passes here.
+        for session in abandoned:
+            session.used_at -= ABANDONED_SECONDS
     console.stop()
     results = list(Operation.objects.values_list("status", "message"))
     assert [status for status, _ in results] == [Status.SUCCEEDED] * len(ACTIONS), results
     assert [command for command, effect in ACTIONS if not effect(lab.engine.facts)] == []
     assert {cmdlet: lab.commands.count(cmdlet) for cmdlet in CALLS} == CALLS
+    call_command("checkaudit")
 
 
 def arrived(lab):
     return sum(map(lab.commands.count, CALLS))
+
+
+def operations():
+    return str(list(Operation.objects.values_list("action", "status", "message")))
