@@ -9,6 +9,7 @@ from io import BytesIO, TextIOWrapper
 from pathlib import Path
 from unittest.mock import patch
 
+from clusters.presenters.downloads.module import FORMER_SOURCE
 from tests.clients.ansible_collection.control_node import ControlNode
 from tests.clients.command_line import PACKAGE
 from tests.clients.powershell import programs
@@ -52,7 +53,11 @@ def powershell(served, cluster, folder):
     paths = programs.call(served, "openapi.json")["paths"]
     actions = [path.rpartition("/")[2] for path, methods in paths.items() if "/actions/" in path and "post" in methods]
     variables = programs.environment(served.url, served.token, CCON_CLUSTER=cluster, ACTIONS=" ".join(actions))
-    return programs.powershell(Path(__file__).with_name("offered_commands.ps1"), variables).splitlines()
+    script = Path(__file__).with_name("offered_commands.ps1")
+    current = programs.powershell(script, variables, "ClusterConsole").splitlines()
+    former = programs.powershell(script, variables, str(ROOT / FORMER_SOURCE)).splitlines()
+    # The list of a9e6d7ab covers both modules. Only that of 1.2.0 turns the API's field `impact` into a parameter.
+    return current + [entry for entry in former if entry.endswith(f"{OF}-Impact")]
 
 
 def ansible(served, cluster, folder):

@@ -1,6 +1,7 @@
 # Lists the commands of the module with their parameters, and the properties of their results.
+param([string]$NameOrPath)
 $ErrorActionPreference = 'Stop'
-$module = Import-Module ClusterConsole -PassThru
+$module = Import-Module $NameOrPath -PassThru
 Connect-ClusterConsole $env:CCON_URL -Cluster $env:CCON_CLUSTER -ReplaceFailoverClusters | Out-Null
 $common = [Management.Automation.PSCmdlet]::CommonParameters
 function Show($Name, $Command) {
