@@ -106,7 +106,7 @@ class Storm:
         if not offer and random.random() < 0.3 and self._may_try_again():
             offer = self._last
         self._last = offer = offer or offers.from_menus(state, random)
-        return offer.action.name, offer.command, announced_by(offer.action, state, offer.key)
+        return offer.action.name, offer.command, announced_by(offer.action, state, offer.key, offer.command)
 
     def _may_try_again(self):
         state, last = self._console.state, self._last

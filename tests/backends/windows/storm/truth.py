@@ -4,9 +4,11 @@ from dataclasses import dataclass
 
 from clustermgr.backends.simulator.storage.volumes import access, usable
 from clusters.domain.actions import registry
+from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Risk
 from clusters.domain.items import Disk, Node, Resource, Role
 from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.values.impact import role_key
 from tests.winlab import ids
 from tests.winlab.commands.files import all_machines, needed_files
 from vms.domain.items import Power, StoredFile, UnclusteredMachine, VirtualMachine
@@ -19,13 +21,14 @@ KEEP_RUNNING = ("remove-machine", "delete-checkpoint")
 
 @dataclass(frozen=True)
 class Announced:
-    """Names of machines: those that may stop, and those that may be unavailable for a moment."""
+    """Names of machines: those that may stop, be unavailable for a moment, or lose the path to a file."""
 
     stop: frozenset = frozenset()
     fail_over: frozenset = frozenset()
+    lose_paths: frozenset = frozenset()
 
 
-def announced_by(action, state, key):
+def announced_by(action, state, key, command):
     """Return what a person reads in the dialog."""
     effects = {effect.code: dict(effect.params) for effect in registry.consequences(action, state, [key])}
     roles = [role for role in state.all(Role) if role.type not in INTERNAL_ROLES]
@@ -44,7 +47,11 @@ def announced_by(action, state, key):
     if effects.keys() & {"maintenance-dependents-offline", "shared-path-disappears"}:
         machines = all_machines(state) if "shared-path-disappears" in effects else state.all(VirtualMachine)
         stop.update(machine.name for machine in machines if key.id in volumes_of(machine))
-    return Announced(frozenset(stop), frozenset(fail_over))
+    lose_paths = set()
+    if "shared-path-disappears" in effects:  # the dialog also lists a role that has only a parent disk on the volume
+        listed = {one.key for one in Assessment([command], state).interruptions}
+        lose_paths = {role.name for role in roles if role_key(role.id) in listed}
+    return Announced(frozenset(stop), frozenset(fail_over), frozenset(lose_paths))
 
 
 class Watch:
@@ -70,7 +77,7 @@ class Watch:
             return [
                 *(f"{name} has stopped, or lost its storage" for name in sorted(down)),
                 *(f"{name} was interrupted" for name in sorted(interrupted)),
-                *self._lost_files(),
+                *(f"{name} has lost {path}" for name, path in self._lost_files() if name not in announced.lose_paths),
             ]
 
     def _look(self):
@@ -106,7 +113,7 @@ class Watch:
         for machine in all_machines(self._facts):
             for path in gone & needed_files(self._lab.view, machine):
                 if path not in written or (machine.name, path) in files:
-                    yield f"{machine.name} has lost {path}"
+                    yield machine.name, path
 
 
 def running(state, nodes):
