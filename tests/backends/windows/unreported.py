@@ -11,7 +11,7 @@ from clusters.domain.items import Disk, Node, Resource, Role, Witness
 from clusters.domain.observing import move_steps
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.states import StorageStatus
-from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState
+from clusters.domain.states import AccessState, DiskState, DiskUse, DrainState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from tests.backends.windows.lab_comparison import ABSENT, differences
 from vms.domain.items import Heartbeat, Power, UnclusteredMachine
@@ -51,6 +51,16 @@ def _owner_is_out(difference, state):
 
 def _is_target(difference, state):
     return any(role.target == _named(state, Node, difference.name).id for role in state.all(Role))
+
+
+def _has_only_configuration_online(role):
+    return role.state is RoleState.PARTIAL and role.status in ("off", "saved")
+
+
+def _has_other_memory(difference, state):
+    node = _named(state, Node, difference.name)
+    idle = (role for role in state.all(Role) if role.owner == node.id and _has_only_configuration_online(role))
+    return _is_target(difference, state) or difference.simulated - difference.read == sum(r.memory_mb for r in idle)
 
 
 def _counts_another_drain(difference, state):
@@ -164,7 +174,10 @@ UNREPORTED = {
     "node.host_memory_mb": Allowed("the console rounds it up"),
     "node.processor": Allowed("a simulated node names none by default", is_added),
     "node.information": WITH_LESS_DETAIL,
-    "node.memory_used_mb": Allowed("roles on their way to a node are not reported", _is_target),
+    "node.memory_used_mb": Allowed(
+        "roles on their way to a node are not reported, and the simulator reserves memory for each partial role",
+        _has_other_memory,
+    ),
     "node.until": FROM_LOGS,
     "physical-disk.node": Allowed(
         "a lost disk is connected to no node, and the one that it had may have been evicted",
@@ -182,6 +195,12 @@ UNREPORTED = {
     "role.home": FROM_LOGS,
     "role.information": WITH_LESS_DETAIL,
     "role.severity": Allowed("as for the status", lambda found, state: _named(state, Role, found.name).status == "off"),
+    "role.state": Allowed(
+        "on Windows, a machine counts as offline if only its configuration is online",
+        lambda found, state: (
+            found.read is RoleState.OFFLINE and _has_only_configuration_online(_named(state, Role, found.name))
+        ),
+    ),
     "role.status": Allowed(
         f"why a role stops, and which of its resources are to start: {OF_COMMANDS}",
         lambda found, state: found.read in STEPS.get(found.simulated, ()),

@@ -36,6 +36,7 @@ PERMITTED = (
     Permitted("those of machines are not read", "role .* where", "(?: · )?possible owners not read"),
     Permitted("on Windows, this tab asks the guest, so every running machine has it", "role", " Services inside"),
     Permitted("the same holds for its page", "role .* guests", ".+"),
+    Permitted("Windows measures only machines, so a cluster without any lacks this column", "roles", "^Processor$"),
     Permitted("the simulator invents it", "role", _line("Computer name:|Last pause:")),
     Permitted("causes have their own test", "role", _line(r"Reason:|Last move:|Moving|.* / Why:")),
     Permitted("the same holds for these lists of moves", "start|wall", _line(r"Moved |.* → .* Why$")),

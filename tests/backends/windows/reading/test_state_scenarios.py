@@ -7,12 +7,14 @@ import pytest
 
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.editions import MAY_BE_AZURE_LOCAL
-from clusters.domain.items import key_of
+from clusters.domain.items import Resource, key_of
 from clusters.domain.observing.changes import diff
+from clusters.domain.states import ResourceState
 from tests.backends.windows.lab_comparison import COMPLETE, FOLDER, VERSIONS, lab_of, steps
 from tests.backends.windows.lab_reader import LabReader
 from tests.backends.windows.unreported import ALLOWED, unexplained
 from tests.winlab.lab import Lab
+from vms.domain.items import Power, VirtualMachine
 
 SELECTION = (
     "C03-maintenance", "D04-a-migration", "F04-live-migration", "F21-settings", "P08-the-failover-threshold",
@@ -57,21 +59,22 @@ def compare(path, version):
         if reader.members():
             restarted = LabReader(lab, reader.state)
             restarted.read(Read(Part.CLUSTER))
-            assert not diff(sure_of_edition(reader.state), sure_of_edition(restarted.state)), (
-                f"a restart after line {number}"
-            )
+            before, after = (without_guesses(one.state) for one in (reader, restarted))
+            assert not diff(before, after), f"a restart after line {number}"
     before = reader.state
     reader.read_everything()
     assert not diff(before, reader.state), "a read without a change"
     return used
 
 
-def sure_of_edition(state):
-    """After a restart, the nodes of a pool may run Azure Local until their edition is read again."""
-    return state.with_changes(
-        (key_of(node), replace(node, remarks=tuple(one for one in node.remarks if one != MAY_BE_AZURE_LOCAL)))
-        for node in state.nodes()
-    )
+def without_guesses(state):
+    """Until the hosts are read after a restart, the nodes of a pool may run Azure Local, and a machine whose resource
+    waits to come online may be starting."""
+    nodes = (replace(n, remarks=tuple(one for one in n.remarks if one != MAY_BE_AZURE_LOCAL)) for n in state.nodes())
+    pending = {resource.role for resource in state.all(Resource) if resource.state is ResourceState.ONLINE_PENDING}
+    waiting = (vm for vm in state.all(VirtualMachine) if vm.role in pending and vm.power is Power.OFF)
+    machines = (replace(vm, power=Power.STARTING) for vm in waiting)
+    return state.with_changes((key_of(item), item) for item in (*nodes, *machines))
 
 
 def compare_demo():
