@@ -15,6 +15,10 @@ _BY_CODE = {
     "restarts-lack-room-together": lazy(
         "With their pending memory, these virtual machines could not all start again. Select fewer."
     ),
+    "waiting-role-takes-memory": lazy("%(name)s waits for memory, and could take it during the restart."),
+    "restarts-free-memory-together": lazy(
+        "%(name)s waits for memory, and could take that of these virtual machines during the restart. Select fewer."
+    ),
     "restart-needs-rights": lazy("A restart also needs the rights to shut down and to start."),
 }
 

@@ -223,6 +223,14 @@ class CommandSpec(Generic[C]):
         return (bool(state.cluster.has_quorum) or not self.goal_needs_quorum) and self.goal(state, command)
 
 
+@dataclass(frozen=True, slots=True)
+class FurtherRights:
+    """The other actions that a limited right must permit on the same object, and the refusal if it lacks one."""
+
+    actions: tuple[str, ...] = ()
+    refusal: Message = NOTHING
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
     """An action that users can do with an object. `letter` is the keyboard shortcut.
@@ -250,6 +258,7 @@ class Action:
     submenu: Submenu | None = None  # `submenus` has them; without one, the action is a line of the menu itself
     letter: str = ""
     tier: Tier = Tier.OPERATOR
+    further_rights: FurtherRights = FurtherRights()
     may_move_roles: bool = False  # the cluster may move or stop roles because of this setting
     uses_migration_slot: bool = False
     in_console: Callable[[Command], bool] | None = None  # which of its commands also work on a read-only cluster

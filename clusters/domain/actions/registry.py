@@ -224,6 +224,8 @@ def shared_actions(state: State, keys: Sequence[Key]) -> list[Action]:
 def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> Message:
     if reason := permits.refusal(rights, action.name, context.state, key):
         return reason
+    if any(permits.refusal(rights, name, context.state, key) for name in action.further_rights.actions):
+        return action.further_rights.refusal
     if key.kind in OBSERVED and context.state.get(key) is None:
         return GONE
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".

@@ -6,6 +6,7 @@ from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.actions.registry import ACTIONS, check_action
+from clusters.domain.commands import StopNode
 from clusters.domain.keys import Key
 from clusters.domain.requests.confirmed import beyond_by_command
 from clusters.domain.requests.rights import requests
@@ -41,6 +42,30 @@ def test_a_restart_is_refused_exactly_if_the_pending_memory_does_not_fit(gigabyt
     assert any(engine.facts.find(VirtualMachine, key.id).pending for key in keys) == bool(refusal)
 
 
+@pytest.mark.parametrize(
+    ("waiting_gb", "selected", "refusal"),
+    [
+        (8, 1, "could not start again. late waits for memory, and could take it during the restart."),
+        (16, 1, ""),
+        (16, 2, "late waits for memory, and could take that of these virtual machines during the restart."),
+        (24, 2, ""),
+    ],
+)
+def test_a_restart_is_refused_exactly_if_a_waiting_role_would_take_the_memory(waiting_gb, selected, refusal):
+    engine = cluster_of(
+        "cluster profile=2012R2 nodes=2 memory=64g witness=disk", "csv vol1", "vm full on=N1 csv=vol1 memory=44g",
+        "vm web on=N1 csv=vol1 memory=8g", "vm app on=N1 csv=vol1 memory=8g",
+        f"vm late on=N2 csv=vol1 memory={waiting_gb}g",
+    )  # fmt: skip
+    carry_out(engine, [StopNode("N2")])
+    assert engine.facts.role("late").status == "waiting"
+    keys = KEYS[:selected]
+    why = check_action(RESTART, engine.state(), keys, Tier.OPERATOR).refusal
+    assert refusal in sentence(why) if refusal else not why
+    carry_out(engine, [RestartMachine(key.id) for key in keys])
+    assert any(engine.facts.role(key.id).status != "running" for key in keys) == bool(refusal)
+
+
 @pytest.mark.parametrize("pending_before", [(), (10,)])
 def test_settings_that_became_pending_after_the_confirmation_are_named(pending_before):
     commands = [RestartMachine(KEYS[0].id)]
@@ -63,4 +88,6 @@ def test_settings_that_became_pending_after_the_confirmation_are_named(pending_b
 )
 def test_it_needs_the_rights_for_both_parts_and_widens_none(action_set, chosen, release, refusal):
     permit = permit_of(PermitScope(LimitKind.MACHINE, "web"), action_set, chosen.split(), release)
-    assert requests.refusal(frozenset({permit}), RestartMachine("web"), with_pending().state()).code == refusal
+    rights, state = frozenset({permit}), with_pending().state()
+    assert requests.refusal(rights, RestartMachine("web"), state).code == refusal
+    assert check_action(RESTART, state, KEYS[:1], rights).refusal.code == refusal

@@ -92,6 +92,7 @@ ACTIONS = (
         joint_effects=restarting.joint_effects,
         failing=risks.of_stopping,
         together=restarting.have_room_together,
+        further_rights=restarting.OF_BOTH_PARTS,
         applies=is_machine,
         submenu=POWER,
     ),

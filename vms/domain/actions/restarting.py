@@ -1,24 +1,30 @@
 """Whether virtual machines could start again after the shutdown of a restart, and what then changes."""
 
 import json
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from clusters.domain.actions import start_order_effects
-from clusters.domain.actions.definition import ActionContext, CommandEffect, Risk
+from clusters.domain.actions.definition import ActionContext, CommandEffect, FurtherRights, Risk
 from clusters.domain.commands import Command, StartRole
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.requests.rights.reach import Need
-from clusters.domain.state import State
+from clusters.domain.state import State, for_last_state
+from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from vms.domain.actions.effects import losses
 from vms.domain.commands import RestartMachine
 from vms.domain.items import OfflineAction, VirtualMachine
 from vms.domain.needs.machines import next_start_mb
+
+OF_BOTH_PARTS = FurtherRights(("shut-down", "start-role"), say("restart-needs-rights"))
 
 
 def can_start_again(context: ActionContext, key: Key) -> Message:
@@ -31,8 +37,10 @@ def can_start_again(context: ActionContext, key: Key) -> Message:
 
 
 def have_room_together(state: State, keys: Sequence[Key]) -> Message:
-    """Return that the machines which get more memory only fit one at a time, or NOTHING."""
-    roles = filter(None, (state.find(Role, key.id) for key in keys))
+    """Return that the machines can only restart one at a time, or NOTHING."""
+    roles = list(filter(None, (state.find(Role, key.id) for key in keys)))
+    if len(roles) > 1 and (rival := _rival_of_all(roles, state)):
+        return say("restarts-free-memory-together", name=rival.name)
     growing = [role for role in roles if _at_next_start(role, state).known_memory_mb > role.known_memory_mb]
     if len(growing) < 2:
         return NOTHING
@@ -64,9 +72,7 @@ def joint_effects(state: State, keys: Sequence[Key]) -> tuple[Message, ...]:
 
 def needed_rights(command: Command, state: State) -> Iterator[Need]:
     if isinstance(command, RestartMachine):
-        yield from (
-            Need(command.subject, say("restart-needs-rights"), action) for action in ("shut-down", "start-role")
-        )
+        yield from (Need(command.subject, OF_BOTH_PARTS.refusal, action) for action in OF_BOTH_PARTS.actions)
 
 
 def _place(role: Role, capacity: Capacity) -> tuple[str, Message]:
@@ -82,11 +88,42 @@ def _place(role: Role, capacity: Capacity) -> tuple[str, Message]:
         why = say("pending-memory-does-not-fit", node=owner.name)
         if is_simulated:  # it would start there, and its settings would stay pending
             return "", why
+    if not why and (rival := _rival(role.owner, role.known_memory_mb, capacity)):
+        why = say("waiting-role-takes-memory", name=rival.name)
     if not why:
         return role.owner, NOTHING
     if other := choice.best(later, capacity, {role.owner}):
         return other, NOTHING
     return "", why
+
+
+def _rival(node: str, freed_mb: int, capacity: Capacity) -> Role | None:
+    """Return a role that waits for memory, and can start on the node as soon as that much more is free."""
+    for role in _wanted_online(capacity.state):
+        if choice.refusal(role, node, capacity).code != "not-enough-memory":
+            continue
+        missing_mb = role.known_memory_mb - capacity.free_for(role, capacity.by_id[node])
+        if missing_mb <= freed_mb and not choice.fits(role, capacity):
+            return role
+    return None
+
+
+def _rival_of_all(roles: Sequence[Role], state: State) -> Role | None:
+    if not _wanted_online(state):
+        return None
+    capacity = Capacity(state)
+    freed_mb = Counter[str]()
+    for role in roles:
+        if _place(role, capacity)[0]:  # the others have their own refusal
+            freed_mb[role.owner] += role.known_memory_mb
+    return next(filter(None, (_rival(node, size, capacity) for node, size in freed_mb.items())), None)
+
+
+@for_last_state
+def _wanted_online(state: State) -> Sequence[Role]:
+    """Return the roles that are offline, but that the cluster starts when it can."""
+    offline = (role for role in state.all(Role) if role.state is RoleState.OFFLINE and role.memory_mb)
+    return [role for role in offline if role.status == RoleStatus.WAITING or starts_by_itself(role)]
 
 
 def _at_next_start(role: Role, state: State) -> Role:

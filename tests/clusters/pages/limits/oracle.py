@@ -64,7 +64,11 @@ class Person:
         return self.role in ("operator", "superuser") or everything
 
     def may(self, world, action, kind, identity):
-        return self.operates or any(_permits(given, world, action, kind, identity) for given in self.valid)
+        parts = ("shut-down", "start-role") if action == "restart-machine" else ()
+        return self.operates or all(self._has(world, name, kind, identity) for name in (action, *parts))
+
+    def _has(self, world, action, kind, identity):
+        return any(_permits(given, world, action, kind, identity) for given in self.valid)
 
 
 def _permits(given, world, action, kind, identity):

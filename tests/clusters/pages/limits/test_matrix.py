@@ -43,7 +43,7 @@ SETS = ("use", "operate-machines", "operate", "chosen")
 ROLES = ("stranger", "reader", "operator", "superuser")
 REFUSALS = set(
     "needs-operator needs-whole-cluster action-not-permitted only-with-tag only-on-node only-for-machine "
-    "only-for-machines outside-limits".split()
+    "only-for-machines outside-limits restart-needs-rights".split()
 )
 ANSWERS = {
     "stop_other_machines": "off",
