@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
-from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
+from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
-from clusters.domain.incidents.outcomes import as_in_state, is_running, level_of
+from clusters.domain.incidents.outcomes import as_in_state, is_running, level_of, outcome_of
 from clusters.domain.incidents.problems import find_causes
 from clusters.domain.incidents.rules import STATE_RULES, IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role
@@ -88,11 +88,15 @@ def _if_before(at: datetime | None, end: datetime) -> datetime | None:
 
 
 def _role_before(affected: AffectedRole, incident: Incident, end: datetime, state: State) -> AffectedRole | None:
+    role = state.find(Role, affected.id)
     if affected.since < end:
+        # Only the last node and reason of an outcome are stored, but a role can fail on one node after another.
+        is_followed = not _if_before(incident.ended_at, end) and affected.state in NOT_SERVING
+        if role and is_followed and outcome_of(role) is affected.state:
+            return as_in_state(affected, role, affected.since)
         return affected
     over = [restart for restart in affected.former if restart.since < end]
     following = next(outcome for outcome in (*affected.former, affected) if outcome.since >= end)
-    role = state.find(Role, affected.id)
     stopped_at = following.stopped_at or incident.began_at
     # A role that still counts as running has stopped, but the cluster has not noticed that yet.
     if role and stopped_at < end and not is_running(role):

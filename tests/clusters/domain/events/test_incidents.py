@@ -328,6 +328,15 @@ def test_an_earlier_moment_has_the_level_of_that_moment() -> None:
     assert [incident_before(incident, *then).level.name for then in moments] == ["CRITICAL", "CRITICAL", "WARNING"]
 
 
+def test_an_earlier_moment_names_the_node_on_which_the_role_had_failed_then():
+    history, moments = IncidentHistory(WEB), []
+    for node in ("n3", "n1"):
+        history.change(replace(WEB, state=RoleState.FAILED, status="failed", owner=node))
+        moments.append((history.at + timedelta(seconds=1), history.state))
+    (incident,) = history.known.values()
+    assert [incident_before(incident, *moment).roles[0].node for moment in moments] == ["n3", "n1"]
+
+
 @pytest.mark.parametrize("quorums", [(False, True), (False, True, False)])
 def test_an_earlier_moment_says_whether_the_quorum_was_lost_or_at_risk(quorums):
     history, moments = IncidentHistory(), []
