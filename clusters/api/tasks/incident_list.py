@@ -22,7 +22,7 @@ from clusters.api.reading.several_clusters import (
 from clusters.api.reading.sorting import Sorting, page_of_ids
 from clusters.api.routes import route
 from clusters.api.schemas import json_response
-from clusters.api.tasks.incident_values import Incident, describe_incident
+from clusters.api.tasks.incident_values import Incident, describe_incidents
 from clusters.api.tasks.incidents import TAG
 from clusters.api.tasks.stored_rows import last_begun_first
 from clusters.domain.incidents.rules import IncidentLevel
@@ -78,7 +78,7 @@ def _page(request: ApiRequest, moments: Moments, query: IncidentFilters) -> tupl
         rows = rows.filter(acknowledged_at__isnull=not query.acknowledged)
     page, after = _sorted(request, rows, query) if query.sort else last_begun_first(rows, readable, query)
     names = {number: names_of(moments[number].state) for number in {row.cluster_id for row in page}}
-    items = [describe_incident(moments[row.cluster_id].cluster, row, names[row.cluster_id]) for row in page]
+    items = describe_incidents([(moments[row.cluster_id].cluster, row, names[row.cluster_id]) for row in page])
     return items, after, rows.count()
 
 

@@ -1,5 +1,6 @@
 """An incident as JSON."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Annotated, Literal, cast
 
@@ -9,10 +10,10 @@ from clusters.api.schemas import MessageOut, Output
 from clusters.api.tasks.shared_fields import message_or_null
 from clusters.domain.incidents.incident import AffectedRole
 from clusters.domain.incidents.node_causes import NodeCause
-from clusters.incidents.records import incident_of
+from clusters.incidents.records import incident_of, without_roles
 from clusters.models import Cluster
 from clusters.models import Incident as Row
-from clusters.presenters.incidents.failed_nodes import FailedNode, failed_nodes_of, latest_failures
+from clusters.presenters.incidents.failed_nodes import FailedNode, failed_nodes_of_each, latest_failures
 from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import Names
 
@@ -71,6 +72,15 @@ class Incident(Output):
 
 
 def describe_incident(cluster: Cluster, row: Row, names: Names) -> Incident:
+    return describe_incidents([(cluster, row, names)])[0]
+
+
+def describe_incidents(incidents: Sequence[tuple[Cluster, Row, Names]]) -> list[Incident]:
+    failures = failed_nodes_of_each((cluster, without_roles(row)) for cluster, row, _names in incidents)
+    return [_described(*incident, failed) for incident, failed in zip(incidents, failures, strict=True)]
+
+
+def _described(cluster: Cluster, row: Row, names: Names, failures: tuple[FailedNode, ...]) -> Incident:
     incident = incident_of(row)
     return {
         "id": str(row.pk),
@@ -90,7 +100,7 @@ def describe_incident(cluster: Cluster, row: Row, names: Names) -> Incident:
         "acknowledged_at": row.acknowledged_at,
         "note": row.note,
         "roles": [_role(role, names) for role in incident.roles],
-        "node_causes": [_cause(failure, names) for failure in latest_failures(failed_nodes_of(cluster, incident))],
+        "node_causes": [_cause(failure, names) for failure in latest_failures(failures)],
     }
 
 

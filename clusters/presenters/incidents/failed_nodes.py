@@ -1,6 +1,6 @@
 """The failed nodes of an incident, each with its cause in a few words."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from django.utils.functional import Promise
@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.node_causes import NodeCause, NodeDiagnosis, diagnose, is_by_windows_update
 from clusters.domain.incidents.node_evidence import Absence, NodeEvidence
-from clusters.incidents.node_evidence import evidence_of
+from clusters.incidents.node_evidence import EvidenceQuery, evidence_of
 from clusters.models import Cluster
 from clusters.presenters.current_state import moment_of
 
@@ -73,9 +73,16 @@ class FailedNode:
 
 def failed_nodes_of(cluster: Cluster, incident: Incident) -> tuple[FailedNode, ...]:
     """Return all absences, the oldest first, as far as they had happened at the moment that the page shows."""
-    moment = moment_of(cluster)
-    evidence = evidence_of(cluster.pk, incident, moment.end if moment else None)
-    return tuple(FailedNode(one, diagnose(one)) for one in evidence)
+    return failed_nodes_of_each([(cluster, incident)])[0]
+
+
+def failed_nodes_of_each(incidents: Iterable[tuple[Cluster, Incident]]) -> list[tuple[FailedNode, ...]]:
+    """Return the same for a list of incidents, without further queries for each."""
+    queries = []
+    for cluster, incident in incidents:
+        moment = moment_of(cluster)
+        queries.append(EvidenceQuery(cluster.pk, incident, moment.end if moment else None))
+    return [tuple(FailedNode(one, diagnose(one)) for one in evidence) for evidence in evidence_of(queries)]
 
 
 def latest_failures(failures: tuple[FailedNode, ...]) -> list[FailedNode]:

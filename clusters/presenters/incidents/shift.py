@@ -10,12 +10,12 @@ from django.utils.translation import gettext as _
 from clusters.domain.incidents.incident import IncidentOutcome
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Node
-from clusters.incidents.records import incident_of
+from clusters.incidents.records import incident_of, without_roles
 from clusters.models import Cluster, Incident
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.answer import outcome_headline
 from clusters.presenters.incidents.diagnosis import causes_text
-from clusters.presenters.incidents.failed_nodes import failed_nodes_of, latest_failures
+from clusters.presenters.incidents.failed_nodes import FailedNode, failed_nodes_of_each, latest_failures
 from clusters.presenters.incidents.listing import IncidentLine, joined_paths, present_cause
 from clusters.presenters.incidents.moves_back import FAILURES_OF_NODES, UNFINISHED_STAYS, moves_back
 from clusters.presenters.incidents.role_table import DowntimeLine, by_downtime, role_line
@@ -67,8 +67,10 @@ def present_shift(clusters: Mapping[int, Cluster], now: datetime) -> Shift:
     causes.sort(key=lambda cause: (cause.rank, cause.number))
     ended, more = _ended(clusters, now)
     groups: list[Sequence[Incident]] = [*(cause.rows for cause in causes[:MAX_INCIDENTS]), *ended]
+    failures = failed_nodes_of_each((clusters[rows[0].cluster_id], without_roles(rows[0])) for rows in groups)
+    shown = zip(groups, failures, strict=True)
     return Shift(
-        incidents=tuple(_present(clusters[rows[0].cluster_id], rows) for rows in groups),
+        incidents=tuple(_present(clusters[rows[0].cluster_id], rows, failed) for rows, failed in shown),
         recent=len(causes) + sum(rows[0].changed_at >= now - RECENT for rows in ended),
         more=more + len(causes[MAX_INCIDENTS:]),
     )
@@ -86,7 +88,7 @@ def _ended(clusters: Mapping[int, Cluster], now: datetime) -> tuple[list[list[In
     return joined_paths(shown), rows.count() - len(shown)
 
 
-def _present(cluster: Cluster, rows: Sequence[Incident]) -> ShiftIncident:
+def _present(cluster: Cluster, rows: Sequence[Incident], failures: tuple[FailedNode, ...]) -> ShiftIncident:
     first = rows[0]
     line = present_cause(cluster, rows)
     if first.ended_at is None and not all(row.acknowledged_at for row in rows):
@@ -99,7 +101,7 @@ def _present(cluster: Cluster, rows: Sequence[Incident]) -> ShiftIncident:
         and all(role.state is IncidentOutcome.RESTARTED for role in incident.roles)
     ):
         line = replace(line, text=f"{outcome_headline(incident)}.")
-    causes = causes_text(latest_failures(failed_nodes_of(cluster, incident)))
+    causes = causes_text(latest_failures(failures))
     if causes and incident.rule == RuleCode.NO_RESPONSE and not incident.is_open:
         line = replace(line, text=_("The quorum may have been lost") + ".")
     elif causes and not incident.roles and len(rows) == incident.times == 1:
