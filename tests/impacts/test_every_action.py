@@ -16,6 +16,8 @@ from clusters.domain.requests.dialog_commands import announcement_in_dialog, com
 from clusters.domain.values.impact import combined
 from tests.impacts.drawing import HISTORIES, carry_out, drawn_cluster, drawn_request, is_accepted, settle
 from tests.impacts.witness import witnessed
+from vms.domain.commands import RestartMachine
+from vms.domain.items import VirtualMachine
 
 CHANGES = (
     "set-offline-action", "set-offline-action", "set-priority", "live-migrate", "move-role", "move-storage",
@@ -71,6 +73,14 @@ def overwritten(sent, *states):
                 yield command.subject, name
 
 
+def applied_unseen(sent, *states):
+    """Yield the settings that became pending after a restart was shown, and that it has applied."""
+    for command in sent:
+        if isinstance(command, RestartMachine):
+            shown, found, left = (set(state.find(VirtualMachine, command.role).pending) for state in states)
+            yield from ((command.subject, name) for name, _ in found - shown - left)
+
+
 def _value(state, key, name):
     if name == "witness":
         return [(one.type, one.name) for one in state.kinds.get("witness", {}).values()]
@@ -100,7 +110,8 @@ def try_once(action, seed):
         for number, command in enumerate(sent):
             gate.submit(engine, f"confirmed-{number}", command)
         settle(engine)
-    more = [*not_shown(harms, shown), *overwritten(sent, first, state, engine.state())]
+    states = first, state, engine.state()
+    more = [*not_shown(harms, shown), *overwritten(sent, *states), *applied_unseen(sent, *states)]
     again = shown_impact(action, state, *drawn)
     if unseen := not_shown(harms, again) if objection else more:
         return f"more: {unseen} by {sent} after {change}"
