@@ -17,6 +17,7 @@ EARLIER_FAILURES = (
     range(312, 313),  # a failed role that took memory while it was stopped
     range(1_857, 1_858),  # a role that preempted its own provider
     range(2_456, 2_457),  # an inherited drain
+    range(3_028, 3_029),  # a queued migration that took the room with which a drain had planned
     range(3_297, 3_298),  # a role that stays on its node, while the drain of another node has stopped
     range(3_696, 3_697),  # a start whose machine is taken offline before it begins
     range(200_567, 200_568),  # a resource that is taken offline while another one of its role has failed

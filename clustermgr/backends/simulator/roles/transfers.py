@@ -26,7 +26,8 @@ TICK_MS = 1_000
 def queue(engine: Engine, transfer: Transfer) -> None:
     """Queue a live migration, or start it if the limits allow that."""
     engine.transfers[transfer.role] = transfer
-    start_waiting(engine)
+    # The caller may be placing several roles, and would not know that another migration has taken their room.
+    start_waiting(engine, may_choose_again=False)
     if transfer.role in engine.transfers and not transfer.running:
         with engine.caused_by(transfer.why):
             status.refresh(engine, transfer.role)
@@ -49,13 +50,13 @@ def limit_reached(engine: Engine, source: str, target: str) -> Message:
     return NOTHING
 
 
-def start_waiting(engine: Engine) -> None:
+def start_waiting(engine: Engine, *, may_choose_again: bool = True) -> None:
     """Start the waiting migrations that the limits allow: by priority, then in the order of their requests."""
     waiting = [transfer for transfer in engine.transfers.values() if not transfer.running]
     # Thousands can wait for the same few nodes. The answers hold until a migration starts.
     limit_of = cache(lambda node: limit_reached(engine, node, node))
     for transfer in sorted(waiting, key=lambda transfer: (-engine.facts.role(transfer.role).priority, transfer.order)):
-        if transfer.is_to_best and not limit_of(transfer.source):
+        if may_choose_again and transfer.is_to_best and not limit_of(transfer.source):
             _choose_again(engine, transfer)
         behind = limit_of(transfer.source) or limit_of(transfer.target)
         if behind:
