@@ -21,6 +21,7 @@ from clusters.domain.actions import permits, registry
 from clusters.domain.actions.permits import SCREEN, LimitKind, Rights
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
+from clusters.domain.messages import Message
 from clusters.domain.requests.rights.action_sets import BEST
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleType
@@ -47,6 +48,7 @@ def effect_of(right: Right, clusters: Sequence[Cluster], now: datetime, old: Rig
     roles = [] if is_whole else [role for cluster in reached for role in _covered(right, state_of(cluster))]
     sentences = [_people(right.holder), _abilities(right), "" if is_whole else _objects(right, roles), _reading(right)]
     warnings = [_("No virtual machine matches at the moment.")] if not is_whole and not roles else []
+    warnings += _missing_parts(right.permit.actions)
     if older := older_meaning(right):
         warnings.append(older)
     if others := remaining(right, now, old):
@@ -60,6 +62,12 @@ def remaining(right: Right, now: datetime, old: Right | None) -> str:
     """Return the other rights that the holder has on the same clusters, apart from the old one."""
     others = (own for own in rights_of(right.holder) if own != old and own.is_valid(now))
     return some_of({right_text(own) for own in others if right.cluster is None or own.reaches(right.cluster.pk)})
+
+
+def _missing_parts(permitted: frozenset[str]) -> list[str]:
+    """Return which further actions the permitted ones need."""
+    needs = (action.further_rights for action in registry.ACTIONS.values() if action.name in permitted)
+    return [sentence(further.refusal) for further in needs if not permitted.issuperset(further.actions)]
 
 
 def _people(holder: Holder) -> str:
@@ -132,8 +140,11 @@ def abilities_on(rights: Rights, state: State, item: Role | Node) -> list[tuple[
     """Return each action of the object with the reason why it is not permitted, or "". Permitted ones come first."""
     key = Key(item.kind, item.id)
     names = names_of(state)
-    actions = [action.name for action in registry.shared_actions(state, [key]) if not action.name.endswith(BEST)]
+    refusals: dict[str, Message] = {}
     if isinstance(item, Role) and item.type is RoleType.VIRTUAL_MACHINE:
-        actions.insert(0, SCREEN)
-    lines = {permitted_label(name): sentence(permits.refusal(rights, name, state, key), names) for name in actions}
+        refusals[SCREEN] = permits.refusal(rights, SCREEN, state, key)
+    for action in registry.shared_actions(state, [key]):
+        if not action.name.endswith(BEST):
+            refusals[action.name] = registry.rights_refusal(action, state, key, rights)
+    lines = {permitted_label(name): sentence(refusal, names) for name, refusal in refusals.items()}
     return sorted(lines.items(), key=lambda line: bool(line[1]))

@@ -221,11 +221,17 @@ def shared_actions(state: State, keys: Sequence[Key]) -> list[Action]:
     return sorted(shared, key=lambda action: (action.group, action.place))
 
 
-def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> Message:
-    if reason := permits.refusal(rights, action.name, context.state, key):
+def rights_refusal(action: Action, state: State, key: Key, rights: Rights) -> Message:
+    """Return why the rights do not permit the action on the object, or NOTHING."""
+    if reason := permits.refusal(rights, action.name, state, key):
         return reason
-    if any(permits.refusal(rights, name, context.state, key) for name in action.further_rights.actions):
-        return action.further_rights.refusal
+    lacks_one = any(permits.refusal(rights, name, state, key) for name in action.further_rights.actions)
+    return action.further_rights.refusal if lacks_one else NOTHING
+
+
+def _check(action: Action, context: ActionContext, key: Key, rights: Rights) -> Message:
+    if reason := rights_refusal(action, context.state, key, rights):
+        return reason
     if key.kind in OBSERVED and context.state.get(key) is None:
         return GONE
     # Reasons that always hold come first: "only in the simulator" is more useful than "not running".

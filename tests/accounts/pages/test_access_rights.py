@@ -10,8 +10,12 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.accounts.presenters.right_effect import abilities_on
+from clustermgr.accounts.services.given_rights import rights_of
 from clusters.access import company_accounts, permissions, signin
-from clusters.models import CompanyAccount, DirectoryGroup, Grant, GroupGrant, LimitedPermission
+from clusters.domain.items import Role
+from clusters.models import Cluster, CompanyAccount, DirectoryGroup, Grant, GroupGrant, LimitedPermission
+from clusters.presenters.current_state import state_of
 from tests.support.responses import text
 
 PASSWORD = "a long test password"
@@ -134,6 +138,17 @@ def test_the_effect_is_shown_without_giving_anything(root, erin):
         root.get(f"{GIVE}effect/", sentence(erin, "use", limit="tag", value="x"))
     )
     assert not LimitedPermission.objects.exists()
+
+
+@pytest.mark.parametrize(("others", "is_said"), [(["shut-down"], True), (["shut-down", "start-role"], False)])
+def test_a_right_to_restart_says_what_it_lacks(root, erin, others, is_said):
+    lack = "A restart also needs the rights to shut down and to start."
+    right = sentence(erin, "chosen", actions=["restart-machine", *others])
+    assert (lack in text(root.get(f"{GIVE}effect/", right))) == is_said
+    root.post(GIVE, right)
+    state = state_of(Cluster.objects.get())
+    rights = frozenset({rights_of(erin)[0].permit})
+    assert (dict(abilities_on(rights, state, state.find(Role, "dc-02")))["Restart"] == lack) == is_said
 
 
 def test_the_page_of_a_person_shows_the_permitted_actions_of_a_machine(root, erin):
