@@ -9,7 +9,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from clusters.domain.items import Role
+from clusters.domain.items import Role, key_of
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster, Operation
@@ -17,6 +17,7 @@ from clusters.presenters.current_state import state_of
 from tests.support import sample_cluster
 from tests.support.sample_cluster import NOON
 from vms.domain.actions import checkpoint_rules
+from vms.domain.actions.interruptions import reverted
 from vms.domain.commands import ApplyCheckpoint
 from vms.domain.hardware import Checkpoint, CheckpointType
 from vms.domain.items import Power, VirtualMachine
@@ -146,3 +147,10 @@ def test_applying_on_libvirt_says_what_is_lost(alice, with_checkpoints, power, w
     state = state_of(Cluster.objects.get())
     assert bool(checkpoint_rules.refusal(state, ApplyCheckpoint("dc-02", wanted, "kept"))) is not can_keep
     assert not checkpoint_rules.refusal(state, ApplyCheckpoint("dc-02", wanted))
+
+
+@pytest.mark.parametrize(("checkpoints", "stays_off"), [(CHECKPOINTS[2:], False), (CHECKPOINTS, True)])
+def test_before_a_checkpoint_is_chosen_the_machine_stays_off_if_one_lacks_memory(cluster, checkpoints, stays_off):
+    vm = replace(state_of(cluster).find(VirtualMachine, "dc-02"), checkpoints=checkpoints)
+    state = state_of(cluster).with_changes([(key_of(vm), vm)])
+    assert [one.is_lost for one in reverted(ApplyCheckpoint("dc-02", ""), state)] == [stays_off]
