@@ -28,7 +28,7 @@ MAX_FORECAST_MS = 1_800_000
 MAX_TIMERS = 60_000  # about 20 s of work, more than the loss of half of a cluster with 8,000 machines needs
 SEED = 1
 PREEMPTED = "preempted:"
-ABOUT_MACHINES = ("machines-still-run", "machines-still-use-disk")
+OF_THE_GATE = ("machines-still-run", "machines-still-use-disk", "pool-needs-node")
 FORECAST_THREADS = ThreadPoolExecutor(max_workers=2, thread_name_prefix="forecast")
 """Separate threads for forecasts, so that they never delay observations."""
 
@@ -122,14 +122,14 @@ def _failures(engine: Engine, commands: Sequence[Command]) -> list[Message]:
 
 
 def _refusals_of_gate(engine: Engine, commands: Sequence[Command], copying: Collection[str]) -> list[Message]:
-    """Return which machines would make the console hold back a step that the cluster itself would take."""
+    """Return why the console would hold back a step that the cluster itself would take."""
     if not any(announced_stops.loss_by(engine.facts, command).nodes for command in commands):
         return []
     copy = checkpoint.fork(engine)
     for number, command in enumerate(commands):
         gate.submit(copy, _key(number), command)
     _settle(copy, copying)
-    return [message for message in _failures(copy, commands) if message.code in ABOUT_MACHINES]
+    return [message for message in _failures(copy, commands) if message.code in OF_THE_GATE]
 
 
 def _refused_targets(engine: Engine, commands: Sequence[Command]) -> list[Message]:

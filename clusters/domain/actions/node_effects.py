@@ -93,8 +93,10 @@ def force_quorum_effects(state: State, key: Key) -> tuple[Message, ...]:
 
 def evict_effects(state: State, key: Key) -> tuple[Message, ...]:
     """Return the effects of an eviction. A pool keeps waiting for the disks of the node, and repairs nothing."""
-    pool = (say("evict-degrades-pool"),) if has_direct_storage(state) else ()
-    return (*pool, *_storage_risks(state, key), *_failing_over(state, key), say("evicted-must-be-added-again"))
+    losses = (*_storage_risks(state, key), *_failing_over(state, key))
+    if has_direct_storage(state):
+        return say("evict-degrades-pool"), *losses
+    return *losses, say("evicted-must-be-added-again")
 
 
 def end_quarantine_effects(state: State, key: Key) -> tuple[Message, ...]:

@@ -11,6 +11,7 @@ from clusters.domain.keys import Key
 from clusters.domain.values.impact import Down
 from tests.backends.simulator.random_commands import ORIGIN
 from tests.clusters.confirmation.test_every_action import Case
+from tests.impacts.drawing import cluster_of
 from vms.domain.commands import LiveMigrate
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import VirtualMachine
@@ -58,6 +59,15 @@ def test_a_volume_with_the_data_disk_of_a_running_machine_stays_online(engine):
     block = block_of(engine, "take-disk-offline", "disk", "CSV-SQL-01")
     assert block.answer.headline == "The operation would fail"
     assert "WEB-PROD-01" in critical(block)
+
+
+@pytest.mark.parametrize("action", ["evict", "stop-node"])
+def test_a_node_that_the_pool_needs_stays(action):
+    engine = cluster_of("cluster profile=2022 nodes=3 witness=share", "pool S2D", "csv vol1", "vm web on=N1 csv=vol1")
+    after(engine, InjectFault(Fault(FaultType.POWER, "N3")), ms=600_000)
+    block = block_of(engine, action, "node", "N2")
+    assert block.answer.headline == "The operation would fail"
+    assert "N2 keeps running, because roles would lose their storage." in critical(block)
 
 
 def test_a_drain_to_a_paused_node_names_the_target(engine):
