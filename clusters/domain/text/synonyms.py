@@ -165,7 +165,9 @@ SYNONYMS: Registry[str, Mapping[str, Sequence[str]]] = Registry(
         },
         "walls": {EVERYWHERE: ("dashboard", "TV", "kiosk", "NOC", "displays", "screens")},
         "administration": {EVERYWHERE: ("administration", "groups", "beheer")},
-        "new-account": {EVERYWHERE: ("add a user", "create a user", "new user", "gebruiker toevoegen")},
+        "new-account": {
+            EVERYWHERE: ("add a user", "add a colleague", "create a user", "new user", "gebruiker toevoegen")
+        },
         "accounts": {
             EVERYWHERE: (
                 "users",

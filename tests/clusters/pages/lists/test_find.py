@@ -175,6 +175,7 @@ def test_the_first_result_is_what_the_text_most_probably_means(alice: Client, te
     ("text", "expected"),
     [
         ("How do I add a user?", "New local account"),
+        ("add a colleague", "New local account"),
         ("add user", "New local account"),
         ("gebruiker toevoegen", "New local account"),
         ("disable a user", "Accounts"),
