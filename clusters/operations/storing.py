@@ -17,7 +17,7 @@ from clusters.audit.origin import note_refusal
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.registry import protections_refusal, spec_of
-from clusters.domain.commands import Command, RenameCluster, StartUpdating
+from clusters.domain.commands import Command, RenameCluster, RestartOfRole, StartRole, StartUpdating
 from clusters.domain.commands.proof import needing_proof
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -25,14 +25,17 @@ from clusters.domain.requests import undo
 from clusters.domain.requests.claims import claims, is_setting, is_shared
 from clusters.domain.requests.command_request import CommandRequest
 from clusters.domain.requests.confirmed import beyond, part_for
+from clusters.domain.requests.open_commands import restarts_refusal
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact, impact_json
+from clusters.domain.verdicts.of_commands import MOVES
 from clusters.ledger import ledger, snapshots
 from clusters.ledger.cluster_names import name_in_use
 from clusters.ledger.protections import with_stored
 from clusters.models import Claim, Cluster, Operation
 from clusters.operations import admitting, notify_once, stored_words
 from clusters.operations.availability import against_updating, unavailable_reason
+from clusters.operations.in_progress import commands_of, open_operations
 from clusters.operations.superseding import end_superseded, find_superseded
 
 
@@ -79,9 +82,8 @@ def store_each(
             results[one.token] = Refused(refusal)
     if admitted := [one for one in new if one.token not in results]:
         with transaction.atomic():
-            results |= _store_under_lock(
-                cluster, state, admitted, partial(_operation, cluster, by, reason, batch, assessed)
-            )
+            make = partial(_operation, cluster, by, reason, batch, assessed)
+            results |= _store_under_lock(cluster, state, admitted, batch, make)
     return results
 
 
@@ -93,7 +95,7 @@ def expected_refusal(cluster: Cluster, command: Command, state: State, impact: I
         return refusal
     claimed = claims(command, state)
     conflict = _Claims(cluster, claimed).conflict(command, claimed, "", find_superseded(cluster, command))
-    return Busy(*conflict).message if conflict else NOTHING
+    return Busy(*conflict).message if conflict else _restarts_refusal(cluster, state, [command], "")
 
 
 def by_token(cluster: Cluster, tokens: Iterable[str]) -> dict[str, Operation]:
@@ -126,7 +128,11 @@ def _admission(cluster: Cluster, state: State) -> Callable[[Command], Message]:
 
 
 def _store_under_lock(
-    cluster: Cluster, state: State, wanted: Sequence[CommandRequest], make: Callable[[CommandRequest], Operation]
+    cluster: Cluster,
+    state: State,
+    wanted: Sequence[CommandRequest],
+    batch: str,
+    make: Callable[[CommandRequest], Operation],
 ) -> dict[str, Operation | Refused]:
     """All operations get the same sequence number."""
     number = ledger.next_seq(cluster.pk)
@@ -135,6 +141,7 @@ def _store_under_lock(
     claimed = [claims(one.command, state) for one in wanted]
     in_use = _Claims(cluster, frozenset().union(*claimed))
     protected = cache(partial(with_stored, cluster.pk, state))
+    no_room = _restarts_refusal(cluster, state, [one.command for one in wanted], batch)
     for one, keys in zip(wanted, claimed, strict=True):
         if one.token in results:
             continue
@@ -144,6 +151,8 @@ def _store_under_lock(
             results[one.token] = Refused(refusal)
         elif conflict := in_use.conflict(command, keys, operation.batch, superseded):
             results[one.token] = Busy(*conflict)
+        elif no_room and isinstance(command, RestartOfRole):
+            results[one.token] = Refused(no_room)
         else:
             if superseded:
                 end_superseded(superseded, command, number)
@@ -163,6 +172,16 @@ def _other_requests_refusal(cluster: Cluster, command: Command) -> Message:
     if isinstance(command, StartUpdating):
         return against_updating(cluster)
     return name_in_use(command.new_name, cluster.pk) if isinstance(command, RenameCluster) else NOTHING
+
+
+def _restarts_refusal(cluster: Cluster, state: State, commands: Sequence[Command], batch: str) -> Message:
+    """Other requests may need the memory with which these roles would start again."""
+    restarts = [command for command in commands if isinstance(command, RestartOfRole)]
+    if not restarts:
+        return NOTHING
+    placing = open_operations(cluster.pk).filter(action__in={*MOVES, StartRole.name, restarts[0].name})
+    of_others = placing.exclude(batch=batch) if batch else placing
+    return restarts_refusal(state, restarts, commands_of(placing)) if of_others.exists() else NOTHING
 
 
 def _protections_refusal(command: Command, protected: Callable[[], State]) -> Message:

@@ -14,6 +14,7 @@ from clusters.ledger import snapshots
 from clusters.models import Operation as Row
 from clusters.operations import verdicts
 from clusters.operations.decisions import Decision
+from clusters.operations.in_progress import commands_of, open_operations
 
 
 def without_unsafe(
@@ -37,11 +38,11 @@ def without_unsafe(
 def _refusal(row: Row, observed: State | None, ended: set[str], now: datetime) -> Message:
     """Judge the operation with the rest of its request. Of two that exclude each other, the earlier one starts."""
     cluster_id = row.cluster_id
-    operations = verdicts.open_operations(cluster_id).exclude(key__in=ended)
+    operations = open_operations(cluster_id).exclude(key__in=ended)
     own = Q(batch=row.batch, status=Status.QUEUED) if row.batch else Q(pk=row.pk)
     yields_to_this = Q(pk__gt=row.pk, only_if_safe=True, status=Status.QUEUED)
-    requested = verdicts.commands_of(operations.filter(own))
-    done = verdicts.commands_of(operations.exclude(own).exclude(yields_to_this))
+    requested = commands_of(operations.filter(own))
+    done = commands_of(operations.exclude(own).exclude(yields_to_this))
     state = snapshots.current(cluster_id).state if observed is None else observed
     age = verdicts.age_verdict(cluster_id, now) if observed is None else YES
     return join((age, verdicts.verdict_after(cluster_id, state, requested, done, now))).refusal

@@ -1,22 +1,18 @@
 """Adds to a verdict what the state does not say: its age, open operations, and a recent plan of the cluster."""
 
 from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
 from datetime import datetime
 
-from django.db.models import QuerySet
-
-from clusters.domain import codec
 from clusters.domain.commands import Command, ShutDownNode
-from clusters.domain.operations import OPEN
 from clusters.domain.requests.judged_forecasts import planned_verdict
 from clusters.domain.state import State
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.verdicts.age import OLD_DATA
 from clusters.domain.verdicts.verdict import YES, Verdict, join
 from clusters.ledger.sources import MAIN, has_current_data
-from clusters.models import Operation, Source
+from clusters.models import Source
 from clusters.operations import inquiries
+from clusters.operations.in_progress import commands_of, open_operations
 
 NODES_IN_WORK: ListRegistry[Callable[[int], Iterable[str]]] = ListRegistry()
 """Functions that return the nodes of a cluster which may restart at any moment without an open operation."""
@@ -51,16 +47,3 @@ def age_verdict(cluster_id: int, now: datetime) -> Verdict:
     """Return unknown unless the cluster has responded lately."""
     source = Source.objects.filter(cluster_id=cluster_id, name=MAIN).first()
     return YES if source is not None and has_current_data(source, now) else OLD_DATA
-
-
-def open_operations(cluster_id: int) -> QuerySet[Operation]:
-    """Return the operations that wait or run, in their order."""
-    return Operation.objects.filter(cluster_id=cluster_id, status__in=OPEN).order_by("pk")
-
-
-def commands_of(operations: QuerySet[Operation]) -> list[Command]:
-    found = []
-    for stored in operations.values_list("command", flat=True):
-        with suppress(codec.Unreadable):  # of another version; no controller starts it
-            found.append(codec.decode(stored))
-    return found

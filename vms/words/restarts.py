@@ -10,12 +10,14 @@ from vms.words.settings import FIELDS, SettingText
 _BY_CODE = {
     "restart-never-turns-off": lazy("If the guest does not shut down, the virtual machine keeps running."),
     "restart-applies-settings": lazy("%(name)s gets its pending settings. %(changes)s."),
-    "restart-could-not-start": lazy("The virtual machine could not start again. %(why)s"),
+    "restart-could-not-start": lazy("The virtual machine might not start again. %(why)s"),
     "pending-memory-does-not-fit": lazy("%(node)s has too little free memory for its pending settings."),
     "restarts-lack-room-together": lazy(
         "With their pending memory, these virtual machines could not all start again. Select fewer."
     ),
-    "waiting-role-takes-memory": lazy("%(name)s waits for memory, and could take it during the restart."),
+    "waiting-role-takes-memory": lazy(
+        "%(name)s waits for memory, and could take it during the restart. Make room for that role first."
+    ),
     "restarts-free-memory-together": lazy(
         "%(name)s waits for memory, and could take that of these virtual machines during the restart. Select fewer."
     ),

@@ -1,14 +1,16 @@
-"""The verdict on a request while others are open. They may end before it or after it, so the worse answer counts."""
+"""Judges a request while others are open. They may end before it or after it, so the worse answer counts."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from clusters.domain import commands
+from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.registry import actions_sending
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.editing.weakening import changed_items
 from clusters.domain.items import Item, Node, Role, key_of
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
@@ -22,6 +24,18 @@ def verdict_beside(state: State, requested: Sequence[Command], open_commands: Se
     """Return whether the requested commands are safe, whenever the open ones are carried out."""
     judged = (verdict_on(possible, requested, open_commands) for possible in possible_states(state, open_commands))
     return join((*judged, *verdicts_beyond_outages(state, requested, open_commands)))
+
+
+def restarts_refusal(state: State, restarts: Sequence[Command], open_commands: Sequence[Command]) -> Message:
+    """Return that the roles could not all start again once the open commands have taken their room, or NOTHING."""
+    after = possible_states(state, open_commands)[-1]
+    context = ActionContext(after)
+    name = restarts[0].name
+    together = [command.subject for command in (*open_commands, *restarts) if command.name == name]
+    for action in actions_sending(name):
+        if any(action.check(context, one.subject) for one in restarts) or action.together(after, together):
+            return say("restart-beside-open-operations")
+    return NOTHING
 
 
 def possible_states(state: State, open_commands: Sequence[Command]) -> tuple[State, ...]:

@@ -6,7 +6,8 @@ from clusters.domain.state import State
 from clusters.domain.verdicts.age import marked_as_old
 from clusters.domain.verdicts.verdict import Verdict
 from clusters.models import Cluster
-from clusters.operations.verdicts import commands_of, expected_restarts, open_operations
+from clusters.operations.in_progress import commands_of, open_operations
+from clusters.operations.verdicts import expected_restarts
 from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.lists.summary import contact_of
 

@@ -15,7 +15,7 @@ from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import InjectFault
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.items import Role
+from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.operations import OPEN, Status, Submit
 from clusters.domain.operations import Operation as OpenOperation
@@ -30,7 +30,7 @@ from tests.backends.windows.acting.controlled_lab import QUICK
 from tests.backends.windows.acting.two_machines import VM, lab_with
 from tests.connections.windows.acting_console import acting_console
 from tests.support.sample_cluster import NOON
-from vms.domain.commands import RestartMachine, SetMachine, TurnOffMachine
+from vms.domain.commands import LiveMigrate, RestartMachine, SetMachine, TurnOffMachine
 from vms.domain.items import Power, VirtualMachine
 
 database = pytest.mark.django_db(transaction=True)
@@ -41,8 +41,8 @@ STAGES = ("never", "before the stop", "during the stop", "before the start", "du
 class SimulatedConsole:
     """Like `ActingConsole`, with a simulator that is stored in the database."""
 
-    def __init__(self, runner):
-        options = {"sample": "sized", "began": str(NOON), "profile": "2022", "nodes": 2, "machines": 2}
+    def __init__(self, runner, profile):
+        options = {"sample": "sized", "began": str(NOON), "profile": profile, "nodes": 2, "machines": 2}
         self.cluster = services.add_cluster("sim", "Simulated", "simulator", options)
         self.user, self._run, self._seconds = User.objects.create_superuser("root"), runner.run, 0
         self.restart()
@@ -64,9 +64,9 @@ class SimulatedConsole:
 
 
 @contextmanager
-def simulated():
+def simulated(profile="2022"):
     with asyncio.Runner() as runner:
-        yield SimulatedConsole(runner), "VM-0001"
+        yield SimulatedConsole(runner, profile), "VM-0001"
 
 
 @contextmanager
@@ -162,6 +162,23 @@ def test_a_machine_stays_off_if_the_restart_is_cancelled_during_its_shutdown():
         services.cancel(Operation.objects.get(), console.user)
         assert ended(console, operation) == (Status.CANCELLED, "restart-cancelled-while-off")
         assert machine(console, name).power is Power.OFF
+
+
+@database
+def test_a_second_request_cannot_count_on_the_memory_of_an_open_restart():
+    with simulated("2012R2") as (console, name):
+        first = machine(console, name)
+        ended(console, request(console, LiveMigrate("VM-0002", first.owner)))
+        node = snapshots.current(console.cluster.pk).state.find(Node, first.owner)
+        for role in (name, "VM-0002"):
+            size = str(node.memory_for_machines_mb * 2 // 3 // 1024 * 1024)
+            ended(console, request(console, SetMachine(role, (("memory_mb", size),))))
+        request(console, RestartMachine(name))
+        second = RestartMachine("VM-0002")
+        with pytest.raises(services.Refused, match="restart-beside-open-operations") as refused:
+            request(console, second)
+        state = snapshots.current(console.cluster.pk).state
+        assert services.expected_refusal(console.cluster, second, state) == refused.value.message
 
 
 @pytest.mark.parametrize(

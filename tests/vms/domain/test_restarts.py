@@ -6,15 +6,16 @@ from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.actions.registry import ACTIONS, check_action
-from clusters.domain.commands import StopNode
+from clusters.domain.commands import StartRole, StopNode
 from clusters.domain.keys import Key
 from clusters.domain.requests.confirmed import beyond_by_command
+from clusters.domain.requests.open_commands import restarts_refusal
 from clusters.domain.requests.rights import requests
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.values.releases import Release
 from clusters.presenters.words.sentences import sentence
 from tests.impacts.drawing import carry_out, cluster_of
-from vms.domain.commands import RestartMachine
+from vms.domain.commands import RestartMachine, TurnOffMachine
 from vms.domain.items import VirtualMachine
 
 RESTART = ACTIONS["restart-machine"]
@@ -25,6 +26,7 @@ def with_pending(*gigabytes):
     engine = cluster_of(
         "cluster profile=2012R2 nodes=2 memory=64g witness=disk", "csv vol1", "vm full on=N2 csv=vol1 memory=56g",
         "vm web on=N1 csv=vol1 memory=8g", "vm app on=N1 csv=vol1 memory=8g",
+        "vm spare on=N1 csv=vol1 memory=30g state=off",
     )  # fmt: skip
     for key, size in zip(KEYS, gigabytes, strict=False):
         engine.change(engine.facts.find(VirtualMachine, key.id), pending=(("memory_mb", str(size * 1024)),))
@@ -42,28 +44,52 @@ def test_a_restart_is_refused_exactly_if_the_pending_memory_does_not_fit(gigabyt
     assert any(engine.facts.find(VirtualMachine, key.id).pending for key in keys) == bool(refusal)
 
 
-@pytest.mark.parametrize(
-    ("waiting_gb", "selected", "refusal"),
-    [
-        (8, 1, "could not start again. late waits for memory, and could take it during the restart."),
-        (16, 1, ""),
-        (16, 2, "late waits for memory, and could take that of these virtual machines during the restart."),
-        (24, 2, ""),
-    ],
-)
-def test_a_restart_is_refused_exactly_if_a_waiting_role_would_take_the_memory(waiting_gb, selected, refusal):
+def with_waiting(waiting_gb, *lines):
+    """N1 is full, and the lines fill N3."""
     engine = cluster_of(
-        "cluster profile=2012R2 nodes=2 memory=64g witness=disk", "csv vol1", "vm full on=N1 csv=vol1 memory=44g",
+        "cluster profile=2012R2 nodes=3 memory=64g witness=disk", "csv vol1", "vm full on=N1 csv=vol1 memory=44g",
         "vm web on=N1 csv=vol1 memory=8g", "vm app on=N1 csv=vol1 memory=8g",
-        f"vm late on=N2 csv=vol1 memory={waiting_gb}g",
+        f"vm late on=N2 csv=vol1 memory={waiting_gb}g", *lines,
     )  # fmt: skip
     carry_out(engine, [StopNode("N2")])
     assert engine.facts.role("late").status == "waiting"
+    return engine
+
+
+@pytest.mark.parametrize(
+    ("waiting_gb", "used_gb", "selected", "beside", "refusal"),
+    [
+        (8, 60, 1, [], "might not start again. late waits for memory, and could take it during the restart."),
+        (16, 60, 1, [TurnOffMachine("app")], "late waits for memory, and could take it during the restart."),
+        (16, 50, 1, [TurnOffMachine("app")], ""),
+        (16, 50, 2, [], "late waits for memory, and could take that of these virtual machines during the restart."),
+        (24, 42, 2, [TurnOffMachine("full")], ""),
+    ],
+)
+def test_a_restart_is_refused_if_a_waiting_role_can_take_the_memory(waiting_gb, used_gb, selected, beside, refusal):
+    engine = with_waiting(waiting_gb, f"vm other on=N3 csv=vol1 memory={used_gb}g")
     keys = KEYS[:selected]
     why = check_action(RESTART, engine.state(), keys, Tier.OPERATOR).refusal
     assert refusal in sentence(why) if refusal else not why
-    carry_out(engine, [RestartMachine(key.id) for key in keys])
+    carry_out(engine, [*(RestartMachine(key.id) for key in keys), *beside])
     assert any(engine.facts.role(key.id).status != "running" for key in keys) == bool(refusal)
+
+
+@pytest.mark.parametrize(
+    ("gigabytes", "other", "is_refused"),
+    [
+        ((40, 40), RestartMachine("app"), True),
+        ((24, 24), RestartMachine("app"), False),
+        ((40,), StartRole("spare"), True),
+        ((16,), StartRole("spare"), False),
+    ],
+)
+def test_a_restart_leaves_open_operations_their_memory(gigabytes, other, is_refused):
+    engine = with_pending(*gigabytes)
+    assert not check_action(RESTART, engine.state(), KEYS[:1], Tier.OPERATOR).refusal
+    assert bool(restarts_refusal(engine.state(), [RestartMachine("web")], [other])) == is_refused
+    carry_out(engine, [other, RestartMachine("web")])
+    assert any(engine.facts.find(VirtualMachine, key.id).pending for key in KEYS) == is_refused
 
 
 @pytest.mark.parametrize("pending_before", [(), (10,)])

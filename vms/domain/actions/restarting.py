@@ -1,7 +1,6 @@
 """Whether virtual machines could start again after the shutdown of a restart, and what then changes."""
 
 import json
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -39,18 +38,23 @@ def can_start_again(context: ActionContext, key: Key) -> Message:
 def have_room_together(state: State, keys: Sequence[Key]) -> Message:
     """Return that the machines can only restart one at a time, or NOTHING."""
     roles = list(filter(None, (state.find(Role, key.id) for key in keys)))
-    if len(roles) > 1 and (rival := _rival_of_all(roles, state)):
-        return say("restarts-free-memory-together", name=rival.name)
-    growing = [role for role in roles if _at_next_start(role, state).known_memory_mb > role.known_memory_mb]
-    if len(growing) < 2:
+    if not _wanted_online(state):
+        roles = [role for role in roles if _grows(role, state)]
+    if len(roles) < 2:
         return NOTHING
     capacity = Capacity(state)
-    for role in [role for role in growing if _place(role, capacity)[0]]:  # the others have their own refusal
+    for role in [role for role in roles if _place(role, capacity)[0]]:  # the others have their own refusal
         node, why = _place(role, capacity)
+        if why and (rival := _rival(role.owner, capacity)):
+            return say("restarts-free-memory-together", name=rival.name)
         if why:
             return say("restarts-lack-room-together")
-        capacity.remove_role(role, role.owner)
-        capacity.add_role(_at_next_start(role, state), node)
+        # Memory that one of them frees does not count, because the others may start before it is off.
+        if node != role.owner:
+            capacity.add_role(_at_next_start(role, state), node)
+        elif _grows(role, state):
+            capacity.remove_role(role, node)
+            capacity.add_role(_at_next_start(role, state), node)
     return NOTHING
 
 
@@ -78,7 +82,7 @@ def needed_rights(command: Command, state: State) -> Iterator[Need]:
 def _place(role: Role, capacity: Capacity) -> tuple[str, Message]:
     """Return the node on which the running role could start again, or why there is none."""
     later = _at_next_start(role, capacity.state)
-    grows = later.known_memory_mb > role.known_memory_mb
+    grows = _grows(role, capacity.state)
     owner = capacity.by_id.get(role.owner)
     is_simulated = Trait.SIMULATED in capacity.state.cluster.traits
     why = choice.refusal(role, role.owner, capacity)
@@ -88,7 +92,7 @@ def _place(role: Role, capacity: Capacity) -> tuple[str, Message]:
         why = say("pending-memory-does-not-fit", node=owner.name)
         if is_simulated:  # it would start there, and its settings would stay pending
             return "", why
-    if not why and (rival := _rival(role.owner, role.known_memory_mb, capacity)):
+    if not why and (rival := _rival(role.owner, capacity)):
         why = say("waiting-role-takes-memory", name=rival.name)
     if not why:
         return role.owner, NOTHING
@@ -97,26 +101,18 @@ def _place(role: Role, capacity: Capacity) -> tuple[str, Message]:
     return "", why
 
 
-def _rival(node: str, freed_mb: int, capacity: Capacity) -> Role | None:
-    """Return a role that waits for memory, and can start on the node as soon as that much more is free."""
+def _rival(node: str, capacity: Capacity) -> Role | None:
+    """Return a role that waits for memory, and could start on the node with enough of it.
+
+    How much it lacks does not matter, because other machines may stop during the restart.
+    """
     for role in _wanted_online(capacity.state):
         if choice.refusal(role, node, capacity).code != "not-enough-memory":
             continue
-        missing_mb = role.known_memory_mb - capacity.free_for(role, capacity.by_id[node])
-        if missing_mb <= freed_mb and not choice.fits(role, capacity):
+        fits_alone = role.known_memory_mb <= capacity.by_id[node].memory_for_machines_mb
+        if fits_alone and not choice.fits(role, capacity):
             return role
     return None
-
-
-def _rival_of_all(roles: Sequence[Role], state: State) -> Role | None:
-    if not _wanted_online(state):
-        return None
-    capacity = Capacity(state)
-    freed_mb = Counter[str]()
-    for role in roles:
-        if _place(role, capacity)[0]:  # the others have their own refusal
-            freed_mb[role.owner] += role.known_memory_mb
-    return next(filter(None, (_rival(node, size, capacity) for node, size in freed_mb.items())), None)
 
 
 @for_last_state
@@ -124,6 +120,10 @@ def _wanted_online(state: State) -> Sequence[Role]:
     """Return the roles that are offline, but that the cluster starts when it can."""
     offline = (role for role in state.all(Role) if role.state is RoleState.OFFLINE and role.memory_mb)
     return [role for role in offline if role.status == RoleStatus.WAITING or starts_by_itself(role)]
+
+
+def _grows(role: Role, state: State) -> bool:
+    return _at_next_start(role, state).known_memory_mb > role.known_memory_mb
 
 
 def _at_next_start(role: Role, state: State) -> Role:

@@ -28,6 +28,9 @@ SENTENCES = Sentences({
     "cancelled-by-resume": lazy("Cancelled because the node was resumed. The result is shown with that operation."),
     "restart-ends-with-stop": lazy("%(why)s If the virtual machine stops later, the console does not start it."),
     "restart-cancelled-while-off": lazy("The virtual machine has shut down, and stays off."),
+    "restart-beside-open-operations": lazy(
+        "Other operations may take the memory that the start needs. Try again when they have ended."
+    ),
     "restart-only-stopped": lazy("The virtual machine has shut down, but its start has not succeeded. %(why)s"),
     "restart-not-repeated": lazy(
         "The console was interrupted, and the virtual machine may have restarted meanwhile. It is not shut down again, "
