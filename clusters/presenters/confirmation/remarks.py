@@ -144,7 +144,13 @@ def remarks_of(shown: Shown) -> list[Effect]:
         earlier = found.get(effect.message)
         if earlier is None or effect.tone == "crit" or (effect.tone and not earlier.tone):
             found[effect.message] = effect
-    return list(found.values())
+    causes = {cause for failure in shown.sources.forecast.failures for cause in _causes_in(failure)}
+    return [effect for message, effect in found.items() if message not in causes]
+
+
+def _causes_in(failure: Message) -> Sequence[Message]:
+    """Return the messages that the sentence of a failure has in it."""
+    return from_parameter(dict(failure.params)["why"]) if failure.code == "pool-needs-node" else ()
 
 
 def _findings(shown: Shown) -> Iterator[Effect]:

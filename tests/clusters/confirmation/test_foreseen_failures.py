@@ -68,6 +68,7 @@ def test_a_node_that_the_pool_needs_stays(action):
     block = block_of(engine, action, "node", "N2")
     assert block.answer.headline == "The operation would fail"
     assert "N2 keeps running, because roles would lose their storage." in critical(block)
+    assert critical(block).count("All its volumes would go offline.") == 1
 
 
 def test_a_drain_to_a_paused_node_names_the_target(engine):
