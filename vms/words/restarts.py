@@ -21,6 +21,7 @@ _BY_CODE = {
     "restarts-free-memory-together": lazy(
         "%(name)s waits for memory, and could take that of these virtual machines during the restart. Select fewer."
     ),
+    "settings-still-pending": lazy("The settings are still pending, because the node has too little free memory."),
     "restart-needs-rights": lazy("A restart also needs the rights to shut down and to start."),
 }
 

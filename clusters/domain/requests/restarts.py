@@ -62,6 +62,8 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
     after = replace(after, key=operation.key, command=operation.command, is_overdue=operation.is_overdue)
     if operation.status is Status.QUEUED and after.status not in OPEN:
         return after, effects
+    if operation.has_stopped and after.status is Status.SUCCEEDED and isinstance(operation.command, RestartOfRole):
+        return replace(after, message=operation.command.remark_after_start(state) or after.message), effects
     if operation.has_stopped:
         return _with_result_of_start(after), effects
     if after.status in OPEN:
@@ -74,7 +76,7 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
 
 
 def _with_result_of_start(operation: Operation) -> Operation:
-    if operation.status in OPEN or operation.status is Status.SUCCEEDED:
+    if operation.status in OPEN:
         return operation
     return replace(operation, message=say("restart-only-stopped", why=to_parameter([operation.message])))
 

@@ -4,8 +4,10 @@ from datetime import datetime
 
 from clusters.domain.commands import Command, OfRole, Replay, RestartOfRole, as_command
 from clusters.domain.items import Role
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
+from clusters.domain.values.traits import Trait
 from vms.domain.items import Power, VirtualMachine
 
 GUEST_IS_GONE = "guest-not-known"
@@ -29,6 +31,12 @@ class RestartMachine(RestartOfRole):
     """Shut the guest down, wait until the machine is off, and start it with its pending settings."""
 
     stops_with = ShutDownMachine
+
+    def remark_after_start(self, state: State) -> Message:
+        # Real clusters apply the settings or fail, and may be read again only later.
+        machine = state.find(VirtualMachine, self.role)
+        stay_pending = machine and machine.pending and Trait.SIMULATED in state.cluster.traits
+        return say("settings-still-pending") if stay_pending else NOTHING
 
     def may_repeat_stop(self, state: State, sent_at: datetime, *, is_overdue: bool) -> bool | None:
         role, machine = state.find(Role, self.role), state.find(VirtualMachine, self.role)
