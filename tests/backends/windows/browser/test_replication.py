@@ -6,6 +6,7 @@ import threading
 import pytest
 from playwright.sync_api import expect
 
+from clustermgr.backends.windows.remoting.runspace import ABANDONED_SECONDS
 from clusters.domain.items import Role
 from tests.backends.windows.acting.cases.replication import NAME, TEST
 from tests.backends.windows.browser.test_cluster import shows
@@ -89,12 +90,18 @@ class Day:
             self.admin.clicks_on("#ask [name=result][value=worked]")
         self.admin.confirms()
         self.page.goto("about:blank")  # an open page would log its lost connection as an error
+        abandoned = []
         for arrival in arrivals:
             assert arrival.wait(WAIT_SECONDS)
             self.console.kill()
+            nodes = [node for site in self.labs.values() for node in site.nodes.values()]
+            abandoned += [session for node in nodes for session in list(node.sessions.values())]
             self.console.serve(self.console.port)
         self.admin.begins_at(f"/clusters/{slug}/operations/")
         expect(self.admin.row(NAME).first).to_contain_text("Done", timeout=1000 * WAIT_SECONDS)
+        # So many kills within the idle timeout would use up MaxShellsPerUser, so that time passes here.
+        for session in abandoned:
+            session.used_at -= ABANDONED_SECONDS
         assert tuple(steps[0][0] for _node, steps in lab.commands.calls) == functions
         return lab.engine.facts.role(NAME).replication
 
