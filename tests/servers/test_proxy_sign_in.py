@@ -3,7 +3,6 @@
 import re
 import shutil
 import socket
-import ssl
 from contextlib import closing
 from http.client import HTTPConnection
 from http.cookies import SimpleCookie
@@ -16,7 +15,7 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
 
 from tests.servers.proxy import HOST, MANUAL, SITE, nginx, printed
-from tests.support.console_process import REQUEST_SECONDS, Console
+from tests.support.console_process import REQUEST_SECONDS, Console, websocket_tls
 
 pytestmark = [pytest.mark.servers, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 
@@ -73,7 +72,7 @@ class Browser:
 
     def __init__(self, port, certificate=None, source="127.0.0.1"):
         self.port, self.source, self.cookies = port, source, {}
-        self.tls = certificate and ssl.create_default_context(cafile=certificate)
+        self.tls = certificate and websocket_tls(certificate)
         self.host = f"{HOST if self.tls else 'localhost'}:{port}"
         self.origin = f"{'https' if self.tls else 'http'}://{self.host}"
 

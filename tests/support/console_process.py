@@ -4,6 +4,7 @@ import http.cookiejar
 import os
 import re
 import signal
+import ssl
 import subprocess
 import sys
 import urllib.parse
@@ -175,4 +176,12 @@ class Visitor:
             origin=Origin(self.address),
             additional_headers={"Cookie": cookies},
             open_timeout=REQUEST_SECONDS,
+            ssl=websocket_tls() if self.address.startswith("https") else None,
         )
+
+
+def websocket_tls(trusted: Path | None = None) -> ssl.SSLContext:
+    """The client reads and writes in two threads, which breaks if a session ticket of TLS 1.3 arrives meanwhile."""
+    context = ssl.create_default_context(cafile=trusted)
+    context.maximum_version = ssl.TLSVersion.TLSv1_2
+    return context
