@@ -3,6 +3,7 @@
 import re
 import shutil
 import socket
+import ssl
 from contextlib import closing
 from http.client import HTTPConnection
 from http.cookies import SimpleCookie
@@ -72,7 +73,8 @@ class Browser:
 
     def __init__(self, port, certificate=None, source="127.0.0.1"):
         self.port, self.source, self.cookies = port, source, {}
-        self.tls = certificate and websocket_tls(certificate)
+        self.tls = certificate and ssl.create_default_context(cafile=certificate)
+        self.live_tls = certificate and websocket_tls(certificate)
         self.host = f"{HOST if self.tls else 'localhost'}:{port}"
         self.origin = f"{'https' if self.tls else 'http'}://{self.host}"
 
@@ -104,7 +106,7 @@ class Browser:
         """Return whether the websocket of the page sends something that is no request to sign in."""
         position = re.search(r'data-position="([^"]*)"', page)[1]
         address = f"{self.origin.replace('http', 'ws')}/live/?{urlencode({'page': NODES, 'at': position})}"
-        options = {"origin": self.origin, "additional_headers": self._cookie() | (headers or {}), "ssl": self.tls}
+        options = {"origin": self.origin, "additional_headers": self._cookie() | (headers or {}), "ssl": self.live_tls}
         try:
             with connect(address, sock=self._socket(), open_timeout=REQUEST_SECONDS, **options) as live:
                 return bool(live.recv(REQUEST_SECONDS))

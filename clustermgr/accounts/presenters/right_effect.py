@@ -65,7 +65,7 @@ def remaining(right: Right, now: datetime, old: Right | None) -> str:
 
 
 def _missing_parts(permitted: frozenset[str]) -> list[str]:
-    """Return which further actions the permitted ones need."""
+    """Return a warning for each permitted action that needs a further right."""
     needs = (action.further_rights for action in registry.ACTIONS.values() if action.name in permitted)
     return [sentence(further.refusal) for further in needs if not permitted.issuperset(further.actions)]
 

@@ -27,13 +27,15 @@ def verdict_beside(state: State, requested: Sequence[Command], open_commands: Se
 
 
 def restarts_refusal(state: State, restarts: Sequence[Command], open_commands: Sequence[Command]) -> Message:
-    """Return that the roles could not all start again once the open commands have taken their room, or NOTHING."""
+    """Return a refusal if the open commands may leave too little memory for these restarts, or NOTHING."""
     after = possible_states(state, open_commands)[-1]
     context = ActionContext(after)
     name = restarts[0].name
-    together = [command.subject for command in (*open_commands, *restarts) if command.name == name]
+    subjects = (command.subject for command in (*open_commands, *restarts) if command.name == name)
+    together = list(dict.fromkeys(subjects))
     for action in actions_sending(name):
-        if any(action.check(context, one.subject) for one in restarts) or action.together(after, together):
+        is_one_refused = any(action.check(context, one.subject) for one in restarts)
+        if is_one_refused or action.together(after, together):
             return say("restart-beside-open-operations")
     return NOTHING
 

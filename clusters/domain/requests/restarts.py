@@ -62,10 +62,8 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
     after = replace(after, key=operation.key, command=operation.command, is_overdue=operation.is_overdue)
     if operation.status is Status.QUEUED and after.status not in OPEN:
         return after, effects
-    if operation.has_stopped and after.status is Status.SUCCEEDED and isinstance(operation.command, RestartOfRole):
-        return replace(after, message=operation.command.remark_after_start(state) or after.message), effects
     if operation.has_stopped:
-        return _with_result_of_start(after), effects
+        return _with_result_of_start(after, state), effects
     if after.status in OPEN:
         return replace(after, cancellable=True), effects  # the start can always be left out
     if after.status is not Status.SUCCEEDED:
@@ -75,9 +73,12 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
     return _send(replace(operation, has_stopped=True, progress=None, message=NOTHING), now)
 
 
-def _with_result_of_start(operation: Operation) -> Operation:
+def _with_result_of_start(operation: Operation, state: State) -> Operation:
+    assert isinstance(operation.command, RestartOfRole)
     if operation.status in OPEN:
         return operation
+    if operation.status is Status.SUCCEEDED:
+        return replace(operation, message=operation.command.remark_after_start(state) or operation.message)
     return replace(operation, message=say("restart-only-stopped", why=to_parameter([operation.message])))
 
 

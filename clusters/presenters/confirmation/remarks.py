@@ -1,6 +1,7 @@
 """The warnings and notes of a confirmation. A message is left out only if the block shows the same."""
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from clusters.domain.forecast import ASSUMPTION, RoleEffect
@@ -15,7 +16,7 @@ from clusters.presenters.confirmation.answer import ABOUT_CLIENTS, Answer
 from clusters.presenters.confirmation.lines import INTERRUPTED, Fate, Line
 from clusters.presenters.confirmation.sources import Effect, Sources
 from clusters.presenters.words.names import names_of
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import REASONS, sentence
 
 CRITICAL = frozenset({QUORUM_LOST.code, NOT_SAFE, WOULD_BE_REFUSED})
 CALM = frozenset({
@@ -149,8 +150,10 @@ def remarks_of(shown: Shown) -> list[Effect]:
 
 
 def _causes_in(failure: Message) -> Sequence[Message]:
-    """Return the messages that the sentence of a failure has in it."""
-    return from_parameter(dict(failure.params)["why"]) if failure.code == "pool-needs-node" else ()
+    """Return the reasons that the sentence of a failure already includes."""
+    with suppress(KeyError, ValueError, TypeError):  # it has none, or only a text
+        return from_parameter(dict(failure.params)[REASONS])
+    return ()
 
 
 def _findings(shown: Shown) -> Iterator[Effect]:

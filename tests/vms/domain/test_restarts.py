@@ -92,6 +92,11 @@ def test_a_restart_leaves_open_operations_their_memory(gigabytes, other, is_refu
     assert any(engine.facts.find(VirtualMachine, key.id).pending for key in KEYS) == is_refused
 
 
+def test_a_machine_whose_restart_is_open_already_counts_once():
+    restarts = [RestartMachine("web"), RestartMachine("app")]
+    assert not restarts_refusal(with_pending(40).state(), restarts, restarts[:1])
+
+
 @pytest.mark.parametrize("pending_before", [(), (10,)])
 def test_settings_that_became_pending_after_the_confirmation_are_named(pending_before):
     commands = [RestartMachine(KEYS[0].id)]

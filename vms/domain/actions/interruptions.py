@@ -170,7 +170,7 @@ def reverted(command: commands.ApplyCheckpoint, state: State) -> Iterator[RoleIn
     """The present memory is discarded. Only a checkpoint with memory lets the machine continue."""
     machine = state.find(VirtualMachine, command.role)
     checkpoints = machine.checkpoints if machine else ()
-    # A dialog asks before one is chosen.
+    # Until a checkpoint is chosen in the dialog, it can be any of them.
     possible = [checkpoint for checkpoint in checkpoints if command.checkpoint in ("", checkpoint.id)]
     continues = bool(possible) and all(checkpoint.has_memory for checkpoint in possible)
     return _with_dependents(command, state, Down.POWER_CUT, is_lost=not continues)

@@ -38,7 +38,7 @@ def can_start_again(context: ActionContext, key: Key) -> Message:
 def have_room_together(state: State, keys: Sequence[Key]) -> Message:
     """Return that the machines can only restart one at a time, or NOTHING."""
     roles = list(filter(None, (state.find(Role, key.id) for key in keys)))
-    if not _wanted_online(state):
+    if not _waiting(state):
         roles = [role for role in roles if _grows(role, state)]
     if len(roles) < 2:
         return NOTHING
@@ -106,20 +106,23 @@ def _rival(node: str, capacity: Capacity) -> Role | None:
 
     How much it lacks does not matter, because other machines may stop during the restart.
     """
-    for role in _wanted_online(capacity.state):
+    for role in _waiting(capacity.state):
         if choice.refusal(role, node, capacity).code != "not-enough-memory":
             continue
-        fits_alone = role.known_memory_mb <= capacity.by_id[node].memory_for_machines_mb
-        if fits_alone and not choice.fits(role, capacity):
+        if role.known_memory_mb <= capacity.by_id[node].memory_for_machines_mb:
             return role
     return None
 
 
 @for_last_state
-def _wanted_online(state: State) -> Sequence[Role]:
-    """Return the roles that are offline, but that the cluster starts when it can."""
+def _waiting(state: State) -> Sequence[Role]:
+    """Return the offline roles that no node can take, and that the cluster starts as soon as one can."""
     offline = (role for role in state.all(Role) if role.state is RoleState.OFFLINE and role.memory_mb)
-    return [role for role in offline if role.status == RoleStatus.WAITING or starts_by_itself(role)]
+    wanted = [role for role in offline if role.status == RoleStatus.WAITING or starts_by_itself(role)]
+    if not wanted:
+        return ()
+    capacity = Capacity(state)
+    return [role for role in wanted if not choice.fits(role, capacity)]
 
 
 def _grows(role: Role, state: State) -> bool:

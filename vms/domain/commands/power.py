@@ -33,10 +33,10 @@ class RestartMachine(RestartOfRole):
     stops_with = ShutDownMachine
 
     def remark_after_start(self, state: State) -> Message:
-        # Real clusters apply the settings or fail, and may be read again only later.
+        if Trait.SIMULATED not in state.cluster.traits:  # the settings of a real machine may not have been read again
+            return NOTHING
         machine = state.find(VirtualMachine, self.role)
-        stay_pending = machine and machine.pending and Trait.SIMULATED in state.cluster.traits
-        return say("settings-still-pending") if stay_pending else NOTHING
+        return say("settings-still-pending") if machine and machine.pending else NOTHING
 
     def may_repeat_stop(self, state: State, sent_at: datetime, *, is_overdue: bool) -> bool | None:
         role, machine = state.find(Role, self.role), state.find(VirtualMachine, self.role)
