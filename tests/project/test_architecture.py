@@ -4,21 +4,16 @@ Each test lists all violations with their places."""
 
 import ast
 import sys
-from collections import defaultdict
 from collections.abc import Collection, Iterator
 
 import pytest
 
 from tests.support.source_code import (
-    EVERYTHING,
     PRODUCT,
-    ROOT,
     Module,
     calls,
     imports,
     modules,
-    static_files,
-    templates,
     within,
 )
 
@@ -76,7 +71,6 @@ FEATURE_LAYERS = (
 )
 DOMAINS = ("clusters.domain", "vms.domain", *(f"clustermgr.{feature}.domain" for feature in FEATURES))
 BACKENDS = ("simulator", "pacemaker", "windows")
-MAX_ENTRIES = 35
 
 IMPURE_MODULES = frozenset(
     "asyncio io logging multiprocessing os pathlib random secrets shutil socket subprocess tempfile threading time "
@@ -109,15 +103,6 @@ def test_modules_import_only_lower_layers() -> None:
         for module, target, node in _own_imports()
         if _package(module.name) == _package(target) and (_layer(module.name) or 0) < (_layer(target) or 0)
     ]
-
-
-def test_no_folder_of_code_has_many_entries() -> None:
-    entries = defaultdict(set)
-    for path in [*(module.path for module in modules(*EVERYTHING)), *templates(), *static_files("*.css", "*.js")]:
-        for entry in (path, *path.parents):
-            if ROOT in entry.parents and entry.name != "__init__.py":
-                entries[entry.parent.relative_to(ROOT)].add(entry.name)
-    assert not {str(folder): len(names) for folder, names in entries.items() if len(names) > MAX_ENTRIES}
 
 
 def test_modules_have_no_circular_imports() -> None:

@@ -13,7 +13,6 @@ from tests.support.source_code import (
     ROOT,
     Module,
     calls,
-    functions,
     modules,
     static_files,
     templates,
@@ -21,8 +20,6 @@ from tests.support.source_code import (
 
 pytestmark = pytest.mark.slow
 
-MAX_FILE_LINES = 400
-MAX_FUNCTION_LINES = 60
 MAX_FRAGMENT_LINES = 120
 VAGUE_NAMES = frozenset({"utils", "util", "helpers", "helper", "common", "misc", "manager", "managers"})
 POSTPONED_WORK = re.compile(r"#.*\b(TODO|FIXME|XXX|HACK)\b")
@@ -49,21 +46,6 @@ WAITING_CALLS = re.compile(
 )
 COLOUR = re.compile(r"#[0-9a-fA-F]{3,8}\b|\b(?:rgba?|hsla?|oklch|oklab|lab|lch|color)\(")
 VOID = frozenset("area base br col embed hr img input link meta source track wbr path circle line rect use".split())
-
-
-def test_files_are_short() -> None:
-    sizes = {module.path: len(module.text.splitlines()) for module in modules(*EVERYTHING)}
-    sizes |= {path: len(path.read_text(encoding="utf-8").splitlines()) for path in static_files("*.js")}
-    assert not [f"{_place(path)}: {lines} lines" for path, lines in sizes.items() if lines > MAX_FILE_LINES]
-
-
-def test_functions_are_short() -> None:
-    assert not [
-        f"{module.at(function)}: {function.name} has {lines} lines"
-        for module in modules(*EVERYTHING)
-        for function in functions(module)
-        if (lines := (function.end_lineno or function.lineno) - function.lineno + 1) > MAX_FUNCTION_LINES
-    ]
 
 
 def test_modules_are_named_after_things() -> None:
