@@ -31,4 +31,4 @@ def test_the_powershell_module_is_offered_under_each_released_number():
 
 def test_each_released_commit_has_a_section():
     commits = [remark.rpartition(" ")[2] for _number, remark in SECTIONS]
-    assert commits[-6:] == ["a9e6d7ab", "6792e27e", "80b4ba48", "a0be2a18", "e4b3dc7e", "f341888"]
+    assert commits[-7:] == ["b2d0dc9e", "a9e6d7ab", "6792e27e", "80b4ba48", "a0be2a18", "e4b3dc7e", "f341888"]

@@ -11,6 +11,7 @@ class Release(IntEnum):
     V1_4 = 104
     V1_5 = 105
     V1_6 = 106
+    V1_7 = 107
 
     @property
     def number(self) -> str:

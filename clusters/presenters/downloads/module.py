@@ -8,7 +8,7 @@ SOURCE = "clients/powershell/ClusterConsole"
 MANIFEST = "ClusterConsole.psd1"
 FORMER_SOURCE = "clients/powershell/1.2.0/ClusterConsole"  # as it was released, so never change it
 FORMER_NUMBER = "0.1.0"  # in its manifest
-COMPATIBLE_NUMBERS = ("1.4.0", "1.5.0")
+COMPATIBLE_NUMBERS = ("1.4.0", "1.5.0", "1.6.0")
 """Released versions whose scripts run with the present module. Such a script may pin the number, or name its folder."""
 
 
