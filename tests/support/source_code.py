@@ -2,7 +2,6 @@
 
 import ast
 import gc
-from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -10,8 +9,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 PRODUCT = ("clustermgr", "clusters", "vms")
 EVERYTHING = (*PRODUCT, "tests", "benchmarks")
-
-Function = ast.FunctionDef | ast.AsyncFunctionDef
 
 
 @dataclass(frozen=True, eq=False)
@@ -77,11 +74,6 @@ def calls(module: Module) -> tuple[tuple[str, ast.Call], ...]:
     """Return all calls in a module, each with the name of the function as written (`datetime.now`)."""
     found = (node for node in ast.walk(module.tree) if isinstance(node, ast.Call))
     return tuple((ast.unparse(node.func), node) for node in found)
-
-
-def functions(module: Module) -> Iterator[Function]:
-    """Return all functions and methods."""
-    return (node for node in ast.walk(module.tree) if isinstance(node, Function))
 
 
 def templates() -> tuple[Path, ...]:
