@@ -11,7 +11,7 @@ SERVERS = f".ci/servers {PYTEST}"
 QUICK_START = ".venv/bin/python .ci/quickstart.py"
 
 CLIENTS = "powershell,clients"
-RELEASES_WITH_CLIENTS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab")
+RELEASES_WITH_CLIENTS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e")
 RELEASED_CLIENTS = f"^tests/released/clients/.*({'|'.join(RELEASES_WITH_CLIENTS)})"
 STORAGE = r"^tests/(clusters/(ledger|operations)|server/backups|\w+/live|auditlog|approvals)/"
 PAGES = rf"{STORAGE}|^tests/(\w+/(pages|api)|clusters/admin|accounts/(factors|openid))/"

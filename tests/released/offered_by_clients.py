@@ -50,14 +50,21 @@ def _commands(overview):
 
 def powershell(served, cluster, folder):
     """Return the commands of the module with their parameters, and the properties of their results."""
+    # The list of a9e6d7ab covers both modules. Only that of 1.2.0 turns the API's field `impact` into a parameter.
+    impacts = [entry for entry in former_powershell(served, cluster, folder) if entry.endswith(f"{OF}-Impact")]
+    return _offered_by_module("ClusterConsole", served, cluster) + impacts
+
+
+def former_powershell(served, cluster, folder):
+    """Return the same for the module of version 1.2.0, which takes its parameters from today's API."""
+    return _offered_by_module(str(ROOT / FORMER_SOURCE), served, cluster)
+
+
+def _offered_by_module(module, served, cluster):
     paths = programs.call(served, "openapi.json")["paths"]
     actions = [path.rpartition("/")[2] for path, methods in paths.items() if "/actions/" in path and "post" in methods]
     variables = programs.environment(served.url, served.token, CCON_CLUSTER=cluster, ACTIONS=" ".join(actions))
-    script = Path(__file__).with_name("offered_commands.ps1")
-    current = programs.powershell(script, variables, "ClusterConsole").splitlines()
-    former = programs.powershell(script, variables, str(ROOT / FORMER_SOURCE)).splitlines()
-    # The list of a9e6d7ab covers both modules. Only that of 1.2.0 turns the API's field `impact` into a parameter.
-    return current + [entry for entry in former if entry.endswith(f"{OF}-Impact")]
+    return programs.powershell(Path(__file__).with_name("offered_commands.ps1"), variables, module).splitlines()
 
 
 def ansible(served, cluster, folder):
@@ -84,4 +91,4 @@ def _options(declared, place):
         yield from _options(option.get("suboptions") or {}, f"{place}.{name}")
 
 
-LISTS = {"ccon": ccon, "powershell": powershell, "ansible": ansible}
+LISTS = {"ccon": ccon, "powershell": powershell, "powershell 1.2.0": former_powershell, "ansible": ansible}

@@ -11,12 +11,13 @@ from tests.support.collected_files import add_static_files
 from tests.support.console_process import Console
 from tests.support.migrated_database import with_database
 
-*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab"
+*OLDER, NEWEST = "e4b3dc7e", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e"
 LAST_SEALS = {
     "a0be2a18": "153:625282a4.d43a8f95777e15c1b9bc718db58cc0dd456b83f2b7443b87054fc70e8b6e6c26",
     "80b4ba48": "190:cd81419a.b0b84d9b917372a00d4ea9714f21c44327c7bff268e737f0e2c6ca980dcaebf0",
     "6792e27e": "371:dd8933a8.d9d54b8573ac2878d8f6188e74c12848b0f8eea96f552fe6cd8e8d7db1622ed6",
     "a9e6d7ab": "128:c6f5d100.f5c110067bf440c602e5aad881efe880b9c7262592d813393357eaadd3984e23",
+    "b2d0dc9e": "121:c1ef4691.f23824c0ca93d124fe40734f6eb06bbe72e446a1ed43804637fbc4b02fa3f9d2",
 }
 COMMANDS = {
     "e4b3dc7e": [["rotatekeys"]],
@@ -24,6 +25,7 @@ COMMANDS = {
     "80b4ba48": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["80b4ba48"]]],
     "6792e27e": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["6792e27e"]]],
     "a9e6d7ab": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["a9e6d7ab"]]],
+    "b2d0dc9e": [["rotatekeys"], ["checkaudit", "--seal", LAST_SEALS["b2d0dc9e"]]],
 }
 """They must succeed. `rotatekeys` fails if it cannot decrypt a stored key, password or address."""
 WAITING_WORK = {
@@ -39,6 +41,10 @@ WAITING_WORK = {
     "a9e6d7ab": {
         "amsterdam stop-role succeeded": 3,  # two wait for the third
         "amsterdam live-migrate succeeded": 3,  # a schedule begins with the machines of low priority
+    },
+    "b2d0dc9e": {
+        "amsterdam restart-machine succeeded": 2,  # interrupted during the shutdown, and after it
+        "rotterdam restart-machine succeeded": 1,  # waiting for approval
     },
 }
 
@@ -88,11 +94,14 @@ def test_waiting_operations_approvals_and_schedules_still_run(commit, tmp_path):
 
 
 @pytest.mark.slow
-def test_the_export_ids_of_a_released_file_are_recognized_after_a_setting_is_added(tmp_path):
-    console = unpacked("a9e6d7ab", tmp_path)
+@pytest.mark.parametrize(
+    ("commit", "cells"), [pytest.param("a9e6d7ab", 6, marks=pytest.mark.thorough), ("b2d0dc9e", 5)]
+)
+def test_the_export_ids_of_a_released_file_are_recognized_after_a_setting_is_added(commit, cells, tmp_path):
+    console = unpacked(commit, tmp_path)
     console.manage("migrate", "--verbosity", "0")
     script = f"from tests.released.edited_export import print_edits; print_edits({str(tmp_path / 'edited.csv')!r})"
     assert json.loads(console.manage("shell", "--no-imports", "--command", script)) == {
         "notices": ["bulk-changed-since-export"],
-        "cells": 6,
+        "cells": cells,
     }

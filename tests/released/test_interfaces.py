@@ -52,7 +52,15 @@ def test_the_console_offers_what_it_offered(part):
 
 @pytest.mark.thorough
 @pytest.mark.clients
-@pytest.mark.parametrize("part", ["ccon", pytest.param("powershell", marks=programs.needs_powershell), "ansible"])
+@pytest.mark.parametrize(
+    "part",
+    [
+        "ccon",
+        pytest.param("powershell", marks=programs.needs_powershell),
+        pytest.param("powershell 1.2.0", marks=programs.needs_powershell),
+        "ansible",
+    ],
+)
 def test_the_clients_offer_what_they_offered(part, served, add_cluster, tmp_path):  # noqa: F811
     cluster = add_cluster(sample="sized", profile="2022", nodes=2, machines=2, began=datetime.now(UTC).isoformat())
     while not programs.call(served, f"clusters/{cluster}/nodes")["items"]:

@@ -20,7 +20,7 @@ from tests.support.source_code import ROOT
 pytestmark = pytest.mark.servers
 
 # The permissions of the first have other numbers than in a new database.
-COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab")
+COMMITS = ("e4b3dc7e", "f341888", "a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e")
 
 
 @pytest.mark.thorough

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.support.source_code import ROOT
 
-COMMITS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab")  # versions 1.2.0 to 1.5.0
+COMMITS = ("a0be2a18", "80b4ba48", "6792e27e", "a9e6d7ab", "b2d0dc9e")  # versions 1.2.0 to 1.6.0
 RELEASED, TODAY = "released-clients", "todays-clients"
 GIT_SECONDS = 600
 

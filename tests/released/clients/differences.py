@@ -61,6 +61,14 @@ DIFFERENCES = (
         "At index 0 diff: '0.1.0 1.4.0 1.5.0 1.6.0 ",
         "The test lists the installed folders, and each version adds one.",
     ),
+    Difference(
+        "b2d0dc9e",
+        BOTH,
+        "powershell/test_versions.py",
+        "test_an_upgrade_keeps_the_former_module_and_the_newest_is_the_default",
+        "At index 0 diff: '0.1.0 1.4.0 1.5.0 1.6.0 1.7.0 ",
+        "The test lists the installed folders, and each version adds one.",
+    ),
 )
 
 

@@ -13,26 +13,26 @@ from tests.clients.powershell.conftest import OPTIONS
 from tests.released.clients.checkouts import COMMITS, RELEASED, TODAY, check_out
 
 MODULES = [(commit, RELEASED) for commit in COMMITS] + [(COMMITS[-1], TODAY)]
-RESULTS = {  # with the modules of 1.2.0 to 1.5.0, and today's
-    "assign a name": ("Print", "label", "label", "label", "label"),
-    "assign a priority": ("2000", "1000", "1000", "1000", "1000"),
-    "assign a size": ("8", "throws", "8", "8", "8"),
-    "assign to an owner": ("label", "throws", "throws", "throws", "throws"),
-    "first column": ('"State"', '"Name"', '"Name"', '"Name"', '"Name"'),
-    "missing property": ("", "throws", "throws", "throws", "throws"),
-    "object and name": ("2", "throws", "throws", "throws", "throws"),
+RESULTS = {  # with the modules of 1.2.0 to 1.6.0, and today's
+    "assign a name": ("Print", "label", "label", "label", "label", "label"),
+    "assign a priority": ("2000", "1000", "1000", "1000", "1000", "1000"),
+    "assign a size": ("8", "throws", "8", "8", "8", "8"),
+    "assign to an owner": ("label", "throws", "throws", "throws", "throws", "throws"),
+    "first column": ('"State"', '"Name"', '"Name"', '"Name"', '"Name"', '"Name"'),
+    "missing property": ("", "throws", "throws", "throws", "throws", "throws"),
+    "object and name": ("2", "throws", "throws", "throws", "throws", "throws"),
     # After -ReplaceFailoverClusters
-    "state as key": ("OK", "", "", "", ""),
-    "text of a state as key": ("OK", "OK", "OK", "OK", "OK"),
-    "state in JSON": ('{"State":"Up"}', '{"State":0}', '{"State":0}', '{"State":0}', '{"State":0}'),
-    "former owner": ("HV02", "HV03", "HV03", "HV03", "HV03"),
-    "core group": ("", "Cluster Group", "Cluster Group", "Cluster Group", "Cluster Group"),
-    "assign a state": ("Down", "throws", "throws", "throws", "throws"),
-    "name with module": ("real", "VM-0001", "VM-0001", "VM-0001", "VM-0001"),
-    "other command": ("real", "throws", "throws", "throws", "throws"),
-    "own function": ("own", "HV01", "own", "own", "own"),
-    "own function with a released name": ("HV01", "HV01", "own", "own", "own"),
-    "no cluster chosen": ("True", "throws", "throws", "throws", "throws"),
+    "state as key": ("OK", "", "", "", "", ""),
+    "text of a state as key": ("OK", "OK", "OK", "OK", "OK", "OK"),
+    "state in JSON": ('{"State":"Up"}', '{"State":0}', '{"State":0}', '{"State":0}', '{"State":0}', '{"State":0}'),
+    "former owner": ("HV02", "HV03", "HV03", "HV03", "HV03", "HV03"),
+    "core group": ("", "Cluster Group", "Cluster Group", "Cluster Group", "Cluster Group", "Cluster Group"),
+    "assign a state": ("Down", "throws", "throws", "throws", "throws", "throws"),
+    "name with module": ("real", "VM-0001", "VM-0001", "VM-0001", "VM-0001", "VM-0001"),
+    "other command": ("real", "throws", "throws", "throws", "throws", "throws"),
+    "own function": ("own", "HV01", "own", "own", "own", "own"),
+    "own function with a released name": ("HV01", "HV01", "own", "own", "own", "own"),
+    "no cluster chosen": ("True", "throws", "throws", "throws", "throws", "throws"),
 }
 
 
