@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.items import Disk, Interface, Network, VolumeAccess
 from clusters.domain.state import State
-from clusters.presenters.lists.column_rows import disk_space
+from clusters.presenters.lists.columns.disks import disk_space
 from clusters.presenters.lists.definition import Cell
 from clusters.presenters.lists.facts import FactTable, TableRow
 from clusters.presenters.words import states, values

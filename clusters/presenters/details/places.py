@@ -32,7 +32,7 @@ from clusters.presenters.details.roles import event_table
 from clusters.presenters.details.tables import FACTS, TABLE, FieldFact, facts_tab, table_tab
 from clusters.presenters.details.usage import usage_url
 from clusters.presenters.incidents.notes import incident_notes, move_back_notes
-from clusters.presenters.lists.column_rows import disk_space
+from clusters.presenters.lists.columns.disks import disk_space
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow
 from clusters.presenters.lists.summary import shown_roles

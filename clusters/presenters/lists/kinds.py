@@ -6,7 +6,7 @@ from django.utils.translation import ngettext_lazy
 
 from clusters.domain.operations import OPEN
 from clusters.domain.values.replication import UNHEALTHY
-from clusters.presenters.lists import column_rows
+from clusters.presenters.lists.columns import disks, events, networks, nodes, operations, roles
 from clusters.presenters.lists.definition import Chip, ListKind
 from clusters.presenters.words import states
 from clusters.presenters.words.names import subject_name
@@ -82,8 +82,8 @@ KINDS: dict[str, ListKind] = {
     "role": ListKind(
         title=lazy("Roles"),
         page="roles",
-        columns=column_rows.ROLE_COLUMNS,
-        file_columns=column_rows.ROLE_FILE_COLUMNS,
+        columns=roles.ROLE_COLUMNS,
+        file_columns=roles.ROLE_FILE_COLUMNS,
         sort="status",
         search=("name", "owner", "tags", "machines"),
         searched=lazy("The filter searches names, states, tags, IP addresses and owner nodes."),
@@ -97,8 +97,8 @@ KINDS: dict[str, ListKind] = {
     "node": ListKind(
         title=lazy("Nodes"),
         page="nodes",
-        columns=column_rows.NODE_COLUMNS,
-        file_columns=column_rows.NODE_FILE_COLUMNS,
+        columns=nodes.NODE_COLUMNS,
+        file_columns=nodes.NODE_FILE_COLUMNS,
         sort="name",
         search=("name", "hardware", "site"),
         searched=lazy("The filter searches names, states, hardware and sites."),
@@ -108,8 +108,8 @@ KINDS: dict[str, ListKind] = {
     "disk": ListKind(
         title=lazy("Disks"),
         page="storage",
-        columns=column_rows.DISK_COLUMNS,
-        file_columns=column_rows.DISK_FILE_COLUMNS,
+        columns=disks.DISK_COLUMNS,
+        file_columns=disks.DISK_FILE_COLUMNS,
         sort="name",
         search=("name", "path", "owner"),
         searched=lazy("The filter searches names, states, paths and owner nodes."),
@@ -122,7 +122,7 @@ KINDS: dict[str, ListKind] = {
     "network": ListKind(
         title=lazy("Networks"),
         page="networks",
-        columns=column_rows.NETWORK_COLUMNS,
+        columns=networks.NETWORK_COLUMNS,
         sort="name",
         search=("name", "subnet"),
         searched=lazy("The filter searches names, states and subnets."),
@@ -132,7 +132,7 @@ KINDS: dict[str, ListKind] = {
     "event": ListKind(
         title=lazy("Cluster Events"),
         page="events",
-        columns=column_rows.EVENT_COLUMNS,
+        columns=events.EVENT_COLUMNS,
         sort="at",
         search=("text", "code"),
         searched=lazy("The filter searches objects, nodes, levels, event IDs and descriptions."),
@@ -146,7 +146,7 @@ KINDS: dict[str, ListKind] = {
     "operation": ListKind(
         title=lazy("Operations"),
         page="operations",
-        columns=column_rows.OPERATION_COLUMNS,
+        columns=operations.OPERATION_COLUMNS,
         sort="at",
         search=("subject_name", "requested_by_name", "token_name", "action", "reason"),
         searched=lazy("The filter searches objects, states, users and reasons."),

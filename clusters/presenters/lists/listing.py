@@ -17,7 +17,7 @@ from clusters.domain.keys import Key
 from clusters.domain.text.amounts import is_between
 from clusters.models import Cluster, LogEntry, Operation
 from clusters.presenters.current_state import cached_until_change, moment_of, state_of
-from clusters.presenters.lists.column_rows import NODE_NAME
+from clusters.presenters.lists.columns.events import NODE_NAME
 from clusters.presenters.lists.conditions import NO_CONDITIONS
 from clusters.presenters.lists.definition import Chip
 from clusters.presenters.lists.event_objects import naming

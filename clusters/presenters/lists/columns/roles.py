@@ -1,25 +1,34 @@
-"""The columns that show the `extras` of a row. What does not apply is empty, and what is unknown is a dash."""
+"""The columns of the list of roles, with those of their machines."""
 
 from collections.abc import Sequence
 from ipaddress import ip_address
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import pgettext_lazy
 
+from clusters.domain import items
 from clusters.domain.values.legible import legible
-from clusters.presenters.lists.definition import BESIDE_PANES, Cell, Column, Width
-from clusters.presenters.lists.extras import ListedMachine, ListedSpace
-from clusters.presenters.words import values
+from clusters.presenters.lists.columns.shared import (
+    order_by,
+    owner_name,
+    unknown_cell,
+)
+from clusters.presenters.lists.definition import BESIDE_PANES, STATE, Cell, Column, Width
+from clusters.presenters.lists.extras import ListedMachine
+from clusters.presenters.words import states, values
+from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.impacts import SETTING_TEXTS
-from clusters.presenters.words.names import Names
+from clusters.presenters.words.moves import with_move
+from clusters.presenters.words.names import Names, machine_text
+from clusters.presenters.words.replication import replication_text
+from clusters.presenters.words.sentences import drift_text, sentence
 
-SPACE = "capacity"
-"""The name of the one column that released versions had for the space of a disk."""
 
-
-def _unknown(css: str = "") -> Cell:
-    return Cell("–", css, title=_("unknown"))
+def _role_information(role: items.Role, names: Names) -> str:
+    backup = str(BACKUP_STATES.get(role.backup, ""))
+    text = sentence(role.information, names) or drift_text(role, names) or backup or replication_text(role)
+    members = _("Contains %(machines)s") % {"machines": ", ".join(role.machines)} if role.machines else ""
+    return with_move(text, role, names) or members or machine_text(role, names)
 
 
 def _first_of(texts: Sequence[str]) -> Cell:
@@ -31,13 +40,13 @@ def _first_of(texts: Sequence[str]) -> Cell:
 def _processor(machine: ListedMachine, names: Names) -> Cell | str:
     if machine.is_measured:
         return Cell(css="gauge", shows_use=True)
-    return _unknown("gauge") if machine.may_run else ""
+    return unknown_cell("gauge") if machine.may_run else ""
 
 
 def _addresses(machine: ListedMachine, names: Names) -> Cell | str:
     if machine.addresses:
         return _first_of(machine.addresses)
-    return _unknown() if machine.may_run else ""
+    return unknown_cell() if machine.may_run else ""
 
 
 def _address_rank(machine: ListedMachine, names: Names) -> tuple[int, int] | None:
@@ -53,7 +62,7 @@ def _address_rank(machine: ListedMachine, names: Names) -> tuple[int, int] | Non
 def _uptime(machine: ListedMachine, names: Names) -> Cell | str:
     if machine.started_at:
         return Cell(css="num", since=machine.started_at)
-    return _unknown("num") if machine.may_run else ""
+    return unknown_cell("num") if machine.may_run else ""
 
 
 def _volume_names(machine: ListedMachine, names: Names) -> list[str]:
@@ -62,13 +71,13 @@ def _volume_names(machine: ListedMachine, names: Names) -> list[str]:
 
 def _volumes(machine: ListedMachine, names: Names) -> Cell | str:
     if machine.volumes is None:
-        return _unknown()
+        return unknown_cell()
     return _first_of(_volume_names(machine, names)) if machine.volumes else ""
 
 
 def _offline_action(machine: ListedMachine, names: Names) -> Cell | str:
     if machine.offline_action is None:
-        return _unknown()
+        return unknown_cell()
     return SETTING_TEXTS["offline_action"](str(machine.offline_action))
 
 
@@ -76,7 +85,7 @@ def _notes(machine: ListedMachine, names: Names) -> Cell:
     return Cell(legible(machine.notes), title=legible(machine.notes))
 
 
-PROCESSOR = Column(
+_PROCESSOR = Column(
     "processor",
     lazy("Processor"),
     _processor,
@@ -87,7 +96,7 @@ PROCESSOR = Column(
     is_measured=True,
     width=Width("108px", dutch="94px"),
 )
-OF_MACHINE = (
+_OF_MACHINE = (
     Column(
         "address",
         lazy("IP Address"),
@@ -129,7 +138,7 @@ OF_MACHINE = (
         width=Width("136px", dutch="160px", is_optional=True),
     ),
 )
-NOTES = Column(
+_NOTES = Column(
     "notes",
     lazy("Notes"),
     _notes,
@@ -141,55 +150,74 @@ NOTES = Column(
 )
 
 
-def _in_use(listed: ListedSpace, names: Names) -> Cell | str:
-    if listed.space is None:
-        return "" if listed.capacity_mb == 0 else _unknown("gauge")
-    percent = listed.space.percent
-    return Cell(values.percentage(percent), "gauge", percent=min(round(percent), 100), tone=listed.tone)
-
-
-def _free(listed: ListedSpace, names: Names) -> Cell | str:
-    if listed.space is None:
-        return "" if listed.capacity_mb == 0 else _unknown("num")
-    return values.size(listed.space.free_mb) if listed.space.free_mb else values.free_memory(0)
-
-
-def _capacity(listed: ListedSpace, names: Names) -> Cell | str:
-    if listed.capacity_mb is None:
-        return _unknown("num")
-    return values.size(listed.capacity_mb) if listed.capacity_mb else ""
-
-
-OF_SPACE = (
+ROLE_FILE_COLUMNS = (
     Column(
-        "in-use",
-        lazy("In Use"),
-        _in_use,
-        ("-",),
-        "gauge",
-        of_extras=True,
-        rank=lambda listed, names: -listed.space.percent if listed.space else None,
-        part_of=SPACE,
-        width=Width("minmax(112px, 140px)"),
+        "name",
+        lazy("Name"),
+        lambda role, names: Cell(legible(role.name), "name", values.ROLE_ICONS.get(role.type, "box")),
+        ("name", "id"),
+        "name",
+        width=Width("minmax(142px, 0.6fr)"),
     ),
     Column(
-        "free",
-        pgettext_lazy("space", "Free"),
-        _free,
-        ("+",),
-        "num",
-        of_extras=True,
-        rank=lambda listed, names: listed.space.free_mb if listed.space else None,
-        part_of=SPACE,
-        width=Width("76px"),
+        "status",
+        lazy("Status"),
+        lambda role, names: states.role_mark(role),
+        ("-severity", *order_by(STATE)),
+        "cell-state",
+        ("status", "progress", "severity"),
+        width=Width("minmax(164px, 0.5fr)", dutch="minmax(196px, 0.6fr)"),
     ),
     Column(
-        SPACE,
-        lazy("Capacity"),
-        _capacity,
-        ("-capacity_mb", "name", "id"),
+        "type",
+        lazy("Type"),
+        lambda role, names: values.word(values.ROLE_TYPES, role.type),
+        order_by("type"),
+        fields=("type",),
+        width=Width("110px", dutch="124px", dutch_default_above=BESIDE_PANES),
+    ),
+    Column(
+        "owner",
+        lazy("Owner Node"),
+        owner_name,
+        order_by("owner"),
+        "cell-node",
+        ("owner",),
+        width=Width("minmax(92px, 106px)", dutch="138px"),
+    ),
+    Column(
+        "priority",
+        lazy("Priority"),
+        lambda role, names: values.word(values.PRIORITIES, role.priority),
+        order_by("-priority"),
+        fields=("priority",),
+        width=Width("98px", dutch="minmax(120px, 165px)"),
+    ),
+    Column(
+        "memory",
+        lazy("Memory"),
+        lambda role, names: values.memory(role.memory_mb),
+        order_by("-memory_mb"),
         "num",
-        of_extras=True,
-        width=Width("84px", dutch="92px"),
+        ("memory_mb",),
+        width=Width("74px", dutch="80px"),
+    ),
+    Column(
+        "information",
+        lazy("Information"),
+        _role_information,
+        (),
+        "info",
+        width=Width("minmax(104px, 1.4fr)", dutch="minmax(84px, 1.2fr)"),
+    ),
+    Column(
+        "tags",
+        lazy("Tags"),
+        lambda role, names: ", ".join(role.tags),
+        order_by("tags"),
+        "tags",
+        width=Width("minmax(80px, 0.5fr)", default_above=BESIDE_PANES),
     ),
 )
+*_OF_FCM, _MEMORY, _INFORMATION, _TAGS = ROLE_FILE_COLUMNS
+ROLE_COLUMNS = (*_OF_FCM, _PROCESSOR, _MEMORY, *_OF_MACHINE, _TAGS, _NOTES, _INFORMATION)
