@@ -27,7 +27,8 @@ TABLES: tuple[tuple[str, str, Mapping[Any, Set[Any]]], ...] = (
      " offline.",
      lifecycle.RESOURCE),
     ("Role", "The state of a role is the first of these that one of its resources has: failed, pending, unknown.\n"
-     "Otherwise the role is online if all resources are online, partial if only some are, and offline if none is.",
+     "Otherwise the role is online if all resources are online, partial if only some are, and offline if none is.\n"
+     "On Windows, the role of a virtual machine is also offline if only its configuration resource is online.",
      lifecycle.ROLE),
     ("Operation", "`lost`: the cluster reported no result in time. `unknown`: the console cannot determine the result.",
      operations.NEXT),
