@@ -15,6 +15,8 @@ from clusters.api.routes import route
 from clusters.api.schemas import Output
 from clusters.domain.requests.scopes import Scope
 
+SideName = Annotated[str, Field(description="The name of the cluster or server; a text for people if it is unknown.")]
+
 
 class FailoverStepData(Output):
     title: str
@@ -26,8 +28,8 @@ class FailoverStepData(Output):
 class FailoverSheetData(Output):
     """The commands have not been tried on Windows Server."""
 
-    primary_name: str
-    replica_name: str
+    primary_name: SideName
+    replica_name: SideName
     answer: str
     warnings: list[str]
     preparation: Annotated[str, Field(description="Run this first, on each side. It has the machines in start order.")]

@@ -29,6 +29,11 @@ KINDS_BY_QUESTION = {
 """The kinds of objects that answers name."""
 
 
+def kind_named_by(question: Question) -> str:
+    """Return the kind of the objects that answers to the question name, or ""."""
+    return KINDS_BY_ANSWER.get(question.answer) or KINDS_BY_QUESTION.get(question.name, "")
+
+
 class Answers:
     """The answers of one request."""
 
@@ -64,7 +69,7 @@ class Answers:
         """Return the id of the object that the text names. Other text stays as it is."""
         if not text:
             return ""
-        if kind := KINDS_BY_ANSWER.get(question.answer) or KINDS_BY_QUESTION.get(question.name):
+        if kind := kind_named_by(question):
             return self._find(kind, text, question.name)
         if question.value_for:
             text = question.value_for(self._state, text)

@@ -8,6 +8,7 @@ from ninja import Query
 from pydantic import BaseModel, Field
 
 from clusters.access import permissions
+from clusters.api.acting.answers import kind_named_by
 from clusters.api.acting.bodies import Name, is_required
 from clusters.api.acting.objects import find_key
 from clusters.api.acting.risk_values import RiskName, name_of_risk
@@ -26,12 +27,15 @@ from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.requests.scopes import Scope
 from clusters.domain.state import State
+from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.actions.current_values import current
 from clusters.presenters.actions.fields import dialog_field
+from clusters.presenters.actions.targets import TargetOption
 from clusters.presenters.current_state import state_of
+from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.questions import question_label
@@ -54,8 +58,14 @@ class MenuQuery(BaseModel):
 
 
 class AnswerOption(Output):
-    value: str
-    name: str
+    value: Annotated[str, Field(description="The answer to send. It is the same in all languages.")]
+    name: Annotated[
+        str,
+        Field(
+            description="The name of the object that this answer stands for; with its size, if it is a `replacement`. "
+            "For other answers, a text for people."
+        ),
+    ]
     possible: bool
     detail: Annotated[str, Field(description="What this answer means, or why it is not possible.")]
 
@@ -160,7 +170,12 @@ def _question_json(
     field = dialog_field(question, action, state, keys, names)
     present = current(question, action, state, keys)
     options: list[AnswerOption] = [
-        {"value": option.value, "name": option.label, "possible": not option.refused, "detail": option.hint}
+        {
+            "value": option.value,
+            "name": _option_name(question, option, state),
+            "possible": not option.refused,
+            "detail": option.hint,
+        }
         for option in field.options
         if option.value
     ]
@@ -177,3 +192,13 @@ def _question_json(
         "value": None if present is None else to_json(question, text),
         "options": None if field.widget in ("text", "number", "flag") else options,
     }
+
+
+def _option_name(question: Question, option: TargetOption, state: State) -> str:
+    """Take the name of an object from the state, because a dialog may add figures to its label."""
+    item = state.get(Key(kind_named_by(question), option.value))
+    if item is None:
+        return option.label
+    if question.name == "replacement" and isinstance(item, UnclusteredDisk):
+        return f"{item.name} ({values.size(item.capacity_mb)})"  # as released
+    return item.name

@@ -35,7 +35,10 @@ class OperationValue(Output):
     title: str
     kind: Annotated[str, Field(description="The kind of the object. For a virtual machine, it is `role`.")]
     object: Annotated[str, Field(description="The id of the object.")]
-    name: Annotated[str, Field(description="The name of the object at the time of the request.")]
+    name: Annotated[
+        str,
+        Field(description="The name of the object at the time of the request; a text for people if it has none."),
+    ]
     target: Annotated[str | None, Field(description="The id of the node or volume that was chosen for a move.")]
     target_name: str | None
     status: Annotated[Status, Field(description="`lost` and `unknown`: the cluster may have carried it out, or not.")]

@@ -137,7 +137,10 @@ KNOWN: Registry[tuple[str, str], Callable[[State, Key], Sequence[tuple[str, str]
         ("add-disk", "unclustered"): lambda state, key: _named(state.all(UnclusteredDisk)),
     }
 )
-"""By action and question: the only possible answers, with their labels."""
+"""By action and question: the only possible answers, with their labels.
+
+The API returns these labels and accepts them as answers, unless it knows the kind of the object. Programs rely on them.
+"""
 
 
 def is_read(question: Question, action: Action, state: State, keys: Sequence[Key]) -> bool:
