@@ -4,7 +4,6 @@ from collections.abc import Iterable
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import ngettext
 
 from clustermgr.accounts.services.given_rights import AccessRole, Right
 from clusters.domain.actions.definition import RightSet
@@ -68,10 +67,7 @@ def some_of(names: Iterable[str]) -> str:
     more = len(ordered) - MAX_NAMES
     if more <= 0:
         return shown
-    return ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", more) % {
-        "names": shown,
-        "count": more,
-    }
+    return _("%(names)s and %(count)s more") % {"names": shown, "count": more}
 
 
 def clusters_text(right: Right) -> str:

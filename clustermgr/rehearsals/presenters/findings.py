@@ -140,8 +140,7 @@ def _names(finding: Finding) -> str:
     rest = finding.count - MAX_NAMES
     if rest <= 0:
         return names
-    text = ngettext("%(names)s and %(count)s more", "%(names)s and %(count)s more", rest)
-    return text % {"names": names, "count": rest}
+    return _("%(names)s and %(count)s more") % {"names": names, "count": rest}
 
 
 def _change(cure: Cure, report: Report) -> str:
