@@ -13,6 +13,7 @@ from clusters.domain.state import State
 from clusters.domain.values.impact import ANY_MACHINE, ANY_OTHER_ROLE, ANY_ROLE, Down, Impact, impact_json
 from clusters.presenters.words.impacts import interruption_text
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.tones import Tone
 
 IMPACT = "impact"
 """The name of the hidden field. Each fragment that shows a part of the impact has one."""
@@ -70,6 +71,6 @@ def present_impact(impact: Impact, state: State) -> ShownImpact:
     return ShownImpact(impact, tuple(groups))
 
 
-def tone_of(down: Down) -> str:
+def tone_of(down: Down) -> Tone:
     """From a forced shutdown on, data can be lost."""
     return "crit" if down >= Down.FORCED else "warn"

@@ -25,9 +25,10 @@ from clusters.presenters.actions.links import action_url
 from clusters.presenters.actions.move_kinds import kind_of
 from clusters.presenters.confirmation.sources import Effect, Place, SettingChange, Sources
 from clusters.presenters.forecasts.forecast import Foresight
+from clusters.presenters.words.tones import Tone
 
 OBSTACLES = ("will-wait-for-backup", "drain-may-miss-backups", "disk-has-further-files")
-TONES = {Risk.DESTROYS: "crit", Risk.INTERRUPTS: "warn"}
+TONES: dict[Risk, Tone] = {Risk.DESTROYS: "crit", Risk.INTERRUPTS: "warn"}
 APPLIED_SETTINGS: Registry[str, Callable[[State, Key], Sequence[SettingChange]]] = Registry()
 """By action: the pending settings that it applies. `vms` adds those of a restart."""
 
@@ -72,7 +73,7 @@ def dialog_sources(
     )
 
 
-def usual_tone(risk: Risk, raised: Announcement) -> str:
+def usual_tone(risk: Risk, raised: Announcement) -> Tone:
     """The usual effects carry the risk of the action only if nothing else does."""
     if raised.effects or (raised.impact.interruptions() and risk < Risk.DESTROYS):
         return ""

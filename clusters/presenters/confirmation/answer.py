@@ -14,6 +14,7 @@ from clusters.presenters.confirmation import phrases
 from clusters.presenters.confirmation.lines import INTERRUPTED, Fate, Line, is_alone
 from clusters.presenters.confirmation.sources import Readiness, Sources
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.tones import Tone
 from clusters.presenters.words.verdict import DrainVerdict, drain_verdict, verdict
 
 ABOUT_CLIENTS = frozenset({"loses-connections", "clients-disconnected"})
@@ -24,7 +25,7 @@ class Answer:
     """`tone` is "crit", "warn", "unk", or "" for a yes. `doubt` says what is not known."""
 
     headline: str
-    tone: str
+    tone: Tone
     details: tuple[str, ...] = ()
     doubt: str = ""
     names_clients: bool = False
@@ -76,7 +77,7 @@ def _verdict(sources: Sources, lines: Sequence[Line]) -> Answer | None:
     return _of_action(sources, lines, harm, tone)
 
 
-def _of_action(sources: Sources, lines: Sequence[Line], harm: str, tone: str) -> Answer | None:
+def _of_action(sources: Sources, lines: Sequence[Line], harm: str, tone: Tone) -> Answer | None:
     if sources.finding(NOT_SAFE):
         return _not_safe(harm)
     is_unknown = sources.finding(SAFETY_UNKNOWN) is not None
@@ -94,7 +95,7 @@ def _of_action(sources: Sources, lines: Sequence[Line], harm: str, tone: str) ->
     return Answer(capfirst(harm), tone, doubt=doubt)
 
 
-def _of_drain(sources: Sources, lines: Sequence[Line], harm: str, tone: str) -> Answer:
+def _of_drain(sources: Sources, lines: Sequence[Line], harm: str, tone: Tone) -> Answer:
     judged = drain_verdict(sources.forecast)
     if judged in (DrainVerdict.STOPS_ROLES, DrainVerdict.NOT_SAFE):
         return _not_safe(harm)
@@ -121,7 +122,7 @@ def _doubt_of_drain(sources: Sources, judged: DrainVerdict) -> str:
     return _("Unknown whether this is safe.") if judged is DrainVerdict.UNKNOWN else ""
 
 
-def _of_plan(readiness: Readiness, harm: str, tone: str) -> Answer:
+def _of_plan(readiness: Readiness, harm: str, tone: Tone) -> Answer:
     details = (readiness.detail,)
     if readiness.is_yes:
         return Answer(phrases.but(readiness.text, harm), tone, details)
@@ -143,7 +144,7 @@ def _not_safe(harm: str) -> Answer:
     return Answer(_("Not safe: %(why)s") % {"why": harm} if harm else _("Not safe"), "crit")
 
 
-def _tone(lines: Sequence[Line]) -> str:
+def _tone(lines: Sequence[Line]) -> Tone:
     return "crit" if any(line.can_lose_data or line.fate is Fate.STAYS for line in lines) else "warn"
 
 

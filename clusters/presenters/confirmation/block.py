@@ -17,6 +17,7 @@ from clusters.presenters.forecasts.aftermath import Aftermath, Remark, present_a
 from clusters.presenters.forecasts.forecast import Foresight
 from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.tones import Tone
 
 MAX_LINES = 100
 """Further lines unfold."""
@@ -158,7 +159,7 @@ def _deviations(sources: Sources, own: Sequence[Line]) -> Iterator[Remark]:
             continue
         is_other = line.is_added or line.down is None or outcome.effect is not RoleEffect.MOVES
         if line.mark and line.fate is not Fate.UNKNOWN and is_other:
-            tone = "crit" if line.mark.tone == "crit" else "warn"
+            tone: Tone = "crit" if line.mark.tone == "crit" else "warn"
             yield Remark(f"{line.name}: {line.mark.word}. {line.why}".strip(), tone)
         planned = sources.targets.get(line.role)
         if line.target and outcome.target not in (planned, outcome.source):

@@ -10,6 +10,7 @@ from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.domain.values.impact import NO_HARM, Impact, RoleInterruption
 from clusters.presenters.forecasts.forecast import NO_FORECAST, Foresight
+from clusters.presenters.words.tones import Tone
 
 
 class Place(StrEnum):
@@ -36,7 +37,7 @@ class Effect:
     """A message of the action. Without a tone, it is a note."""
 
     message: Message
-    tone: str = ""
+    tone: Tone = ""
     is_usual: bool = False  # the action always has it
 
 

@@ -12,6 +12,7 @@ from clusters.presenters.lists.facts import Meter, percent
 from clusters.presenters.words import counts, values
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.tones import Tone
 
 FULL = 90
 """Percent of memory above which a node counts as full. The bars of nodes have a mark there."""
@@ -22,7 +23,7 @@ class Remark:
     """Without a tone, it is a note."""
 
     text: str
-    tone: str = ""
+    tone: Tone = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +43,7 @@ def present_aftermath(forecast: Forecast, names: Names, node: str, *, is_wide: b
     """`node` is drained or gone. A wide block has the margin beside its answer."""
     after = forecast.afterwards if node else None
     finding = next((finding for finding in forecast.findings if finding.code in NEXT_LOSS_CODES), None)
-    tone = "warn" if finding and finding.code == "forecast-next-failure" else ""
+    tone: Tone = "warn" if finding and finding.code == "forecast-next-failure" else ""
     warnings = list(_warnings(after, names)) if after else []
     facts = list(_facts(forecast, after, node)) if after else []
     margin = _margin(after) if after else None

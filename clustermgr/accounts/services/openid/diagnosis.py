@@ -3,7 +3,6 @@
 import secrets
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Literal
 
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
@@ -23,8 +22,7 @@ from clustermgr.accounts.services.openid import attempts, client, discovery, fau
 from clustermgr.accounts.services.openid.sentences import SENTENCES
 from clusters.access import company_accounts
 from clusters.models import DirectoryGroup
-
-Tone = Literal["good", "warn", "crit"]
+from clusters.presenters.words.tones import Tone
 
 
 @dataclass(frozen=True, slots=True)
