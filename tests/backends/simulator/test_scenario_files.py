@@ -3,7 +3,7 @@
 import os
 import re
 from contextlib import suppress
-from io import StringIO
+from io import BytesIO, StringIO, TextIOWrapper
 from pathlib import Path
 
 import pytest
@@ -93,6 +93,15 @@ def test_the_next_file_runs_after_a_refused_one(tmp_path, capsys):
         call_command("scenario", str(bad), str(good), stdout=out, stderr=out)
     assert f"{bad}: line 1" in out.getvalue()
     assert "running on N2" in out.getvalue()
+
+
+def test_an_accent_is_escaped_if_the_output_is_ascii(tmp_path):
+    file = tmp_path / "story.txt"
+    file.write_text(f"# Büro\n{STORY}", encoding="utf-8")
+    with TextIOWrapper(BytesIO(), "ascii") as out:
+        call_command("scenario", str(file), stdout=out)
+        out.seek(0)
+        assert out.readline() == "# B\\xfcro\n"
 
 
 def test_a_file_that_is_too_large_is_refused():

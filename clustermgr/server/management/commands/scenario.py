@@ -45,7 +45,8 @@ class Command(BaseCommand):
             items = {str(key): encode(item) for key, item in result.state.items()}
             self.stdout.write(json.dumps({"file": str(path), "ok": not result.failures, "state": items}, indent=1))
         else:
-            self.stdout.write(result.text)
+            encoding = self.stdout.encoding or "utf-8"  # with LC_ALL=C, it can be ASCII
+            self.stdout.write(result.text.encode(encoding, "backslashreplace").decode(encoding))
         return self._report(path, result)
 
     def _report(self, path: Path, result: ScenarioResult) -> bool:
