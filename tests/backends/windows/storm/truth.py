@@ -21,11 +21,15 @@ KEEP_RUNNING = ("remove-machine", "delete-checkpoint")
 
 @dataclass(frozen=True)
 class Announced:
-    """Names of machines: those that may stop, be unavailable for a moment, or lose the path to a file."""
+    """Names of machines: those that may stop, be unavailable for a moment, or lose their paths in `lost_folder`."""
 
     stop: frozenset = frozenset()
     fail_over: frozenset = frozenset()
     lose_paths: frozenset = frozenset()
+    lost_folder: str = ""  # in small letters
+
+    def allows_loss(self, name, path):
+        return name in self.lose_paths and path.startswith(f"{self.lost_folder}\\")
 
 
 def announced_by(action, state, key, command):
@@ -47,11 +51,12 @@ def announced_by(action, state, key, command):
     if effects.keys() & {"maintenance-dependents-offline", "shared-path-disappears"}:
         machines = all_machines(state) if "shared-path-disappears" in effects else state.all(VirtualMachine)
         stop.update(machine.name for machine in machines if key.id in volumes_of(machine))
-    lose_paths = set()
+    lose_paths, lost_folder = set(), ""
     if "shared-path-disappears" in effects:  # the dialog also lists a role that has only a parent disk on the volume
         listed = {one.key for one in Assessment([command], state).interruptions}
         lose_paths = {role.name for role in roles if role_key(role.id) in listed}
-    return Announced(frozenset(stop), frozenset(fail_over), frozenset(lose_paths))
+        lost_folder = ids.folder_of(state, key.id).lower()
+    return Announced(frozenset(stop), frozenset(fail_over), frozenset(lose_paths), lost_folder)
 
 
 class Watch:
@@ -74,10 +79,11 @@ class Watch:
         with self._lab.lock:
             down = self._working - self._find_working() - announced.stop
             interrupted = (self._working & self._stopped) - self._paused - down - announced.stop - announced.fail_over
+            lost = [(name, path) for name, path in self._lost_files() if not announced.allows_loss(name, path)]
             return [
                 *(f"{name} has stopped, or lost its storage" for name in sorted(down)),
                 *(f"{name} was interrupted" for name in sorted(interrupted)),
-                *(f"{name} has lost {path}" for name, path in self._lost_files() if name not in announced.lose_paths),
+                *(f"{name} has lost {path}" for name, path in lost),
             ]
 
     def _look(self):
