@@ -57,7 +57,9 @@ def test_a_right_keeps_the_powers_of_the_version_that_gave_it():
 def test_an_older_right_lacks_an_action_that_a_later_version_adds_to_its_set(monkeypatch, action_set):
     monkeypatch.setattr(action_sets, "ACTIONS", ACTIONS | {"clean-up": replace(ACTIONS["clean-up"], since=PRESENT)})
     old, new = (actions_of(action_set, LimitKind.MACHINE, (), release) for release in (Release.V1_3, PRESENT))
-    assert new - old == {"clean-up", "restart-machine"}
+    later = {name for name, action in action_sets.ACTIONS.items() if action.since > Release.V1_3}
+    assert "clean-up" in new - old
+    assert old == new - later
 
 
 @pytest.mark.parametrize(
