@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from clusters.domain.actions.command_risks import Assessment
-from clusters.domain.commands import Command, StartRole
+from clusters.domain.actions.permits import role_of
+from clusters.domain.commands import BringOnline, Command, StartRole
 from clusters.domain.impacts.grades import Treatment, grade_of
 from clusters.domain.items import Role
 from clusters.domain.messages import Message, say
@@ -45,14 +46,18 @@ def verdict_on_data(state: State, requested: Sequence[Command]) -> Verdict:
     possible = data_losses(state)
     if not possible:
         return YES
-    booting = {command.subject.id for command in requested if _leads_to_boot(command, state)}
-    booting |= {command.role for command in requested if isinstance(command, CloneMachine)}
+    booting = {_booting_role(command, state) for command in requested}
     found = [loss for _command, loss in Assessment(requested, state).data_losses]
     found += [loss for loss in possible if loss.role in booting and loss.in_failure]
     return join(no(Limit.STORAGE, loss.message) for loss in found)
 
 
-def _leads_to_boot(command: Command, state: State) -> bool:
-    machine = state.find(VirtualMachine, command.subject.id)
-    is_off = machine is not None and machine.power is Power.OFF
-    return isinstance(command, DeleteSavedState) or (isinstance(command, StartRole) and is_off)
+def _booting_role(command: Command, state: State) -> str:
+    """Return the role from whose disks the command lets a machine boot, or "". A saved machine continues its run."""
+    if isinstance(command, CloneMachine | DeleteSavedState):
+        return command.role
+    if not isinstance(command, StartRole | BringOnline):
+        return ""
+    role = role_of(state, command.subject)  # a resource brings along those that it depends on
+    machine = state.find(VirtualMachine, role.id) if role else None
+    return machine.id if machine and machine.power in (Power.OFF, Power.UNKNOWN) else ""
