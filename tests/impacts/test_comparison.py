@@ -7,9 +7,12 @@ import pytest
 from clusters.domain import commands
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.forecast import Forecast
-from clusters.domain.requests.confirmed import beyond
+from clusters.domain.items import Resource
+from clusters.domain.messages import from_parameter
+from clusters.domain.requests.confirmed import beyond, beyond_by_command, part_for
 from clusters.domain.requests.forecast_impact import added_by
-from clusters.domain.values.impact import ANY_MACHINE, NO_HARM, Impact, impact_json, read_impact
+from clusters.domain.states import ResourceState
+from clusters.domain.values.impact import ANY_MACHINE, ANY_ROLE, NO_HARM, Impact, impact_json, read_impact
 from clusters.domain.values.traits import Trait
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.values import NOT_READ
@@ -20,6 +23,13 @@ from vms.presenters.move_kinds import OF_MACHINES
 
 PACEMAKER = (Trait.ALWAYS_DRAINS, Trait.PLACES_CONTINUOUSLY, Trait.MAINTENANCE, Trait.MACHINE_FILES)
 TURNS_OFF = replace(VM, offline_action=OfflineAction.TURN_OFF)
+SHARE = Resource("share", "share", role="fs", state=ResourceState.ONLINE)
+QUORUM = {"votes": 3, "votes_needed": 2, "votes_present": 3}
+PRIORITY = (("priority", "3000"),)
+
+
+def differences(refusal):
+    return [one.code for one in from_parameter(dict(refusal.params)["why"])] if refusal else []
 
 
 def test_a_rule_covers_new_machines_up_to_its_grade_and_no_other_roles():
@@ -96,3 +106,40 @@ def test_an_unread_threshold_does_not_promise_a_live_migration(traits, grade):
 def test_the_move_dialog_does_not_call_an_unknown_offline_action_save():
     state = cluster(replace(VM, warnings=(UNKNOWN_OFFLINE_ACTION,)))
     assert OF_MACHINES["move-machine"].setting(state, "web") == NOT_READ
+
+
+def test_only_a_whole_request_is_refused_because_the_cluster_would_survive_less():
+    only_n1 = commands.SetResource("share", (("possible_owners", "N1"),))
+    now = Assessment([only_n1], cluster(SHARE, **QUORUM))
+    assert beyond(now.impact_on_objects, now, is_whole_request=True)
+    assert not beyond(now.impact, now, is_whole_request=True)
+    assert not beyond(now.impact_on_objects, now)
+
+
+def test_a_role_gets_none_of_its_commands_if_that_for_a_resource_does_more():
+    requested = [commands.SetRole("fs", PRIORITY), commands.TakeOffline("share"), commands.SetRole("web", PRIORITY)]
+    assert [bool(why) for why in beyond_by_command(NO_HARM, requested, cluster(SHARE))] == [True, True, False]
+
+
+@pytest.mark.parametrize(("has_forecast", "kept"), [(False, {"role/web"}), (True, {"role/web", "role/fs"})])
+def test_the_operation_of_a_role_keeps_other_roles_only_from_a_forecast(has_forecast, kept):
+    confirmed = Impact({"role/web": {"down": 2}, "role/fs": {"down": 2}}, has_forecast)
+    assert part_for(confirmed, Assessment([commands.MoveRole("web")], cluster())).objects.keys() == kept
+
+
+def test_a_command_that_can_stop_any_role_needs_that_confirmed():
+    named_like_the_rule = replace(WEB, id=ANY_ROLE)
+    forced = Assessment([commands.StartNode("N1", force_quorum=True)], cluster(named_like_the_rule))
+    every_machine = Impact({ANY_MACHINE: {"down": 4, "lost": 1}})
+    assert differences(beyond(every_machine, forced)) == ["any-role-can-stop"]
+
+
+@pytest.mark.parametrize(("confirmed", "present", "accepts_unread", "codes"), [
+    ({}, {"tags": ("b",)}, False, []),
+    ({"tags": "a"}, {"tags": ("b",)}, True, ["value-has-changed"]),
+    ({"tags": "a"}, {"is_hardware_known": False}, False, ["value-is-unread"]),
+    ({"tags": "a"}, {"is_hardware_known": False}, True, []),
+], ids=["no value was shown", "changed", "unread", "unread in a backend"])  # fmt: skip
+def test_a_value_is_compared_if_it_was_shown(confirmed, present, accepts_unread, codes):
+    now = Assessment([SetMachine("web", (("tags", "c"),))], cluster(replace(VM, **present)))
+    assert differences(beyond(Impact({"role/web": confirmed}), now, accepts_unread=accepts_unread)) == codes
