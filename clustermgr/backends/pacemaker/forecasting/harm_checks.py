@@ -72,7 +72,8 @@ class HarmChecks:
         transport = self._transports[view.node]
         targets = self.hypervisor.drain_targets([command])
         down = self.hypervisor.down_nodes()
-        try:
+        effects = None
+        with suppress(*NO_PLAN):
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
                 cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out
                 steered = drafts.steered(targets, view)
@@ -81,8 +82,9 @@ class HarmChecks:
                     return reason
                 if reason := down_hypervisors.plan_refusal(plan, down, view):
                     return reason
-                effects = await self._new_effects(plan, cib, view, at)
-        except NO_PLAN:
+                effects = side_effects.of_plan(plan, view)  # all of them count if the next plan does not come
+                effects = await self._new_effects(effects, cib, view, at)
+        if effects is None:
             if draining:
                 reason = down_hypervisors.unplanned_drain_refusal(leaving, targets, down, view)
                 return reason or move_checks.unplanned_drain_refusal(leaving, view)
@@ -104,7 +106,7 @@ class HarmChecks:
             cib = (await transport.run(CIB, JOB_CHECK_SECONDS)).out
             draft = await asyncio.to_thread(drafts.draft_programs, cib, programs, view, at)
             plan = await run_scheduler(draft, transport, view, JOB_CHECK_SECONDS)
-            effects = await self._new_effects(plan, cib, view, at)
+            effects = await self._new_effects(side_effects.of_plan(plan, view), cib, view, at)
         except TransportError as error:
             raise Unreachable(error.message) from error
         except NO_PLAN:
@@ -130,7 +132,8 @@ class HarmChecks:
         down = self.hypervisor.down_nodes()
         refused = {move.key: why for move in planned if (why := down_hypervisors.move_refusal(move, down, view))}
         transport = self._transports[view.node]
-        try:
+        effects = None
+        with suppress(*NO_PLAN):
             async with asyncio.timeout(MOVE_CHECK_SECONDS):
                 cib = (await transport.run(CIB, MOVE_CHECK_SECONDS)).out if planned else ""
                 while remaining := [move for move in planned if move.key not in refused]:
@@ -139,11 +142,12 @@ class HarmChecks:
                     if refusals := move_checks.refusals(remaining, plan, view):
                         refused |= refusals
                         continue
-                    effects = await self._new_effects(plan, cib, view, at, {move.role for move in remaining})
+                    effects = _effects_of_moves(remaining, plan, view)  # all count if the next plan does not come
+                    effects = await self._new_effects(effects, cib, view, at)
                     break
                 else:
                     return refused
-        except NO_PLAN:
+        if effects is None:
             return move_checks.refusals_without_plan(planned, unshown) | refused
         reason = down_hypervisors.plan_refusal(plan, down, view) or await self._refusal(effects)
         return refused | {move.key: reason for move in remaining if reason}
@@ -192,7 +196,7 @@ class HarmChecks:
             return next(iter(refusals.values()))
         if reason := down_hypervisors.plan_refusal(plan, self.hypervisor.down_nodes(), view):
             return reason
-        return await self._refusal(await self._new_effects(plan, cib, view, at, {move.role for move in moves}))
+        return await self._refusal(await self._new_effects(_effects_of_moves(moves, plan, view), cib, view, at))
 
     async def emptied_node_refusal(self, node: str, view: View) -> Message:
         """Check the last step of a drain: standby, or the stop of the Cluster service of a node (by id)."""
@@ -221,12 +225,8 @@ class HarmChecks:
         name = node_name(node, view)
         return harm_gate.stop_refusal(name, await self._proof(name, self.hypervisor.running), self._now()) or NOTHING
 
-    async def _new_effects(
-        self, plan: Plan, cib: str, view: View, at: datetime, moved: Collection[str] = ()
-    ) -> SideEffects:
-        """Return the effects of a plan that Pacemaker has not planned anyway. `moved` roles may restart."""
-        effects = side_effects.of_plan(plan, view)
-        effects = replace(effects, restarted={role: on for role, on in effects.restarted.items() if role not in moved})
+    async def _new_effects(self, effects: SideEffects, cib: str, view: View, at: datetime) -> SideEffects:
+        """Return the effects that Pacemaker has not planned anyway. That takes a second plan."""
         if not effects:
             return effects
         _, unchanged = await plan_commands(cib, [], self._transports[view.node], view, at)
@@ -279,6 +279,13 @@ class HarmChecks:
         asked_at = self._now()
         transport = self._transports.get(node)
         return Proof(node, await question(transport) if transport else None, asked_at)
+
+
+def _effects_of_moves(moves: Sequence[MoveConstraint], plan: Plan, view: View) -> SideEffects:
+    """Return the effects of their plan. The moved roles themselves may restart."""
+    effects = side_effects.of_plan(plan, view)
+    moved = {move.role for move in moves}
+    return replace(effects, restarted={role: node for role, node in effects.restarted.items() if role not in moved})
 
 
 def _announced(command: Command, effects: SideEffects, may_restart: bool) -> SideEffects:
