@@ -3,9 +3,10 @@
 import os
 import sys
 
+from clustermgr.server.configuration.environment import SettingError
+from clustermgr.server.configuration.folders import OWN_SETTINGS
 from clustermgr.server.garbage_collection import collect_seldom
 
-OWN_SETTINGS = "clustermgr.settings"  # other settings may keep the data elsewhere
 SERVERS = frozenset({"run", "serve", "runcontroller"})  # their work is that of the console, not of who started them
 CHANGING = frozenset(
     "addcluster backup changepassword copycluster createsuperuser createtoken createvm resetcluster resetfactor "
@@ -21,7 +22,6 @@ def main() -> None:
     collect_seldom()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
-    from clustermgr.server.configuration.environment import SettingError
     from clustermgr.server.installation import require_installation
 
     try:

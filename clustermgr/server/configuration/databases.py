@@ -6,6 +6,7 @@ theirs (`clusters/ledger/database/threads.py`).
 """
 
 import os
+from collections.abc import Mapping
 from pathlib import Path
 from socket import gethostname
 from typing import Any
@@ -18,6 +19,7 @@ SQLITE_LOCK_WAIT_SECONDS = 20
 POSTGRESQL_POOL_SIZE = 20
 POSTGRESQL_WAIT_SECONDS = 2  # for a connection; then the page reports that the database does not respond
 POSTGRESQL_NAME_LENGTH = 63
+POSTGRESQL_PORT = "5432"
 
 
 def sqlite(file: Path) -> dict[str, Any]:
@@ -42,6 +44,18 @@ def configuration(url: str, connections: int = POSTGRESQL_POOL_SIZE) -> dict[str
         database["OPTIONS"]["pool"] = {**_OPTIONS[engine]["pool"], "max_size": connections}
         database["OPTIONS"]["application_name"] = _application_name(options.get("application_name", "cluster console"))
     return database
+
+
+def description(database: Mapping[str, Any]) -> str:
+    """Return which database these settings name, for a sentence. It contains neither user nor password."""
+    if database["ENGINE"].endswith("sqlite3"):
+        return f"the SQLite database {os.path.realpath(database['NAME'])}"
+    options = database["OPTIONS"]
+    name = database["NAME"] or options.get("dbname") or "without a name"
+    host = database["HOST"] or options.get("host") or options.get("service") or "the default host"
+    port = database["PORT"] or options.get("port")
+    place = f"{host}, port {port}" if port and str(port) != POSTGRESQL_PORT else host
+    return f"the PostgreSQL database {name} on {place}"
 
 
 def _application_name(name: str) -> str:

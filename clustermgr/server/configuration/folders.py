@@ -8,6 +8,8 @@ from clustermgr.server.configuration.environment import SettingError, text
 PACKAGE = Path(__file__).resolve().parents[2]
 CHECKOUT = PACKAGE.parent
 DATABASE_FILE, SECRET_KEY_FILE, AUDIT_KEYS_FILE = "console.sqlite3", "secret-key", "audit-keys"  # in `data()`
+DATABASE_IN_USE_FILE, MOVED_DATABASE_FILE = "database-in-use", f"{DATABASE_FILE}.moved"  # likewise
+OWN_SETTINGS = "clustermgr.settings"  # other settings may keep the data elsewhere
 
 
 def is_checkout() -> bool:

@@ -8,6 +8,7 @@ from time import monotonic
 
 from django.db import connection
 
+from clustermgr.server import database_in_use
 from clustermgr.server.upgrades import refusals, registry, shared_files
 from clustermgr.server.upgrades.stored_format import Difference, difference
 from clustermgr.server.upgrades.version import own_version
@@ -37,6 +38,7 @@ class Watch:
         self._on_mismatch = on_mismatch
         self._address = ""
         self._share_at = 0.0
+        self._has_recorded_database = False
 
     def prepare_pages(self) -> None:
         """Call this before the first page is served, because other processes must have its static files, too."""
@@ -75,6 +77,9 @@ class Watch:
         try:
             _remember(difference())
             registry.report_alive(self._address, controls=self._work is not None and not _mismatch)
+            if not self._has_recorded_database:  # only now, so that a mistyped address is not recorded
+                database_in_use.record()
+                self._has_recorded_database = True
             if self._address and not _mismatch:
                 self._share()
         except ERRORS as error:

@@ -101,6 +101,12 @@ def test_a_restore_returns_the_data_of_the_backup(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
+def test_both_commands_end_with_the_name_of_the_database(tmp_path: Path) -> None:
+    for command in ("backup", "restore"):
+        assert connection.settings_dict["NAME"] in manage(command, tmp_path / "copy").splitlines()[-1]
+
+
+@pytest.mark.slow
 def test_a_restore_keeps_the_newer_entries_of_the_audit_log(tmp_path: Path) -> None:
     write(2)
     User.objects.create_user("unsealed-in-the-backup")

@@ -13,6 +13,7 @@ from django.core.management.base import BaseCommand
 from django.db import DatabaseError, connection
 
 from clustermgr.server.backups import postgresql, sqlite
+from clustermgr.server.configuration import databases
 from clustermgr.server.configuration.environment import text
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
@@ -47,3 +48,4 @@ class Command(BaseCommand):
             self.stdout.write(
                 f"Not included: {kept}, which decrypts stored SSH keys and passwords. Copy it to another place."
             )
+        self.stdout.write(f"This is a backup of {databases.description(connection.settings_dict)}.")

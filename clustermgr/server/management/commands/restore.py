@@ -14,9 +14,11 @@ from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from clustermgr.auditlog.services.restoring import KeptLog, kept_log
+from clustermgr.server import database_in_use
 from clustermgr.server.backups import ended_access, postgresql, previous, rules, sqlite
 from clustermgr.server.backups.occupancy import exclusive_use
 from clustermgr.server.backups.previous import Previous, Restore
+from clustermgr.server.configuration import databases
 
 
 class Command(BaseCommand):
@@ -55,6 +57,7 @@ class Command(BaseCommand):
         self.stdout.write(
             "To use stored SSH keys and passwords, also restore the credential keys (docs/run/backup.md)."
         )
+        self.stdout.write(f"The backup was restored into {databases.description(connection.settings_dict)}.")
 
     def _restore(self, backup: Path, audit_log: KeptLog) -> Previous:
         is_sqlite = connection.vendor == "sqlite"
@@ -67,6 +70,8 @@ class Command(BaseCommand):
         connection.close()
         if is_sqlite:
             former = sqlite.restore(backup, Path(connection.settings_dict["NAME"]))
+            if database_in_use.is_own_file():  # which is no longer abandoned
+                database_in_use.record()
             if former:
                 self.stdout.write(
                     f"The previous database is now {former}. Remove this file when you no longer need it."

@@ -1,0 +1,59 @@
+"""Remembers in the data folder on which database its console last ran, unless that is the folder's own SQLite file.
+
+Only a running console writes this: `migrate` and `loaddata` may be a trial of a move, after which SQLite stays in use.
+The folder's own file is never recorded, because a start that lacks DATABASE_URL must not lock out the real console.
+"""
+
+import logging
+import secrets
+from contextlib import suppress
+from pathlib import Path
+
+from django.conf import settings
+
+from clustermgr.server.configuration import databases
+from clustermgr.server.configuration.folders import DATABASE_FILE, DATABASE_IN_USE_FILE, OWN_SETTINGS
+
+log = logging.getLogger(__name__)
+
+
+def recorded(folder: Path) -> str:
+    """Return the description of the database, or "" if none is recorded. Raises OSError."""
+    try:
+        return (folder / DATABASE_IN_USE_FILE).read_text(encoding="utf-8", errors="replace").strip()
+    except FileNotFoundError:
+        return ""
+
+
+def is_own_file() -> bool:
+    """Whether this process uses the SQLite file in its data folder."""
+    return _current() == databases.description(databases.sqlite(settings.VAR_DIR / DATABASE_FILE))
+
+
+def record() -> None:
+    """Record the database of this process. A folder that cannot be written does not stop the console."""
+    if settings.SETTINGS_MODULE != OWN_SETTINGS:
+        return
+    file = settings.VAR_DIR / DATABASE_IN_USE_FILE
+    try:
+        if is_own_file():
+            if file.exists():  # on a read-only disk, deleting a missing file fails, too
+                file.unlink(missing_ok=True)
+        elif recorded(settings.VAR_DIR) != _current():
+            _write(file, _current())
+    except OSError as error:
+        log.warning("%s cannot be updated, so commands may not notice a wrong DATABASE_URL: %s", file, error.strerror)
+
+
+def _current() -> str:
+    return databases.description(settings.DATABASES["default"])
+
+
+def _write(file: Path, line: str) -> None:
+    draft = file.with_name(f"{file.name}.{secrets.token_hex(8)}")  # containers with one volume have equal process ids
+    try:
+        draft.write_text(f"{line}\n", encoding="utf-8", errors="replace")
+        draft.replace(file)
+    finally:
+        with suppress(OSError):
+            draft.unlink()
