@@ -20,4 +20,5 @@ def _faults_panel() -> AddedPanel:
 EXTENSION = Extension(
     pages=(START_PANELS.register(_faults_panel),),
     signals=(ON_REMOVAL.register(_forget_metrics),),
+    workers=("clustermgr.server.key_retention.RemovedKeysWorker",),
 )

@@ -4,6 +4,7 @@ import os
 import stat
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -13,6 +14,7 @@ from clusters.credentials import keyring
 from clusters.credentials.keyring import KeysInEnvironment, UnreadableSecret
 
 SECRET = "correct horse battery staple"
+TODAY = date(2027, 1, 4)
 
 
 def test_an_encrypted_text_can_be_decrypted_for_its_purpose() -> None:
@@ -115,15 +117,15 @@ def test_keys_in_the_environment_cannot_be_changed(settings: Settings) -> None:
     with pytest.raises(KeysInEnvironment):
         keyring.add_key()
     with pytest.raises(KeysInEnvironment):
-        keyring.delete_unused_keys(())
+        keyring.remove_unused_keys((), TODAY)
 
 
-def test_unused_keys_are_deleted_except_the_current_one() -> None:
+def test_unused_keys_are_removed_except_the_current_one() -> None:
     first, second, third = keyring.add_key(), keyring.add_key(), keyring.add_key()
-    assert keyring.delete_unused_keys({first.id}) == 1
+    assert keyring.remove_unused_keys({first.id}, TODAY) == 1
     assert [key.id for key in keyring.read_keys()] == [third.id, first.id]
     assert second.id not in {key.id for key in keyring.read_keys()}
-    assert keyring.delete_unused_keys(()) == 1
+    assert keyring.remove_unused_keys((), TODAY) == 1
 
 
 def test_processes_that_start_together_create_one_key() -> None:
