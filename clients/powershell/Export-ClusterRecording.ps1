@@ -99,7 +99,7 @@ $ErrorActionPreference = 'Stop'
 
 Import-Module CimCmdlets, FailoverClusters, Hyper-V -ErrorAction Ignore
 
-$script:Version = 4
+$script:Version = 5
 
 $script:GroupColumns = 'Id', 'Name', 'State', 'OwnerNode', 'GroupType', 'StatusInformation', 'Priority', 'PersistentState',
     'AutoFailbackType', 'FailbackWindowStart', 'FailbackWindowEnd', 'FailoverThreshold', 'FailoverPeriod', 'AntiAffinityClassNames'
@@ -414,7 +414,8 @@ function Get-WsfcSnapshot {
     # A dead disk can hold up the part Storage for minutes, and a node that hangs the part Machines: read each with a call
     # of its own. A machine that Machines lacks is not off, but unknown: ask its node for LocalMachines, which has the same
     # table. Moves are the machines that Windows moves, copies or merges at this moment. Roles takes long, and changes rarely.
-    # Jobs are those of the Hyper-V of this node. Load is what its machines have read, written, received and sent until now.
+    # Jobs are those of the Hyper-V of this node. Load is what its machines have read, written, received and sent until now,
+    # and the present use of each processor.
     # -Group: only the roles with these names, for example after an event, with their resources and machines. A role that is
     # missing is deleted, but not a machine: see above. With -Part Moves, only what becomes of the moves of these roles.
     [CmdletBinding()]
@@ -548,6 +549,10 @@ function Get-WsfcSnapshot {
         }
         $blocks.freememory = {
             Write-WsfcClass freememory Win32_PerfRawData_BalancerStats_HyperVDynamicMemoryBalancer Name, AvailableMemory @source
+        }
+        # SystemName is the id of a machine, or the name of this node. The cluster's namespace lacks this class.
+        $blocks.processorload = {
+            Write-WsfcClass processorload Msvm_Processor SystemName, LoadPercentage -Namespace root/virtualization/v2 -Optional -Seconds 10
         }
     }
     Write-WsfcAnswer $blocks
@@ -1482,6 +1487,23 @@ function Receive-Visit {
     }
 }
 
+function Write-ProcessorUse {
+    # Both figures of Hyper-V for the share of a node that its machines use. The file has them for each machine.
+    param([string]$Node)
+    $of = @{}
+    foreach ($call in $calls) { if ($call.IsOfNode -and $call.Node -eq $Node) { $of[$call.Part] = $call } }
+    if (-not ($of['Host'] -and $of['LocalMachines'] -and $of['Load'])) { return }
+    $count = @(Get-Row $of['Host'] host)[0].LogicalProcessorCount
+    $running = @(Get-Row $of['LocalMachines'] machines | Where-Object { $_.EnabledState -eq 2 })
+    if (-not $count -or -not $running.Count) { return }
+    $ids = @($running | ForEach-Object { $_.Name })
+    $processors = @(Get-Row $of['Load'] processorload | Where-Object { $ids -contains $_.SystemName })
+    $coarse = ($running | ForEach-Object { $_.ProcessorLoad } | Measure-Object -Sum).Sum
+    $busy = ($processors | ForEach-Object { $_.LoadPercentage } | Measure-Object -Sum).Sum
+    $exact = if ($processors.Count) { [Math]::Round($busy / $count) } else { '?' }
+    Write-Host "Virtual machines use $coarse % of $Node according to ProcessorLoad, and $exact % according to LoadPercentage."
+}
+
 function Wait-Visit {
     param([hashtable[]]$Visits)
     if ($jobs.Count) { $null = Wait-Job -Job $jobs.ToArray() -Timeout $TimeoutSeconds }
@@ -1512,6 +1534,7 @@ try {
     Write-Host 'Writing the file...'
     Initialize-Address @(Get-Row $calls[0] networks)
     Write-Recording $file $calls
+    foreach ($node in $running) { Write-ProcessorUse $node.Name }
     foreach ($failure in $failures) { Write-Warning $failure }
     Write-Host "The recording is in $file. Open it in Cluster Console with Add cluster > From a file."
     if ($KeepNames) { Write-Host 'The file contains real names, notes and events. Keep it within your organisation.' }

@@ -93,6 +93,10 @@ TEXTS = {
         "Oversized and idle machines, until there is a week of readings. Days left: %(days)s."
     ),
     "housekeeping-readings-missing": lazy("Running machines with too few readings in this week: %(count)s."),
+    "housekeeping-processor-use-coarse": lazy(
+        "Running machines whose processor readings are too coarse to tell whether they are idle: %(count)s. The "
+        "console needs a week of exact readings. The Connection page says if a node does not deliver them."
+    ),
     "housekeeping-demand-unknown": lazy("Running machines whose memory demand is unknown: %(count)s."),
     "housekeeping-volumes-offline": lazy("Files on volumes that are not online: %(names)s."),
     "housekeeping-files-unchecked": lazy("Unused disk files, until the console has checked them."),

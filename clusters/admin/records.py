@@ -114,5 +114,5 @@ class CopyAdmin(ReadOnly, SeenBySuperusers):
 show(models.Copy, CopyAdmin, "cluster original_name taken_at names_replaced file_name", exclude=("setup", "numbers"))
 show(models.Blob, ReadOnly, "name cluster at", "name cluster", exclude=("body",))
 show(models.Gauge, ReadOnly, "key kind cluster slot since", "kind cluster", search_fields=("key",))
-show(models.Sample, ReadOnly, "cluster minute at", "cluster", exclude=("body", "rates", "peaks", "summary"))
+show(models.Sample, ReadOnly, "cluster minute at", "cluster", exclude=("body", "rates", "peaks", "summary", "coarse"))
 show(models.MaskedNumber, ReadOnly, "number kind key cluster", "cluster", search_fields=("number", "key"))

@@ -48,7 +48,8 @@ class Reading:
     """Current use of a role or node. None: unknown.
 
     `cpu` is in percent of its own processors, 0 to 100. Storage (read, written, and requests to disks) and network
-    (received, sent) are amounts per second; a megabyte has 1,000,000 bytes.
+    (received, sent) are amounts per second; a megabyte has 1,000,000 bytes. `is_cpu_coarse`: the `cpu` of a role can
+    be far too low, so it does not prove that the role is idle.
     """
 
     cpu: int | None = None
@@ -58,6 +59,7 @@ class Reading:
     requests_s: float | None = None
     received_mb_s: float | None = None
     sent_mb_s: float | None = None
+    is_cpu_coarse: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,6 +41,7 @@ class Sample(models.Model):
     rates = models.BinaryField(default=b"")  # storage and network; empty if the cluster does not report them
     peaks = models.BinaryField(default=b"")  # of the memory, in a minute or a quarter of an hour (`readings.peaks`)
     summary = models.BinaryField(default=b"")  # of the quarters in a row of the week
+    coarse = models.BinaryField(default=b"")  # which processor figures prove no idleness (`readings.rows`)
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["cluster", "minute"], name="one_sample_per_minute")]

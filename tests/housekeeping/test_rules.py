@@ -34,13 +34,17 @@ def judge(use, days=7, **changes):
     vm = replace(VM, **changes)
     week = MeasuredWeek(NOW - days * DAY, NOW, {"a": HighestUse(*use)})
     found = machines.machine_findings(State.of([WINDOWS, vm]), [vm], week, NOW)
-    return next(found, None), list(machines.machine_gaps([vm], week, NOW))
+    return next(found, None), [*machines.machine_gaps([vm], week, NOW), *machines.idleness_gaps([vm], week, NOW)]
 
 
 @pytest.mark.parametrize(
     ("use", "changes", "finding", "gaps"),
     [
         ((1, 3000, 3000, 672, 672), {}, ("idle", 16384, None), ""),
+        ((1, 9000, 9000, 672, 672, 33), {}, ("idle", 16384, None), ""),
+        ((1, 9000, 9000, 672, 672, 34), {}, None, "processor-use-coarse"),
+        ((0, 3000, 3000, 672, 672, 672), {}, ("oversized", 12288, 4096), "processor-use-coarse"),
+        ((2, 9000, 9000, 672, 672, 672), {}, None, ""),
         ((2, 3000, 3000, 672, 672), {}, ("oversized", 12288, 4096), ""),
         ((2, 8192, 1000, 672, 672), {}, None, ""),
         ((2, 300, 300, 672, 672), {"memory_mb": 1024}, None, ""),

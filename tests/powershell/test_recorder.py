@@ -52,6 +52,7 @@ def test_the_script_records_the_cluster_with_and_without_its_names(tmp_path):
     copy = engine_from_setup(checked((tmp_path / "kept.json").read_bytes()).setup).state()
     assert "SQL [prod] \"x\" 'y' 100% \\ * ü 🚀" in {role.name for role in copy.all(Role)}
 
+    assert "use 7 % of N1 according to ProcessorLoad, and 4 % according to LoadPercentage" in files["kept.txt"]
     assert {Part.POOLS, Part.POOL_DISKS} <= {reply.read.part for reply in replaced}
     assert len(private_words_in(files["kept.json"])) > 20
     assert private_words_in(files["replaced.json"]) == []

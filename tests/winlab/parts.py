@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 Tables = dict[str, Rows]
 MAX_GROUPS_WITH_OWNERS = 5
+READS_PROCESSORS = 5  # the version of the module
 OF_EACH_MACHINE = ("hardware", "drives", "adapters", "parts", "protectors", "guests", "checkpoints")
 
 PARTS = {
@@ -30,7 +31,7 @@ PARTS = {
     "LocalMachines": ("machines",),
     "Moves": ("moves",),
     "Jobs": ("jobs",),
-    "Load": ("diskload", "networkload", "freememory"),
+    "Load": ("diskload", "networkload", "freememory", "processorload"),
 }  # fmt: skip
 """In the order in which the module writes them."""
 
@@ -56,7 +57,10 @@ def part_tables(node: "LabNode", part: str, names: Sequence[str]) -> Tables:
             return {"moves": machines.moves(view, groups, only_moving=True)}
         case "Jobs":
             return {"jobs": lab.jobs.rows(node.id)}
-    return node.counters.tables(view, node.item, node.now())
+    load = node.counters.tables(view, node.item, node.now())
+    if node.module_version < READS_PROCESSORS:
+        del load["processorload"]
+    return load
 
 
 def tables_of_groups(node: "LabNode", names: Sequence[str]) -> Tables:

@@ -48,6 +48,7 @@ TITLES = {
     "log-hyper-v": lazy("Hyper-V VMMS log"),
     "tpm": lazy("TPM certificates"),
     "counters": lazy("Completeness of the counters"),
+    "processor-load": lazy("Processor use"),
 }
 WORST_FIRST = (AccessVerdict.FAILED, AccessVerdict.WARNING, AccessVerdict.WELL, AccessVerdict.SKIPPED)
 

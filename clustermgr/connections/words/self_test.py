@@ -99,6 +99,22 @@ MACHINES = {
     "self-test-no-running-machine": lazy("No running virtual machine with a disk or an adapter was found here."),
     "self-test-tpm-found": lazy("TPMs whose certificates were found on their own node: %(found)s of %(total)s."),
     "self-test-counters-found": lazy("All disks and adapters of running virtual machines (%(total)s) have counters."),
+    "self-test-processor-load-agrees": lazy(
+        "Virtual machines use %(coarse)s %% of the node according to ProcessorLoad, and %(exact)s %% according to "
+        "LoadPercentage."
+    ),
+    "self-test-processor-load-low": lazy(
+        "Virtual machines use %(coarse)s %% of the node according to ProcessorLoad, and %(exact)s %% according to "
+        "LoadPercentage. That is too little to compare the figures."
+    ),
+    "self-test-processor-load-differs": lazy(
+        "Virtual machines use %(coarse)s %% of the node according to ProcessorLoad, and %(exact)s %% according to "
+        "LoadPercentage. The figures should be close. Test again, because the load may have changed between them."
+    ),
+    "self-test-processor-load-missing": lazy(
+        "Virtual machines use %(coarse)s %% of the node according to ProcessorLoad, and %(exact)s %% according to "
+        "LoadPercentage. Without LoadPercentage, the console cannot find idle machines. An older JEA endpoint lacks it."
+    ),
     "self-test-counters-missing": lazy(
         "Disks and adapters of running virtual machines with counters: %(found)s of %(total)s. The use of the others "
         "is unknown."

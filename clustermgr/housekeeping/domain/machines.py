@@ -1,6 +1,7 @@
 """Finds running machines that are idle, or that need much less or more memory than they have.
 
-Low use needs the readings of nearly a whole week as proof. A shortage needs only a quarter of an hour.
+Low use needs the readings of nearly a whole week as proof. A shortage needs only a quarter of an hour. A coarse
+processor figure can show that a machine is busy, but not that it is idle.
 """
 
 from collections.abc import Iterator, Sequence
@@ -36,8 +37,8 @@ def machine_findings(
         has_mb = vm.known_memory_mb
         most_mb = max(vm.memory_max_mb, has_mb)
         suggested_mb = ceil(use.peak_mb * RESERVE / STEP_MB) * STEP_MB
-        if use.cpu_quarters >= ENOUGH_QUARTERS and use.cpu < IDLE_PERCENT:
-            evidence = say("housekeeping-idle", cpu=use.cpu, measured=100 * use.cpu_quarters // QUARTERS)
+        if use.cpu < IDLE_PERCENT and _exact_quarters(use) >= ENOUGH_QUARTERS:
+            evidence = say("housekeeping-idle", cpu=use.cpu, measured=100 * _exact_quarters(use) // QUARTERS)
             yield _finding(FindingKind.IDLE, state, vm, week, evidence, vm.memory_mb)
         elif use.memory_quarters >= ENOUGH_QUARTERS and max(2 * use.peak_mb, suggested_mb) < has_mb:
             measured = 100 * use.memory_quarters // QUARTERS
@@ -62,6 +63,17 @@ def machine_gaps(machines: Sequence[VirtualMachine], week: MeasuredWeek, now: da
         yield say("housekeeping-readings-missing", count=count)
     if count := sum(use.memory_quarters < ENOUGH_QUARTERS <= use.cpu_quarters for use in uses):
         yield say("housekeeping-demand-unknown", count=count)
+
+
+def idleness_gaps(machines: Sequence[VirtualMachine], week: MeasuredWeek, now: datetime) -> Iterator[Message]:
+    """Yield how many machines would be idle, if their coarse processor figures were exact."""
+    quiet = (use for _vm, use in _running(machines, week, now) if use.cpu < IDLE_PERCENT)
+    if count := sum(_exact_quarters(use) < ENOUGH_QUARTERS <= use.cpu_quarters for use in quiet):
+        yield say("housekeeping-processor-use-coarse", count=count)
+
+
+def _exact_quarters(use: HighestUse) -> int:
+    return use.cpu_quarters - use.coarse_quarters
 
 
 def _running(

@@ -114,6 +114,7 @@ def _examine(
             (): [say("housekeeping-loose-checkpoint-files")] if Trait.WINDOWS in state.cluster.traits else [],
             (FindingKind.OLD_CHECKPOINT, FindingKind.UNMERGED_DISK): [*checkpoints.checkpoint_gaps(own)],
             tuple(kind for kind in FindingKind if not kind.is_about_disks): [*machines.machine_gaps(own, week, at)],
+            (FindingKind.IDLE,): [*machines.idleness_gaps(own, week, at)],
         },
     )
 

@@ -9,7 +9,8 @@ from typing import NamedTuple
 class HighestUse(NamedTuple):
     """`cpu` and `lasting_mb` are the highest means of a quarter of an hour, and `peak_mb` is the highest reading.
 
-    They say something only about the quarters that have readings, which the last two fields count.
+    They say something only about the quarters that have readings, which `cpu_quarters` and `memory_quarters` count.
+    In `coarse_quarters` of the former, the processor use may have been much higher than its readings.
     """
 
     cpu: int = 0
@@ -17,6 +18,7 @@ class HighestUse(NamedTuple):
     lasting_mb: int = 0
     cpu_quarters: int = 0
     memory_quarters: int = 0
+    coarse_quarters: int = 0
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,14 +4,15 @@ Minutes and quarters of an hour keep the peak of the memory. Each row of the wee
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import starmap, zip_longest
+from itertools import zip_longest
 from struct import Struct
 
 from clusters.domain.values.highest_use import HighestUse
 from clusters.ledger.readings.rows import NO_CPU, NO_MEMORY, PEAK, USE, Row
 
 SUMMARY = Struct("<BIIBB")
-"""The fields of `HighestUse`."""
+"""The fields of `HighestUse`, apart from the last one: that is in the column `coarse` of the row."""
+_UNMEASURED = (0,) * 5
 
 
 def of_readings(rows: Sequence[Row]) -> bytes:
@@ -26,19 +27,19 @@ def of_means(rows: Sequence[Row]) -> bytes:
 
 def summary(quarters: Sequence[Row]) -> bytes:
     """Return the summary of these rows. Memory without a peak counts as not measured."""
-    slots = zip_longest(*map(_of_quarter, quarters), fillvalue=HighestUse())
-    return b"".join(starmap(SUMMARY.pack, map(combined, slots)))
+    slots = zip_longest(*map(_of_quarter, quarters), fillvalue=_UNMEASURED)
+    return b"".join(SUMMARY.pack(*combined(parts)[:-1]) for parts in slots)
 
 
 def by_slot(summaries: Iterable[bytes | memoryview]) -> Iterator[Sequence[Sequence[int]]]:
     """Yield for each slot its values in each of the summaries."""
-    return zip_longest(*map(SUMMARY.iter_unpack, summaries), fillvalue=HighestUse())
+    return zip_longest(*map(SUMMARY.iter_unpack, summaries), fillvalue=_UNMEASURED)
 
 
-def combined(parts: Sequence[Sequence[int]]) -> HighestUse:
+def combined(parts: Sequence[Sequence[int]], coarse_quarters: int = 0) -> HighestUse:
     """Return the use in a time that consists of these parts."""
-    cpu, peak_mb, lasting_mb, cpu_quarters, memory_quarters = zip(HighestUse(), *parts, strict=True)
-    return HighestUse(max(cpu), max(peak_mb), max(lasting_mb), sum(cpu_quarters), sum(memory_quarters))
+    cpu, peak_mb, lasting_mb, cpu_quarters, memory_quarters = zip(_UNMEASURED, *parts, strict=True)
+    return HighestUse(max(cpu), max(peak_mb), max(lasting_mb), sum(cpu_quarters), sum(memory_quarters), coarse_quarters)
 
 
 def _of_quarter(row: Row) -> Iterator[tuple[int, ...]]:

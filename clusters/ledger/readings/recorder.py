@@ -33,10 +33,10 @@ PAUSE_FACTOR = 100
 
 # Inserts or replaces a sample if this process still controls the cluster.
 _SAVE = f"""
-    INSERT INTO {Sample._meta.db_table} (cluster_id, minute, at, body, rates, peaks, summary)
-    SELECT cluster_id, %s, %s, %s, %s, %s, %s FROM {Ledger._meta.db_table} WHERE cluster_id = %s AND term = %s
+    INSERT INTO {Sample._meta.db_table} (cluster_id, minute, at, body, rates, peaks, summary, coarse)
+    SELECT cluster_id, %s, %s, %s, %s, %s, %s, %s FROM {Ledger._meta.db_table} WHERE cluster_id = %s AND term = %s
     ON CONFLICT (cluster_id, minute) DO UPDATE SET at = excluded.at, body = excluded.body, rates = excluded.rates,
-        peaks = excluded.peaks, summary = excluded.summary
+        peaks = excluded.peaks, summary = excluded.summary, coarse = excluded.coarse
 """  # noqa: S608  (all names are constants)
 KEYS_PER_STATEMENT = 250  # keeps locks short
 
@@ -125,7 +125,7 @@ class Recorder:
         self._summed_up[span] = began
         samples = Sample.objects.filter(cluster_id=self._cluster_id, minute__range=parts.numbers)
         samples = samples.filter(at__gte=began, at__lt=began + span.step)
-        stored = samples.values_list("at", "body", "rates", "peaks")
+        stored = samples.values_list("at", "body", "rates", "peaks", "coarse")
         found = {at: Row(*map(bytes, columns)) for at, *columns in stored}
         if (latest := self._latest.get(parts)) and span.start(latest[0]) == began:
             found.setdefault(*latest)
@@ -176,7 +176,8 @@ class Recorder:
         self._save(span.number(at), at, row)
 
     def _save(self, number: int, at: datetime, row: Row, summary: bytes = b"") -> None:
-        self._writes.add(_SAVE, number, at, row.use, row.rates, row.peaks, summary, self._cluster_id, self._term)
+        columns = row.use, row.rates, row.peaks, summary, row.coarse
+        self._writes.add(_SAVE, number, at, *columns, self._cluster_id, self._term)
 
     def _known_slots(self) -> dict[Key, int]:
         if self._slots is None:

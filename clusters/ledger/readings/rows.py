@@ -6,7 +6,7 @@ not every cluster reports.
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import chain, cycle
+from itertools import chain, cycle, zip_longest
 from struct import Struct
 from typing import Any
 
@@ -34,33 +34,38 @@ USE = Layout(Struct("<BI"), (NO_CPU, NO_MEMORY))  # percent, megabytes
 RATES = Layout(Struct("<5e"), (_NO_RATE,) * 5)
 """Megabytes per second read and written, thousands of requests, megabytes per second received and sent."""
 PEAK = Layout(Struct("<I"), (0,))  # megabytes
+COARSE = Layout(Struct("<B"), (0,))
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
     """The readings of all slots: processor and memory, and the rates of storage and network or nothing.
 
-    A row of means also has the `peaks` of the memory, unless an earlier version has stored it.
+    A row of means also has the `peaks` of the memory, unless an earlier version has stored it. `coarse` says for each
+    slot how many of the row's parts had a coarse processor figure, and is empty if none had.
     """
 
     use: bytes
     rates: bytes = b""
     peaks: bytes = b""
+    coarse: bytes = b""
 
 
 def pack(readings: Mapping[int, Reading], slots: int) -> Row:
     """Encode that number of slots. Those without a reading are unknown."""
     use = bytearray(_blank(USE, slots))
     rates = bytearray(_blank(RATES, slots))
+    coarse = bytearray(slots)
     has_rates = False
     for slot, reading in readings.items():
         cpu = NO_CPU if reading.cpu is None else min(max(reading.cpu, 0), 100)
         memory = NO_MEMORY if reading.memory_mb is None else min(max(reading.memory_mb, 0), NO_MEMORY - 1)
         USE.struct.pack_into(use, slot * USE.size, cpu, memory)
+        coarse[slot] = reading.is_cpu_coarse
         if reading.read_mb_s is not None or reading.received_mb_s is not None:
             RATES.struct.pack_into(rates, slot * RATES.size, *_rates(reading))
             has_rates = True
-    return Row(bytes(use), bytes(rates) if has_rates else b"")
+    return Row(bytes(use), bytes(rates) if has_rates else b"", coarse=bytes(coarse) if any(coarse) else b"")
 
 
 def unpack(use: bytes | memoryview | None, rates: bytes | memoryview | None) -> Reading:
@@ -78,7 +83,8 @@ def unpack(use: bytes | memoryview | None, rates: bytes | memoryview | None) -> 
 def mean(rows: Sequence[Row]) -> Row:
     """Return the means of the known values of each slot."""
     whole = map(round, _means([row.use for row in rows], USE))
-    return Row(_join(whole, USE), _join(_means([row.rates for row in rows], RATES), RATES))
+    coarse = bytes(sum(map(bool, slot)) for slot in zip_longest(*(row.coarse for row in rows)))
+    return Row(_join(whole, USE), _join(_means([row.rates for row in rows], RATES), RATES), coarse=coarse)
 
 
 def without(row: Row, slots: Iterable[int]) -> Row:
@@ -86,11 +92,12 @@ def without(row: Row, slots: Iterable[int]) -> Row:
     use = bytearray(row.use)
     rates = bytearray(row.rates)
     peaks = bytearray(row.peaks)
+    coarse = bytearray(row.coarse)
     for slot in slots:
-        for part, layout in ((use, USE), (rates, RATES), (peaks, PEAK)):
+        for part, layout in ((use, USE), (rates, RATES), (peaks, PEAK), (coarse, COARSE)):
             if (slot + 1) * layout.size <= len(part):
                 layout.struct.pack_into(part, slot * layout.size, *layout.unknown)
-    return Row(bytes(use), bytes(rates), bytes(peaks))
+    return Row(bytes(use), bytes(rates), bytes(peaks), bytes(coarse))
 
 
 def _rates(reading: Reading) -> Iterator[float]:

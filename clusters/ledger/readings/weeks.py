@@ -40,8 +40,9 @@ def forget(cluster_id: int) -> None:
 
 
 def _read(cluster_id: int, rows: QuerySet[Sample]) -> MeasuredWeek:
-    stored = rows.filter(cluster_id=cluster_id).values_list("at", "summary")
-    summaries = {at + WEEK.step: summary for at, summary in stored if summary}
+    stored = rows.filter(cluster_id=cluster_id).values_list("at", "summary", "coarse")
+    summaries = {at + WEEK.step: summary for at, summary, _coarse in stored if summary}
+    coarse = {at + WEEK.step: bytes(quarters) for at, summary, quarters in stored if summary and quarters}
     ends = sorted(summaries)
     if not ends:
         return MeasuredWeek()
@@ -51,5 +52,6 @@ def _read(cluster_id: int, rows: QuerySet[Sample]) -> MeasuredWeek:
     for slot, parts in enumerate(peaks.by_slot(summaries[end] for end in ends)):
         if slot in owners:
             role, since = owners[slot]  # until then, the slot may have belonged to another object
-            roles[role] = peaks.combined(parts[bisect_right(ends, since) :])
+            coarse_quarters = sum(row[slot] for end, row in coarse.items() if end > since and slot < len(row))
+            roles[role] = peaks.combined(parts[bisect_right(ends, since) :], coarse_quarters)
     return MeasuredWeek(ends[0] - WEEK.step, ends[-1], roles)

@@ -12,6 +12,8 @@ from clustermgr.backends.windows.observing.source_status import SourceStatus
 from clustermgr.backends.windows.options import parse_options
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.tables import parse_tables
+from clusters.contract.member_checks import ENDPOINT_SOURCE
+from clusters.domain.messages import say
 from clusters.models import Cluster, Source
 from clusters.presenters.lists.summary import contact_of
 from tests.connections.windows.wizard import text
@@ -71,7 +73,11 @@ def test_an_old_endpoint_is_named_until_it_is_replaced(superuser, cluster):
     assert contact_of(cluster).failing_since is None
     assert "The JEA endpoint on N1 is from an earlier version" in text(superuser.get("/clusters/lab/connection/"))
     assert not errors_after(module.VERSION)
-    assert not errors_after(3)  # that of 1.5.0 lacks only the optional Get-WsfcShutdown
+    for version in (3, 4):  # those of 1.5.0 and 1.6.0
+        (source,) = errors_after(version)
+        assert (source.name, source.error) == (ENDPOINT_SOURCE, say("windows-endpoint-coarse", node="N1"))
+    status.keep_nodes(["N2"])
+    assert not [source for source in status.sources(None) if source.error]
     assert module.VERSION == CURRENT_VERSION
 
 

@@ -114,6 +114,9 @@ SWITCHES: dict[str, Switch] = {
     "counters": _distorting(
         *(rows_changed(table, lambda _node, row: {"Name": row["Name"][::-1]}) for table in ("diskload", "networkload"))
     ),
+    "processor-load": _distorting(
+        rows_changed("processorload", lambda node, row: {"LoadPercentage": row["LoadPercentage"] // node.item.cpus})
+    ),
     "tpm": _distorting(blank("protectors", "Thumbprints")),
     "memory-demand": _distorting(rows_changed("machines", lambda _node, _row: {"MemoryAvailable": 2**31 - 1})),
     "listed-volumes": _distorting(

@@ -74,6 +74,7 @@ COLUMNS = {
     "diskload": "Name ReadBytesPersec WriteBytesPersec Timestamp_Sys100NS",
     "networkload": "Name BytesReceivedPersec BytesSentPersec Timestamp_Sys100NS",
     "freememory": "Name AvailableMemory",
+    "processorload": "SystemName LoadPercentage",
     "processors": "Manufacturer Name Description",
     "parents": "Path ParentPath",
     "monitored": "Name",

@@ -8,7 +8,7 @@ TABLES = {
         "nodes", "networks", "interfaces", "groups", "resources", "sites", "sets", "rules", "preferred", "types",
         "disks", "available", "moves",
     ),
-    VIRTUALIZATION: ("guests", "jobs", "replication"),
+    VIRTUALIZATION: ("guests", "jobs", "replication", "processorload"),
     "root/cimv2": ("computer", "diskload", "networkload", "freememory", "processors"),
     "root/Microsoft/Windows/Storage": ("pools", "repairs", "physical"),
     "root/Microsoft/Windows/SMB": ("shares",),

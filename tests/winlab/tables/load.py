@@ -1,12 +1,14 @@
-"""The performance counters of one node: sums of what its running machines read, write, receive and send."""
+"""The load of one node: sums of what its machines read, write, receive and send, and the use of each processor."""
 
 from datetime import UTC, datetime, timedelta
 
+from clusters.contract.backend import Reading
 from clusters.domain.items import Node
 from tests.winlab import ids
 from tests.winlab.tables.columns import MB, ROW, Rows
 from tests.winlab.tables.machines import machines_on, readings_of
 from tests.winlab.tables.view import View
+from vms.domain.items import VirtualMachine
 
 EPOCH = datetime(1601, 1, 1, tzinfo=UTC)
 
@@ -37,7 +39,19 @@ class Counters:
         self._sums, self._read_at = sums, view.engine.now
         used_mb = sum(vm.memory_mb for vm in machines if vm.power not in ("off", "saved"))
         free = ROW["freememory"]("System Balancer", max(node.memory_for_machines_mb - used_mb, 0))
-        return {"diskload": disks, "networkload": adapters, "freememory": [free]}
+        processors = _processors(node, machines, readings)
+        return {"diskload": disks, "networkload": adapters, "freememory": [free], "processorload": processors}
+
+
+def _processors(node: Node, machines: list[VirtualMachine], readings: dict[str, Reading]) -> Rows:
+    """Msvm_Processor has each virtual processor, and those of the host. A guest fills one after the other."""
+    rows, total = [], 0
+    for vm in (vm for vm in machines if vm.role in readings):
+        busy = readings[vm.role].cpu * vm.cpus
+        total += busy
+        loads = (min(max(busy - 100 * number, 0), 100) for number in range(vm.cpus))
+        rows += [ROW["processorload"](ids.machine_id(vm).upper(), load) for load in loads]
+    return [*[ROW["processorload"](node.name.upper(), min(total // node.cpus, 100))] * node.cpus, *rows]
 
 
 def _shares(sums: list[int], devices: int) -> list[str]:

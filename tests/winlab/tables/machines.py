@@ -81,6 +81,11 @@ def _status(view: View, machine: VirtualMachine, activity: str) -> list[str]:
     return ["2"] if activity in ("Ok", "WaitingToStart") else ["2", str(ACTIVITIES[activity])]
 
 
+def _share_of_host(view: View, machine: VirtualMachine, reading: Reading | None) -> int:
+    """Return a whole percentage of the host's processors. Rounding is not documented; rounding down hides the most."""
+    return min(reading.cpu * machine.cpus // view.state.find(Node, machine.owner).cpus, 100) if reading else 0
+
+
 def _summary(view: View, machine: VirtualMachine, reading: Reading | None, now: datetime) -> Row:
     is_on, activity = machine.power not in WITHOUT_MEMORY, activity_of(view, machine)
     has_uptime = is_on and machine.started_at and machine.power is not Power.STARTING
@@ -89,7 +94,7 @@ def _summary(view: View, machine: VirtualMachine, reading: Reading | None, now: 
         Name=ids.machine_id(machine).upper(), ElementName=machine.name, EnabledState=ENABLED_STATES[machine.power],
         Heartbeat=HEARTBEATS.get(machine.heartbeat), HostComputerSystemName=view.node_name(machine.owner),
         NumberOfProcessors=machine.cpus, MemoryUsage=str(machine.memory_mb) if is_on else None,
-        ProcessorLoad=(reading.cpu if reading else 0) if is_on else None,
+        ProcessorLoad=_share_of_host(view, machine, reading) if is_on else None,
         UpTime=str((now - machine.started_at) // MILLISECOND if has_uptime else 0),
         GuestOperatingSystem=machine.guest_os or None if is_on else None,
         CreationTime=time_text(machine.created_at or view.engine.origin), Notes=machine.notes,

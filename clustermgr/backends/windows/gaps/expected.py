@@ -51,9 +51,9 @@ class Expected:
                 return OF_MACHINES
             case Part.REPLICATION if shows_replication(tables):
                 return ("replication",)
-            # A machine may have no disk, or no network adapter.
-            case Part.LOAD if filled.isdisjoint(OF_COUNTERS) and self.runs_machines(node):
-                return OF_COUNTERS
+            case Part.LOAD if self.runs_machines(node):
+                # A machine may have no disk, or no network adapter.
+                return (*OF_COUNTERS, "processorload") if filled.isdisjoint(OF_COUNTERS) else ("processorload",)
         return ()
 
 

@@ -44,6 +44,7 @@ OF_TABLES = {
     "computer": Origin("computer", CIMV2, is_optional=True),
     "processors": Origin("processors", CIMV2, is_optional=True),
     "freememory": Origin("free-memory", CIMV2, COUNTERS.group, is_optional=True),
+    "processorload": Origin("processor-load", VIRTUALIZATION, HYPERV_ADMINISTRATORS, is_optional=True),
     "system": Origin("system", CIMV2, is_optional=True),
     "protectors": TPM,
     "certificates": TPM,

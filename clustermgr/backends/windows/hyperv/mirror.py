@@ -7,6 +7,7 @@ from clustermgr.backends.windows.hyperv.host_shares import HostShares
 from clustermgr.backends.windows.hyperv.hosts import Hosts
 from clustermgr.backends.windows.hyperv.machines import Machines, stop_machines
 from clustermgr.backends.windows.hyperv.notes import with_notes
+from clustermgr.backends.windows.hyperv.processor_use import VirtualProcessors
 from clustermgr.backends.windows.hyperv.readings import Readings
 from clustermgr.backends.windows.hyperv.stored_files import StoredFiles
 from clustermgr.backends.windows.hyperv.traffic import Counters
@@ -46,6 +47,7 @@ class HyperVMirror(ClusterMirror):
         self._hosts = Hosts(self.facts, self._machines, self._files)
         self._follow_ups = FollowUps(self.facts, self._machines.summaries)
         self._counters = Counters()
+        self._processors = VirtualProcessors()
         self._shares = HostShares(self.facts)
         self._snapshot: Snapshot | None = None
         self._has_other_machines = False  # a machine has become a role, or is one no longer
@@ -72,6 +74,7 @@ class HyperVMirror(ClusterMirror):
                 self._follow_ups.ask_nodes([facts.node_id(host)], LOCAL_EVERY_SECONDS)
             case Part.LOAD:
                 self._counters.forget(host)
+                self._processors.forget(host)
             case Part.REPLICATION if facts.has_cluster:
                 outdated = self._machines.relationships.miss(read) & self._roles.keys()
                 self._update_guests({self._roles[machine] for machine in outdated})
@@ -106,7 +109,7 @@ class HyperVMirror(ClusterMirror):
         if self._snapshot is None:
             state = self.facts.draft.state()
             loads = {host: dict(of_host) for host, of_host in self._machines.summaries.loads.items()}
-            readings = Readings(state, loads, dict(self._counters.traffic))
+            readings = Readings(state, loads, dict(self._counters.traffic), dict(self._processors.by_host))
             self._snapshot = Snapshot(state, readings, self._machines.relationships.last_copies())
         return self._snapshot
 
@@ -126,6 +129,7 @@ class HyperVMirror(ClusterMirror):
                 changed |= machines.jobs.take(answer)
             case Part.LOAD:
                 self._counters.take(answer)
+                self._processors.take(answer)
                 self._shares.take(answer)
             case Part.REPLICATION:
                 changed |= machines.relationships.take(answer)

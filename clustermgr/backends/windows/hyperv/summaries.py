@@ -27,9 +27,9 @@ class Summary:
 
 @dataclass(frozen=True, slots=True)
 class Load:
-    """What a machine uses: percent of its own processors, its assigned memory, and the memory that it needs."""
+    """What a machine uses: percent of the host's processors, its assigned memory, and the memory that it needs."""
 
-    cpu: int | None
+    share_of_host: int | None
     memory_mb: int | None
     demand_mb: int | None = None
 

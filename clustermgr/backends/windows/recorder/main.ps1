@@ -99,6 +99,23 @@ function Receive-Visit {
     }
 }
 
+function Write-ProcessorUse {
+    # Both figures of Hyper-V for the share of a node that its machines use. The file has them for each machine.
+    param([string]$Node)
+    $of = @{}
+    foreach ($call in $calls) { if ($call.IsOfNode -and $call.Node -eq $Node) { $of[$call.Part] = $call } }
+    if (-not ($of['Host'] -and $of['LocalMachines'] -and $of['Load'])) { return }
+    $count = @(Get-Row $of['Host'] host)[0].LogicalProcessorCount
+    $running = @(Get-Row $of['LocalMachines'] machines | Where-Object { $_.EnabledState -eq 2 })
+    if (-not $count -or -not $running.Count) { return }
+    $ids = @($running | ForEach-Object { $_.Name })
+    $processors = @(Get-Row $of['Load'] processorload | Where-Object { $ids -contains $_.SystemName })
+    $coarse = ($running | ForEach-Object { $_.ProcessorLoad } | Measure-Object -Sum).Sum
+    $busy = ($processors | ForEach-Object { $_.LoadPercentage } | Measure-Object -Sum).Sum
+    $exact = if ($processors.Count) { [Math]::Round($busy / $count) } else { '?' }
+    Write-Host "Virtual machines use $coarse % of $Node according to ProcessorLoad, and $exact % according to LoadPercentage."
+}
+
 function Wait-Visit {
     param([hashtable[]]$Visits)
     if ($jobs.Count) { $null = Wait-Job -Job $jobs.ToArray() -Timeout $TimeoutSeconds }
@@ -129,6 +146,7 @@ try {
     Write-Host 'Writing the file...'
     Initialize-Address @(Get-Row $calls[0] networks)
     Write-Recording $file $calls
+    foreach ($node in $running) { Write-ProcessorUse $node.Name }
     foreach ($failure in $failures) { Write-Warning $failure }
     Write-Host "The recording is in $file. Open it in Cluster Console with Add cluster > From a file."
     if ($KeepNames) { Write-Host 'The file contains real names, notes and events. Keep it within your organisation.' }

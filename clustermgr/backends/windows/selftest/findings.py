@@ -9,6 +9,7 @@ from clustermgr.backends.windows.selftest.machine_findings import (
     counter_finding,
     machine_list_finding,
     migration_finding,
+    processor_load_finding,
     tpm_findings,
 )
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit
@@ -108,6 +109,7 @@ def _of_node(measurements: Measurements, visit: Visit) -> Iterator[AccessFinding
     yield from (read_finding(call, has_machines) for call in own)
     if has_machines:
         yield counter_finding(visit)
+        yield processor_load_finding(visit)
         yield from tpm_findings(visit)
         yield from replication_findings(visit)
 

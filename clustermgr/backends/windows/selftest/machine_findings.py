@@ -2,8 +2,10 @@
 
 from collections.abc import Iterator
 
+from clustermgr.backends.windows.hyperv.processor_use import by_machine
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit, plain_id
+from clustermgr.backends.windows.state.records import Record, records_of
 from clustermgr.backends.windows.tables import Row
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
@@ -11,6 +13,8 @@ from clusters.domain.messages import say
 RUNNING = 2  # EnabledState
 VARYING = frozenset({"ProcessorLoad", "MemoryAvailable", "Heartbeat", "ApplicationHealth", "GuestOperatingSystem"})
 """Columns that can be empty in one read of a running machine, and filled in the next."""
+LEAST_LOAD = 5  # percent of a node; with less, any two figures are close
+LOAD_FACTOR = 2  # the use can change this much between two reads
 
 
 def machine_list_finding(measurements: Measurements, main: Visit) -> AccessFinding:
@@ -82,6 +86,32 @@ def counter_finding(visit: Visit) -> AccessFinding:
     return AccessFinding("counters", AccessVerdict.WELL, say("self-test-counters-found", total=len(wanted)))
 
 
+def processor_load_finding(visit: Visit) -> AccessFinding:
+    """Return both figures of Hyper-V for the machines' share of a node's processors, and whether they agree."""
+    check = "processor-load"
+    hosts = _records(visit, Part.HOST, "host")
+    cpus = hosts[0].number("LogicalProcessorCount") if hosts else None
+    if not cpus or not all((call := visit.call(part)) and not call.error for part in (Part.LOCAL_MACHINES, Part.LOAD)):
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-nothing-read"))
+    running = [row for row in _records(visit, Part.LOCAL_MACHINES, "machines") if row.code("EnabledState") == RUNNING]
+    if not running:
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-no-running-machine"))
+    shares = [row.number("ProcessorLoad") for row in running]
+    percentages = by_machine(_records(visit, Part.LOAD, "processorload"))
+    loads = [load for row in running for load in percentages.get(row.guid("Name"), [None])]
+    coarse = sum(filter(None, shares))
+    exact = round(sum(filter(None, loads)) / cpus)
+    figures = {"coarse": "?" if None in shares else coarse, "exact": "?" if None in loads else exact}
+    if None in shares or None in loads:
+        return AccessFinding(check, AccessVerdict.WARNING, say("self-test-processor-load-missing", **figures))
+    # The share of each machine is rounded.
+    if max(coarse, exact) > LOAD_FACTOR * min(coarse, exact) + len(running) + LEAST_LOAD:
+        return AccessFinding(check, AccessVerdict.WARNING, say("self-test-processor-load-differs", **figures))
+    if min(coarse, exact) < LEAST_LOAD:
+        return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-processor-load-low", **figures))
+    return AccessFinding(check, AccessVerdict.WELL, say("self-test-processor-load-agrees", **figures))
+
+
 def tpm_findings(visit: Visit) -> Iterator[AccessFinding]:
     """Yield whether a node has the certificates that the TPMs of its own machines name, if there are any."""
     present = {row.get("Thumbprint") for row in visit.rows(Part.HOST, "certificates") if row.get("HasPrivateKey")}
@@ -90,6 +120,11 @@ def tpm_findings(visit: Visit) -> Iterator[AccessFinding]:
     if needed:
         verdict = AccessVerdict.WELL if found == len(needed) else AccessVerdict.WARNING
         yield AccessFinding("tpm", verdict, say("self-test-tpm-found", found=found, total=len(needed)))
+
+
+def _records(visit: Visit, part: Part, table: str) -> list[Record]:
+    call = visit.call(part)
+    return records_of(call.tables[table]) if call and table in call.tables else []
 
 
 def _unfilled_columns(pairs: list[tuple[Row, Row]]) -> list[str]:

@@ -167,6 +167,13 @@ ASSUMPTIONS = {
         confirmed_by="self-test-counters-found",
         refuted_by=("counters",),
     ),
+    "processor-load": Assumption(
+        lazy("ProcessorLoad is a share of the node, and LoadPercentage of one processor."),
+        lazy("Processor use is wrong, and busy machines can seem idle."),
+        REPORT,
+        confirmed_by="self-test-processor-load-agrees",
+        refuted_by=("self-test-processor-load-differs",),
+    ),
     "tpm": Assumption(
         lazy("The certificates of TPMs are readable."),
         lazy("Verdicts on those machines are unknown."),

@@ -16,6 +16,7 @@ SUBJECTS = {
     "all-machines": lazy("the virtual machines of the other nodes"),
     "settings": lazy("the settings of Hyper-V and its virtual machines"),
     "processors": lazy("the type of its processors"),
+    "processor-load": lazy("the exact processor use of its virtual machines"),
     "free-memory": lazy("its free memory"),
     "computer": lazy("its manufacturer and model"),
     "system": lazy("the edition and language of its Windows"),
@@ -48,6 +49,11 @@ RESULTS = {
     "windows-endpoint-old": lazy(
         "The JEA endpoint on %(node)s is from an earlier version, so some facts stay unknown. Download it on the "
         "Connection page, and install it again."
+    ),
+    "windows-endpoint-coarse": lazy(
+        "The JEA endpoint on %(node)s is from an earlier version, and reports processor use only in whole percent of "
+        "the node. The use of small machines can be too low, and Housekeeping cannot find idle machines. Download the "
+        "endpoint on the Connection page, and install it again."
     ),
     "windows-pools-needed-for": lazy("Until then, the console cannot say whether a node is safe to restart."),
     "hyperv-state-inferred": lazy(

@@ -44,6 +44,7 @@ EXPECTED = {
     "backup-status": {"drain": WORKS},
     "checkpoint-types": {},
     "counters": {},
+    "processor-load": {},
     "tpm": {},
     "disk-conversion": {},
     "memory-demand": {},

@@ -25,7 +25,7 @@ from vms.domain.commands import QuickMigrate
 from vms.domain.items import VirtualMachine
 
 DEFAULT_FOLDER = r"C:\ProgramData\Microsoft\Windows\Hyper-V"
-DIGESTS = {3: "66535f67fe9e0432", 4: "78e9f322d6230391"}
+DIGESTS = {3: "66535f67fe9e0432", 4: "78e9f322d6230391", 5: "cdc02eed7fd23c23"}
 """Of the module's code, by version. Replace a digest only if no release has that version; otherwise raise it."""
 
 

@@ -246,11 +246,11 @@ def test_rates_are_the_differences_of_two_reads():
     first = observed.mirror.snapshot().readings
     observed.take(Part.LOAD, load(60, 10**9 + 120_000_000, 10**9 + 30_000_000), node="N1")
     readings = observed.mirror.snapshot().readings
-    assert readings[Key("role", WEB_1)] == Reading(17, 3072, 2.0, 0.0, None, 0.5, 0.0)
-    assert readings[Key("node", "1")] == Reading(1, 4096, 2.0, 0.0, None, 0.5, 0.0)
+    assert readings[Key("role", WEB_1)] == Reading(70, 3072, 2.0, 0.0, None, 0.5, 0.0)
+    assert readings[Key("node", "1")] == Reading(4, 4096, 2.0, 0.0, None, 0.5, 0.0)
     assert Key("role", SQL) not in readings
     observed.take(Part.MACHINES, small().change("machines", "web 1", ProcessorLoad=99))
-    assert first[Key("role", WEB_1)] == Reading(17, 3072)  # computed only now
+    assert first[Key("role", WEB_1)] == Reading(70, 3072)  # computed only now
 
 
 @pytest.mark.parametrize(
@@ -270,10 +270,10 @@ def test_rates_begin_again_after_a_smaller_sum_or_a_failed_read():
     observed.take(Part.LOAD, load(0, 10**9, 0), node="N1")
     observed.take(Part.LOAD, load(60, 5, 60_000_000), node="N1")
     assert observed.mirror.snapshot().readings[Key("role", WEB_1)] == Reading(
-        17, 3072, received_mb_s=1.0, sent_mb_s=0.0
+        70, 3072, received_mb_s=1.0, sent_mb_s=0.0
     )
     observed.miss(Part.LOAD, node="N1")
-    assert observed.mirror.snapshot().readings[Key("role", WEB_1)] == Reading(17, 3072)
+    assert observed.mirror.snapshot().readings[Key("role", WEB_1)] == Reading(64, 3072, is_cpu_coarse=True)
 
 
 def test_a_machine_has_its_folder_and_the_types_of_its_disks():

@@ -14,6 +14,7 @@ from clustermgr.backends.windows.selftest.machine_findings import (
     counter_finding,
     machine_list_finding,
     migration_finding,
+    processor_load_finding,
 )
 from clustermgr.backends.windows.selftest.measurements import MeasuredCall, Measurements, Visit
 from clustermgr.backends.windows.selftest.node_reader import _with_short_log
@@ -41,13 +42,17 @@ def seen():
 
 
 def empty(visit, part, table, column):
+    fill(visit, part, table, column, None)
+
+
+def fill(visit, part, table, column, value):
     found = visit.call(part).tables[table]
     for values in found.values:
-        values[found.columns.index(column)] = None
+        values[found.columns.index(column)] = value
 
 
 def test_slow_read_is_a_warning():
-    assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "3 rows in 250 ms."
+    assert sentence(read_finding(call_of(Part.LOAD), has_machines=True).message) == "8 rows in 250 ms."
     assert read_finding(call_of(Part.CLUSTER, 3), has_machines=True).verdict is AccessVerdict.WELL
     assert read_finding(call_of(Part.GROUPS, 3), has_machines=True).verdict is AccessVerdict.WARNING
 
@@ -83,6 +88,27 @@ def test_status_of_migrations_must_be_readable(seen):
     assert migration_finding(seen).message == say("self-test-migration-seen")
     empty(seen.main, Part.CLUSTER, "resources", "ResourceSpecificData1")
     assert migration_finding(seen).message == say("self-test-migration-status-missing")
+
+
+@pytest.mark.parametrize(("of_host", "each", "code", "exact", "verdict"), [
+    (6, 100, "agrees", 6, AccessVerdict.WELL),
+    (0, 5, "low", 0, AccessVerdict.SKIPPED),
+    (100, 100, "differs", 6, AccessVerdict.WARNING),
+    (6, None, "missing", "?", AccessVerdict.WARNING),
+])  # fmt: skip
+def test_both_processor_figures_are_reported(seen, of_host, each, code, exact, verdict):
+    """One machine with 4 processors, on a node with 64."""
+    del seen.main.call(Part.LOCAL_MACHINES).tables["machines"].values[1:]
+    fill(seen.main, Part.LOCAL_MACHINES, "machines", "ProcessorLoad", of_host)
+    fill(seen.main, Part.LOAD, "processorload", "LoadPercentage", each)
+    finding = processor_load_finding(seen.main)
+    assert finding.message == say(f"self-test-processor-load-{code}", coarse=of_host, exact=exact)
+    assert finding.verdict is verdict
+
+
+def test_an_older_endpoint_has_only_one_processor_figure(seen):
+    del seen.main.call(Part.LOAD).tables["processorload"]
+    assert "7 % of the node according to ProcessorLoad, and ? %" in sentence(processor_load_finding(seen.main).message)
 
 
 def test_counters_with_other_names_are_noticed(seen):
