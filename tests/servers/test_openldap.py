@@ -36,6 +36,7 @@ from tests.accounts.directories.people import (
 )
 from tests.accounts.directories.server import BASE, PASSWORD
 from tests.support import stored_cluster
+from tests.support.two_tiers import two_tiers
 from tests.winlab.server import certificates
 
 pytestmark = [pytest.mark.servers, pytest.mark.django_db]
@@ -184,6 +185,15 @@ def test_no_password_goes_to_a_server_with_a_bad_certificate(tmp_path, scheme, f
         results, page = steps(server, **changes)
         assert (results, text in page) == ([True, False, None, None, None, None], True)
         assert 'BIND dn="cn=console' not in (tmp_path / "log").read_text()
+
+
+@two_tiers("issuing", "sibling", "without-chain", "root")
+def test_an_issuing_authority_counts_without_its_root(tmp_path, trusted, shown, is_accepted):
+    with OpenLdap(tmp_path, shown=shown) as server:
+        server.add_person("anna")
+        people.connect(server, ca_certificate=trusted)
+        assert (DOWN not in attempt("anna")[1]) is is_accepted
+        assert steps(server, ca_certificate=trusted)[0][1] is is_accepted
 
 
 def test_a_stopped_directory_is_not_a_wrong_password(server):

@@ -11,10 +11,17 @@ from ccon.errors import WrongUse
 from ccon.text_files import text_of
 
 PEM = re.compile(r"-----BEGIN CERTIFICATE-----[\w\s+/=]+-----END CERTIFICATE-----", re.ASCII)
+PARTIAL_CHAIN = 0x80000  # an issuing authority counts without its root. Python names this flag only since 3.10
 
 
 def trusting(file: str) -> ssl.SSLContext:
     """Return a context that trusts only the certificates in the file; without one, those of the system."""
+    context = _context(file)
+    context.verify_flags |= PARTIAL_CHAIN
+    return context
+
+
+def _context(file: str) -> ssl.SSLContext:
     try:
         with suppress(ssl.SSLError):  # OpenSSL knows more kinds of PEM, but only in ASCII and UTF-8
             return ssl.create_default_context(cafile=file or None)

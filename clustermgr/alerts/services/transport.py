@@ -15,8 +15,10 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
-from django.core.mail import EmailMultiAlternatives
+from django.core.mail import EmailMultiAlternatives, get_connection
+from django.core.mail.backends import smtp
 
+from clusters.contract.certificates import accept_issuing_authorities
 from clusters.credentials.authorities import trusted_bundle
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.values.legible import legible
@@ -96,6 +98,9 @@ def send_mail(parcel: Parcel) -> None:
     if parcel.html:
         mail.attach_alternative(parcel.html, "text/html")
     try:
+        mail.connection = connection = get_connection()
+        if isinstance(connection, smtp.EmailBackend) and (connection.use_tls or connection.use_ssl):
+            accept_issuing_authorities(connection.ssl_context)
         mail.send()
     except smtplib.SMTPRecipientsRefused as refused:
         raise NotDelivered(_smtp_answer(*next(iter(refused.recipients.values())))) from None

@@ -15,6 +15,7 @@ from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from clusters.contract.certificates import verifying_context
 from clusters.domain.audit.entry import shortened
 
 TIMEOUT_SECONDS = 10.0
@@ -57,8 +58,7 @@ class Target:
 
 def tls_context(authority: str, identity: str) -> ssl.SSLContext:
     """Return what verifies the receiver's certificate and name. Raises ssl.SSLError if a text cannot be read."""
-    context = ssl.create_default_context(cadata=authority or None)
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # so that the receiver's own certificate can be entered
+    context = verifying_context(authority)  # the authority may also be the receiver's own certificate
     if identity:
         with tempfile.NamedTemporaryFile() as file:  # `ssl` reads keys only from files; this one is private
             file.write(identity.encode())

@@ -34,14 +34,14 @@ class DirectoryServer:
     kind = ""
     search_account = ""
 
-    def __init__(self, folder: Path, names: Sequence[str] = ("127.0.0.1",), valid_days: int = 365) -> None:
+    def __init__(self, folder: Path, names: Sequence[str] = ("127.0.0.1",), valid_days: int = 365, shown=None) -> None:
         self.folder, self.authority = folder, certificates.authority()
         self.ldaps, self.starttls = f"ldaps://127.0.0.1:{free_port()}", f"ldap://127.0.0.1:{free_port()}"
         self.process: subprocess.Popen[bytes] | None = None
-        own = certificates.certificate(names, self.authority, valid_days)
+        own = shown or certificates.certificate(names, self.authority, valid_days)
         key = own.key.private_bytes(certificates.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
         (folder / "ca.pem").write_text(self.authority.pem)
-        (folder / "certificate.pem").write_text(own.pem)
+        (folder / "certificate.pem").write_text(own.pem + own.chain)
         (folder / "key.pem").write_bytes(key)
         (folder / "key.pem").chmod(0o600)
 

@@ -4,6 +4,7 @@ import json
 import threading
 from contextlib import suppress
 from email import message_from_bytes, policy
+from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from aiosmtpd.smtp import SMTP
@@ -76,10 +77,11 @@ class _Handler(BaseHTTPRequestHandler):
 
 
 class MailController:
-    """Runs a mail server in a thread of its own."""
+    """Runs a mail server in a thread of its own. With a context `tls`, it offers STARTTLS."""
 
-    def __init__(self):
+    def __init__(self, tls=None):
         self.server = MailServer()
+        self._tls = tls
         self._ready = threading.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
         self._thread.start()
@@ -89,9 +91,8 @@ class MailController:
         import asyncio
 
         self.loop = asyncio.new_event_loop()
-        listening = self.loop.run_until_complete(
-            self.loop.create_server(lambda: SMTP(self.server, loop=self.loop, enable_SMTPUTF8=True), "127.0.0.1", 0)
-        )
+        protocol = partial(SMTP, self.server, loop=self.loop, enable_SMTPUTF8=True, tls_context=self._tls)
+        listening = self.loop.run_until_complete(self.loop.create_server(protocol, "127.0.0.1", 0))
         self.port = listening.sockets[0].getsockname()[1]
         self._ready.set()
         self.loop.run_forever()

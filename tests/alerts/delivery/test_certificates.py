@@ -1,11 +1,15 @@
 """Alerts trust the system's certificate authorities beside those of requests, and name a refused certificate."""
 
+from contextlib import suppress
+
 import pytest
 from django.utils import timezone
 
 from clustermgr.alerts.services import signing, transport, trial
 from clusters.presenters.words.sentences import sentence
 from tests.alerts.delivery.conftest import add_address
+from tests.alerts.delivery.receivers import MailController
+from tests.support.two_tiers import two_tiers
 from tests.winlab.server.certificates import authority, certificate
 
 COMPANY = authority("Company")
@@ -81,3 +85,17 @@ def test_an_unknown_authority_is_named(send):
 def test_the_fault_of_a_certificate_is_named(send, stores, options, reason):
     stores["system"].write_text(COMPANY.pem)
     assert reason in send(**options)
+
+
+@two_tiers("issuing", "sibling")
+def test_mail_needs_only_the_issuing_authority(stores, settings, trusted, shown, is_accepted):
+    stores["system"].write_text(trusted)
+    controller = MailController(shown.context)
+    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_USE_TLS = "127.0.0.1", controller.port, True
+    try:
+        with suppress(transport.NotDelivered):
+            transport.send_mail(transport.Parcel("email", "operations@corp.example", "Test", "Test", "id@console"))
+    finally:
+        controller.stop()
+    assert bool(controller.server.mails) is is_accepted

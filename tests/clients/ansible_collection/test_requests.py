@@ -2,12 +2,15 @@
 
 import json
 import threading
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 
 from clients.ansible.plugins.module_utils import api
 from clients.ansible.plugins.module_utils.api import Api, Failure
+from tests.clients.command_line.scripted_api import ScriptedApi
+from tests.support.two_tiers import two_tiers
 
 pytestmark = pytest.mark.clients
 
@@ -40,6 +43,17 @@ def test_a_request_is_repeated_with_the_same_key(server):
     server.statuses = [0, 503, 202]
     assert server.api.send("POST", ("a",), {}) == {"changed": True}
     assert (len(server.keys), len(set(server.keys))) == (3, 1)
+
+
+@two_tiers("issuing", "sibling")
+def test_ca_path_may_have_only_the_issuing_authority(tmp_path, monkeypatch, trusted, shown, is_accepted):
+    monkeypatch.setattr(api, "PAUSES_S", ())
+    (tmp_path / "ca.pem").write_text(trusted)
+    with ScriptedApi(shown.context) as console:
+        console.will_answer({"name": "anna"})
+        with suppress(Failure):
+            Api(console.url, "ccon_1_x", str(tmp_path / "ca.pem")).get("me")
+        assert bool(console.received) is is_accepted
 
 
 def test_a_redirect_is_not_followed(server):

@@ -17,6 +17,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 
 from tests.clients.command_line.scripted_api import Answer, ScriptedApi
 from tests.support.saved_forms import SAVED
+from tests.support.two_tiers import two_tiers
 
 
 @pytest.fixture
@@ -82,6 +83,14 @@ def test_a_certificate_is_trusted_only_with_its_ca_file(run, monkeypatch, tmp_pa
         assert "--ca-file" in run("api GET me").err
         assert (run(f"api GET me --ca-file {pem}.missing").code, api.received) == (2, [])
         assert run(f"api GET me --ca-file {pem}").code == 0
+
+
+@two_tiers("issuing", "sibling")
+def test_the_ca_file_may_have_only_the_issuing_authority(run, monkeypatch, tmp_path, trusted, shown, is_accepted):
+    (tmp_path / "ca.pem").write_text(trusted)
+    with ScriptedApi(shown.context) as api:
+        monkeypatch.setenv("CCON_URL", api.url)
+        assert (run(f"api GET me --ca-file {tmp_path}/ca.pem").code == 0) is is_accepted
 
 
 @pytest.mark.parametrize("form", [*SAVED, "binary"])

@@ -21,6 +21,7 @@ PEM = serialization.Encoding.PEM
 class Certificate:
     public: x509.Certificate
     key: ec.EllipticCurvePrivateKey
+    chain: str = ""  # the issuing authority, which a server sends with its certificate
 
     @property
     def pem(self) -> str:
@@ -42,18 +43,22 @@ class Certificate:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         key = self.key.private_bytes(PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
         with tempfile.NamedTemporaryFile() as file:
-            file.write(key + self.pem.encode())
+            file.write(key + (self.pem + self.chain).encode())
             file.flush()
             context.load_cert_chain(file.name)
         return context
 
 
-def authority(name: str = "Contoso Root CA") -> Certificate:
+def authority(name: str = "Contoso Root CA", root: Certificate | None = None) -> Certificate:
+    """Return a root, or with one an issuing authority below it."""
     key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
     usage = x509.KeyUsage(True, False, False, False, False, True, True, False, False)  # signs certificates and lists
-    builder = _builder(name, key, now - 5 * YEAR, now + 5 * YEAR).issuer_name(_name(name))
+    builder = _builder(name, key, now - 5 * YEAR, now + 5 * YEAR)
+    builder = builder.issuer_name(root.public.subject if root else _name(name))
+    signing_key = root.key if root else key
+    builder = builder.add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(signing_key.public_key()), False)
     builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), True).add_extension(usage, True)
-    return Certificate(builder.sign(key, hashes.SHA256()), key)
+    return Certificate(builder.sign(signing_key, hashes.SHA256()), key)
 
 
 def certificate(names: Sequence[str], signer: Certificate | None = None, valid_days: int = 365) -> Certificate:
@@ -71,7 +76,8 @@ def certificate(names: Sequence[str], signer: Certificate | None = None, valid_d
         x509.AuthorityKeyIdentifier.from_issuer_public_key(signing_key.public_key()),
     ):
         builder = builder.add_extension(extension, critical=False)
-    return Certificate(builder.sign(signing_key, hashes.SHA256()), key)
+    is_issued = signer is not None and signer.public.subject != signer.public.issuer
+    return Certificate(builder.sign(signing_key, hashes.SHA256()), key, signer.pem if is_issued else "")
 
 
 def _builder(name: str, key: ec.EllipticCurvePrivateKey, begin: datetime, end: datetime) -> x509.CertificateBuilder:

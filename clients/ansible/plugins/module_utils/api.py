@@ -13,7 +13,7 @@ from typing import Any
 from urllib.error import HTTPError
 from urllib.parse import quote, urlencode, urlsplit
 
-from ansible.module_utils.urls import open_url
+from ansible.module_utils.urls import Request, make_context
 
 Json = dict[str, Any]
 
@@ -22,6 +22,7 @@ TOKEN = re.compile(r"[!-~]+")
 TEMPORARY = frozenset({429, 502, 503, 504})
 PAUSES_S = (1, 2, 4, 8, 15, 30)  # between attempts: the console may be restarting, or migrating itself
 REQUEST_S = 90
+PARTIAL_CHAIN = 0x80000  # an issuing authority counts without its root. Python names this flag only since 3.10
 
 
 class Failure(Exception):
@@ -70,9 +71,9 @@ class Api:
             headers.update({"Content-Type": "application/json", "Idempotency-Key": key})
         try:
             # Without redirects, because they would take the token to another address.
-            with open_url(
-                address, None if body is None else json.dumps(body), headers, method, use_proxy=not self._is_local,
-                timeout=REQUEST_S, follow_redirects="none", ca_path=self._ca_path, use_netrc=False,
+            with Request().open(
+                method, address, None if body is None else json.dumps(body), headers, use_proxy=not self._is_local,
+                timeout=REQUEST_S, follow_redirects="none", context=self._context(), use_netrc=False,
             ) as response:  # fmt: skip
                 answer = _parse(response.read())
         except HTTPError as error:
@@ -83,6 +84,11 @@ class Api:
             raise Failure(f"{self._url} does not answer like the API of a console. Check the address.")
         self._has_answered = True
         return answer
+
+    def _context(self) -> ssl.SSLContext:
+        context: ssl.SSLContext = make_context(cafile=self._ca_path)
+        context.verify_flags |= PARTIAL_CHAIN
+        return context
 
     def _refusal(self, error: HTTPError) -> Failure:
         problem = _parse(error.read()) if error.fp else {}

@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 from django.utils.translation import gettext as _
 
 from clustermgr.accounts.domain.directories import Server
+from clusters.contract.certificates import verifying_context
 
 STARTTLS_REQUEST = b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4.1.1466.20037"  # RFC 4511, 4.14.1
 STARTTLS_ACCEPTED = b"\x0a\x01\x00"  # the result code "success"
@@ -21,7 +22,7 @@ WRONG_ADDRESS = 64
 
 def examine(connection: socket.socket, server: Server, ca_certificate: str) -> tuple[bool, str]:
     """Return whether the certificate can be trusted, and a text about it. No password is sent."""
-    context = ssl.create_default_context(cadata=ca_certificate or None)
+    context = verifying_context(ca_certificate)
     host = server.host.strip("[]")
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the LDAP library is not that strict
     try:

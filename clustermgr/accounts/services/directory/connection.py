@@ -13,6 +13,7 @@ from django.views.decorators.debug import sensitive_variables
 from clustermgr.accounts.domain.directories import Server, parse_server
 from clustermgr.accounts.models import Directory
 from clustermgr.accounts.services.directory.problems import DirectoryError, DirectoryProblem
+from clusters.contract.certificates import as_trust_anchors
 
 LIMIT_SECONDS = 3  # for connecting, and for each request
 Entry = tuple[str, dict[str, list[bytes]]]
@@ -127,7 +128,8 @@ class Connection:
         raw.set_option(ldap.OPT_X_TLS_REQUIRE_CERT, ldap.OPT_X_TLS_DEMAND)
         raw.set_option(ldap.OPT_X_TLS_PROTOCOL_MIN, ssl.TLSVersion.TLSv1_2.value)
         with NamedTemporaryFile("w", encoding="ascii", suffix=".pem") as file:
-            file.write(ca_certificate)
+            # The library may use OpenSSL, which takes the first form, or GnuTLS, which takes the second.
+            file.write(as_trust_anchors(ca_certificate) + ca_certificate)
             file.flush()
             system = ssl.get_default_verify_paths()
             if path := file.name if ca_certificate else system.cafile:

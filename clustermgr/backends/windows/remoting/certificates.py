@@ -10,6 +10,7 @@ from functools import lru_cache
 from cryptography import x509
 
 from clustermgr.backends.windows.options import Address
+from clusters.contract import certificates
 from clusters.domain.messages import NOTHING, Message, say
 
 CONNECT_SECONDS = 5
@@ -34,7 +35,7 @@ class ServerCertificate:
 @lru_cache(maxsize=16)
 def verifying_context(authority: str) -> ssl.SSLContext:
     """Return a context that accepts certificates of this authority, or without one those that this computer trusts."""
-    return ssl.create_default_context(cadata=authority or None)
+    return certificates.verifying_context(authority)
 
 
 def unverified_context() -> ssl.SSLContext:

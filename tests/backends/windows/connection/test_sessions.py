@@ -19,6 +19,7 @@ from clusters.domain.versions.libraries import difference_of
 from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.connecting import StoredPassword, until
 from tests.backends.windows.lab.plain_client import PASSWORD, USER
+from tests.support.two_tiers import ISSUING, SIBLING
 from tests.winlab.server.certificates import authority, certificate
 from tests.winlab.server.output import Error, Pause, cluster_error, message
 from tests.winlab.server.server import Server
@@ -185,6 +186,14 @@ async def test_without_a_fingerprint_the_certificate_must_be_valid(server, name,
     assert await failure(given) == code
     assert server.logons == 0
     server.certificate = certificate([server.address], signer)
+    assert "end" in await read(given)
+
+
+async def test_an_issuing_authority_counts_without_its_root(server):
+    given = options(server, authority=ISSUING.pem, nodes={"N1": {"host": server.address}})
+    server.certificate = certificate([server.address], SIBLING)
+    assert (await failure(given), server.logons) == ("windows-certificate-untrusted", 0)
+    server.certificate = certificate([server.address], ISSUING)
     assert "end" in await read(given)
 
 
