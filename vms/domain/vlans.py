@@ -16,7 +16,10 @@ OPEN_VSWITCH = "openvswitch"
 
 
 def can_have_vlan(state: State, adapter: NetworkAdapter) -> bool:
-    """Return whether the adapter can have a VLAN of its own. libvirt has them only with Open vSwitch."""
+    """Return whether the adapter can have a VLAN of its own.
+
+    On libvirt, the console sets one only with Open vSwitch. Only newer versions have them on Linux bridges too.
+    """
     if adapter.vlan_mode:
         return False
     return Trait.MACHINE_FILES not in state.cluster.traits or adapter.port == OPEN_VSWITCH
