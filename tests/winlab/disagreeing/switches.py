@@ -82,6 +82,7 @@ def _other_statuses(_node: Any, row: dict[str, Any]) -> dict[str, Any]:
 
 SWITCHES: dict[str, Switch] = {
     "second-hop": _adding("needs_second_hop", "Move-ClusterVirtualMachineRole"),
+    "starting-nodes": _adding("needs_second_hop", "Start-ClusterNode"),
     "subscription": _adding("failing", "Watch-WsfcCluster"),
     "notifications": _set(raises_events=False),
     "prompt-start": lambda lab: _distorting(distortions.late_moves())(lab),

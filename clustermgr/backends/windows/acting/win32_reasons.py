@@ -5,6 +5,8 @@ from collections.abc import Mapping
 from clusters.domain.messages import Message, say
 
 ACCESS_DENIED = 5
+OF_THE_CLUSTER = range(5001, 6000)
+"""The Win32 codes with which the Cluster service itself refuses, on whichever node it is asked."""
 
 _REASONS: Mapping[tuple[int, ...], Message] = {
     (2, 3): say("windows-refused-file-missing"),

@@ -254,6 +254,11 @@ ASSUMPTIONS = {
         lazy("Use delegation, or give the JEA endpoint a gMSA."),
         why_no_switch="needs Windows",
     ),
+    "starting-nodes": Assumption(
+        lazy("Start-ClusterNode needs no second hop."),
+        lazy("Forcing quorum, starting to join and clearing a quarantine fail. The Cluster service stays stopped."),
+        lazy("Run the command that the failure names on the node itself."),
+    ),
     "guest-services": Assumption(
         lazy("A node can ask a guest for its monitored services, although that is a second hop."),
         lazy("The Services inside tab names the requirements."),

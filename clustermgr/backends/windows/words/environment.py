@@ -61,6 +61,15 @@ DELEGATION = {
         "servers. If you use the JEA endpoint, write it with --account. Otherwise a superuser can set up delegation "
         "on the Connection page. Until then, drain the node or use Failover Cluster Manager."
     ),
+    "windows-start-on-node": lazy(
+        "%(why)s In a remote session, this start may need a second hop. Sign in to %(node)s as an administrator, and "
+        "run: %(cmdlet)s"
+    ),
+    "windows-force-quorum-on-node": lazy(
+        "%(why)s The Cluster service on %(node)s is stopped. In a remote session, forcing quorum may need a second "
+        "hop. Make sure that the cluster runs on no other node. Then sign in to %(node)s as an administrator, and "
+        "run: %(cmdlet)s"
+    ),
     "delegation-not-with-endpoint": lazy(
         "The JEA endpoint runs commands under its own account, so delegation has no effect. Write the endpoint with "
         "--account, or connect without it."

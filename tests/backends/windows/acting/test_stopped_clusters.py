@@ -15,8 +15,10 @@ from clusters.domain.incidents.maintenance import is_planned
 from clusters.domain.items import Node, key_of
 from clusters.domain.operations import Phase
 from clusters.domain.states import DrainState, NodeState
+from clusters.presenters.words.sentences import sentence
 from tests.backends.windows.acting.controlled_lab import QUICK, controlled
 from tests.backends.windows.acting.loop_workers import hold_until
+from tests.winlab.disagreeing.switches import disagree
 from tests.winlab.lab import Lab
 
 pytestmark = pytest.mark.slow
@@ -50,6 +52,21 @@ async def test_quorum_is_forced_on_the_surviving_node_also_after_a_restart_of_th
         task = await console.carry_out(StartNode(console.id(Node, "N1"), force_quorum=True))
         assert task.phase is Phase.SUCCEEDED
         assert console.state.cluster.forced
+
+
+@pytest.mark.parametrize(("option", "cmdlet", "warns"), [
+    ("force_quorum", "Start-ClusterNode -ForceQuorum", True),
+    ("prevent_quorum", "Start-ClusterNode -PreventQuorum", False),
+])  # fmt: skip
+async def test_a_start_without_the_second_hop_names_the_command_for_the_node(option, cmdlet, warns):
+    lab = small()
+    disagree(lab, "starting-nodes")
+    async with controlled(lab, options={"endpoint": ""}) as console:
+        await console.carry_out(StopCluster())
+        task = await console.carry_out(StartNode(console.id(Node, "N1"), **{option: True}))
+        assert task.phase is Phase.FAILED
+        assert sentence(task.message).endswith(f"as an administrator, and run: {cmdlet}")
+        assert ("runs on no other node" in sentence(task.message)) is warns
 
 
 async def test_a_start_without_quorum_says_so():

@@ -44,6 +44,7 @@ EXPECTED = {
     "backup-status": {"drain": WORKS},
     "checkpoint-types": {},
     "counters": {},
+    "starting-nodes": {},
     "processor-load": {},
     "tpm": {},
     "disk-conversion": {},

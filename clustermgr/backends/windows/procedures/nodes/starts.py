@@ -5,9 +5,10 @@ from functools import partial
 
 from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, step
 from clustermgr.backends.windows.acting.checks import View
-from clustermgr.backends.windows.acting.endings import Failed, Unknown
+from clustermgr.backends.windows.acting.endings import Declined, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import handles
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.acting.win32_reasons import OF_THE_CLUSTER
 from clustermgr.backends.windows.procedures.nodes.membership import (
     START_SECONDS,
     has_left,
@@ -63,8 +64,19 @@ async def _start(run: Run, command: StartNode, node: Node) -> None:
     def is_settled(view: View) -> bool:
         return is_running(view) if command.force_quorum else is_member(view, node)
 
-    steps = step("Start-ClusterNode", **{name: True for name, is_on in options.items() if is_on}, Wait=0), NO_OUTPUT
-    await run.send("start", Call(steps, node=node.id, limit_s=START_SECONDS), searching(is_settled))
+    switches = [name for name, is_on in options.items() if is_on]
+    steps = step("Start-ClusterNode", **dict.fromkeys(switches, True), Wait=0), NO_OUTPUT
+    try:
+        await run.send("start", Call(steps, node=node.id, limit_s=START_SECONDS), searching(is_settled))
+    except Declined as refusal:
+        if refusal.win32 in OF_THE_CLUSTER:
+            raise
+        # The service may have been stopped for this call, so the node must not be left without a way to start it.
+        why = to_parameter([refusal.message])
+        cmdlet = " -".join(("Start-ClusterNode", *switches))
+        if command.force_quorum:
+            raise Failed(say("windows-force-quorum-on-node", why=why, node=node.id, cmdlet=cmdlet)) from refusal
+        raise Failed(say("windows-start-on-node", why=why, node=node.id, cmdlet=cmdlet)) from refusal
 
 
 async def _stop_for_option(run: Run, command: StartNode, node: Node) -> bool:

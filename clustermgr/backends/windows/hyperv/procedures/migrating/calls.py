@@ -7,14 +7,13 @@ from clustermgr.backends.windows.acting.calls import Call, WsfcKind, pipeline
 from clustermgr.backends.windows.acting.checks import Check
 from clustermgr.backends.windows.acting.endings import Declined
 from clustermgr.backends.windows.acting.run import Run
+from clustermgr.backends.windows.acting.win32_reasons import OF_THE_CLUSTER
 from clustermgr.backends.windows.procedures.role_moves import MovePlan, has_left
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.values.role_statuses import LIVE_STATUSES
 
 CMDLET = "Move-ClusterVirtualMachineRole"
-OF_THE_CLUSTER = range(5001, 6000)
-"""The Win32 codes with which the Cluster service itself refuses, on whichever node it is asked."""
 NODE_PAUSED = 70
 WRONG_STATE = 5023
 WITHOUT_CREDENTIALS = frozenset({5, 1312, 1326})  # access denied, no logon session, logon failure
