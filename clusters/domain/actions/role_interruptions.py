@@ -23,6 +23,7 @@ from clusters.domain.text.name_lists import split_names
 from clusters.domain.values.impact import Down
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.handing_back import fencings
 
 TAKEN_OFFLINE: ListRegistry[Callable[[State, str], Iterable[CommandEffect]]] = ListRegistry()
 """Functions that return what else happens to the role with this id when it is taken offline. `vms` adds one."""
@@ -144,19 +145,29 @@ def moved_by_site(command: commands.SetSite, state: State) -> Iterator[CommandEf
 
 
 def cluster_managed_again(command: commands.MaintainCluster, state: State) -> Iterator[CommandEffect]:
-    return _overdue(state, () if command.on else state.all(Role))
+    yield from _fenced(state, command)
+    yield from _overdue(state, () if command.on else state.all(Role))
 
 
 def node_managed_again(command: commands.MaintainNode, state: State) -> Iterator[CommandEffect]:
-    return _overdue(state, () if command.on else state.roles_on(command.node))
+    yield from _fenced(state, command)
+    yield from _overdue(state, () if command.on else state.roles_on(command.node))
 
 
 def role_managed_again(command: commands.ManageRole, state: State) -> Iterator[CommandEffect]:
-    return _overdue(state, _running(state, [command.role]) if command.on else ())
+    yield from _fenced(state, command)
+    yield from _overdue(state, _running(state, [command.role]) if command.on else ())
 
 
 def tried_again(command: commands.CleanUp, state: State) -> Iterator[CommandEffect]:
     return _overdue(state, _running(state, [command.role]))
+
+
+def _fenced(state: State, command: commands.Command) -> Iterator[CommandEffect]:
+    for node, warning in fencings(state, command):
+        yield CommandEffect(Risk.DESTROYS, warning, parts=(node.id,))
+        for role in filter(may_run, state.roles_on(node.id)):
+            yield CommandEffect(Risk.DESTROYS, warning, role=role.id, down=Down.POWER_CUT)
 
 
 def _overdue(state: State, roles: Iterable[Role]) -> Iterator[CommandEffect]:

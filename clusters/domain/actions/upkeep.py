@@ -1,11 +1,14 @@
 """Actions of clusters that have a maintenance mode, fence nodes or count failures per node, as Pacemaker does."""
 
+from collections.abc import Mapping
+
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
 from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.cluster import CLUSTER
 from clusters.domain.actions.definition import (
     Action,
+    Check,
     CommandSpec,
     Group,
     Make,
@@ -28,6 +31,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts.handing_back import second_start_refusal
 
 
 def is_lost(state: State, key: Key) -> bool:
@@ -37,6 +41,23 @@ def is_lost(state: State, key: Key) -> bool:
 
 def fence_effects(state: State, key: Key) -> tuple[Message, ...]:
     return (*stop_effects(state, key), say("power-is-cut"))
+
+
+def starts_nothing_twice(make: Make) -> Check:
+    """Return the condition that the command hands back no machine which runs outside the cluster."""
+    return lambda context, key: second_start_refusal(context.state, make(key, {}))
+
+
+def end_node_maintenance(key: Key, answers: Mapping[str, str]) -> commands.MaintainNode:
+    return commands.MaintainNode(key.id, on=False)
+
+
+def end_cluster_maintenance(key: Key, answers: Mapping[str, str]) -> commands.MaintainCluster:
+    return commands.MaintainCluster(on=False)
+
+
+def manage(key: Key, answers: Mapping[str, str]) -> commands.ManageRole:
+    return commands.ManageRole(key.id, on=True)
 
 
 def set_limits(command: type[commands.SetRole | commands.SetResource], threshold: str) -> Make:
@@ -115,8 +136,8 @@ ACTIONS = (
         since=Release.V1_2,
         icon="settings",
         sends=MAINTAIN_NODE,
-        make=lambda key, answers: commands.MaintainNode(key.id, on=False),
-        check=when.node_in_service,
+        make=end_node_maintenance,
+        check=first(when.node_in_service, starts_nothing_twice(end_node_maintenance)),
         effects=lambda state, key: (say("node-roles-managed-again"),),
         applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_maintained(state, key),
         submenu=PACEMAKER,
@@ -149,8 +170,8 @@ ACTIONS = (
         since=Release.V1_2,
         icon="settings",
         sends=MAINTAIN_CLUSTER,
-        make=lambda key, answers: commands.MaintainCluster(on=False),
-        check=when.has_quorum,
+        make=end_cluster_maintenance,
+        check=first(when.has_quorum, starts_nothing_twice(end_cluster_maintenance)),
         effects=lambda state, key: (say("all-roles-managed-again"),),
         applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_cluster_maintained(state, key),
         submenu=PACEMAKER,
@@ -181,8 +202,8 @@ ACTIONS = (
         since=Release.V1_2,
         icon="heartbeat",
         sends=MANAGE_ROLE,
-        make=lambda key, answers: commands.ManageRole(key.id, on=True),
-        check=when.has_quorum,
+        make=manage,
+        check=first(when.has_quorum, starts_nothing_twice(manage)),
         effects=lambda state, key: (say("role-managed-again"),),
         applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_unmanaged(state, key),
         submenu=PACEMAKER,

@@ -1,12 +1,28 @@
-"""What happens to the roles when a node of a real or simulated Windows cluster leaves."""
+"""Which nodes are about to leave, and what happens to the roles when a node of a Windows cluster does."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from clusters.domain.items import Node
+from clusters.domain.messages import say
 from clusters.domain.quorum import ballot_of, decide, leave, survives_without
 from clusters.domain.state import State
+from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.versions.windows_versions import windows_version
+
+SHUTTING_DOWN = "node-shutting-down"
+"""A code in `Node.information`: its Cluster service stops as soon as its roles have left."""
+
+
+def is_shutting_down(node: Node) -> bool:
+    """Return whether the node is still a member, and about to leave. Only a shutdown drains a node without a pause."""
+    is_drained_for_shutdown = node.drain is DrainState.DRAINING and not node.paused
+    return node.state in IN_SERVICE and (node.information.code == SHUTTING_DOWN or is_drained_for_shutdown)
+
+
+def marked_as_shutting_down(node: Node) -> Node:
+    return replace(node, information=say("node-shutting-down", node=node.name))
 
 
 def is_serving(state: State, node: str) -> bool:

@@ -23,6 +23,7 @@ from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.failover import Failover
+from clusters.domain.verdicts.handing_back import verdict_on_handing_back
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.scores import final_node
@@ -68,7 +69,8 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     outages = together(requested, state)
     moves = [command for command in requested if command.name in MOVES]
     starts = [command for command in requested if isinstance(command, commands.StartRole)]
-    others = join((_stopping_too(requested, state), *(analysis(state, requested) for analysis in FURTHER_VERDICTS)))
+    further = (analysis(state, requested) for analysis in FURTHER_VERDICTS)
+    others = join((_stopping_too(requested, state), verdict_on_handing_back(state, requested), *further))
     if not (outages or moves or starts):
         return others
     backed_up = [role for command in moves for role in backups.of_role(state, command.subject.id)]

@@ -8,7 +8,7 @@ from clusters.domain.verdicts.outage import Manner
 
 NOTHING_STARTS = frozenset({"cluster-maintenance-mode", "no-fencing-device", "why-all-stopped", "node-fencing-failed"})
 """Codes in `ClusterInfo.hint` or `remarks`: the cluster starts no role."""
-UNCLEAN = frozenset({"node-unclean", "node-unclean-online"})
+UNCLEAN = frozenset({"node-unclean", "node-unclean-online", "node-unreachable-for-nodes"})
 """Codes in `Node.information`: Pacemaker will fence the node, and starts no role until that has succeeded."""
 NOT_FENCEABLE = "node-not-fenceable"
 """A code in `Node.remarks`: no fencing device can cut its power."""

@@ -6,10 +6,12 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_seconds
+from clustermgr.backends.pacemaker.parsing.monitor import ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_bans import Purpose
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node, node_name
 from clustermgr.backends.pacemaker.state import emptying, fencing
 from clustermgr.backends.pacemaker.state.affinity_rules import SITE
+from clustermgr.backends.pacemaker.state.half_stopped import is_set_unmanaged
 from clustermgr.backends.pacemaker.state.instances import is_blocked_by_migration, real_owners
 from clustermgr.backends.pacemaker.state.nodes import blocked_on_target, drain_state, is_reliable, why_down
 from clustermgr.backends.pacemaker.state.overrides import Argv
@@ -90,7 +92,7 @@ def manage_role(command: commands.ManageRole, view: View) -> Iterable[Argv]:
 
 def management_task(command: commands.ManageRole, view: View) -> Task:
     """Return the task, from the configuration, because maintenance mode of the cluster overrides the state."""
-    are_unmanaged = [_is_unmanaged(resource, view) for resource in _resources_of(command.role, view)]
+    are_unmanaged = [is_set_unmanaged(resource, view) for resource in _resources_of(command.role, view)]
     is_reached = not any(are_unmanaged) if command.on else all(are_unmanaged)
     return SUCCEEDED if is_reached else RUNNING
 
@@ -100,7 +102,7 @@ def manage_refusal(identity: str, view: View) -> Message:
     unit = find_unit(view, identity)
     if unit is None:
         return say("role-unknown", role=identity)
-    has_own_setting = any(_is_unmanaged(resource, view) for resource in _resources_of(identity, view))
+    has_own_setting = any(is_set_unmanaged(resource, view) for resource in _resources_of(identity, view))
     if not has_own_setting and any(member.blocked for member in unit.members):  # reported as unmanaged, too
         return say("resource-blocked-now", role=identity)
     is_inherited = any(member.managed is False for member in unit.members) and not has_own_setting
@@ -111,11 +113,6 @@ def _resources_of(role: str, view: View) -> list[str]:
     """Return the ids of the resources of a role. Each may have its own settings."""
     unit = find_unit(view, role)
     return list(dict.fromkeys(member.id for member in unit.members)) if unit and unit.members else [role]
-
-
-def _is_unmanaged(resource: str, view: View) -> bool:
-    meta = view.cib.meta
-    return parse_bool(meta(resource, "is-managed")) is False or parse_bool(meta(resource, "maintenance")) is True
 
 
 def _inherits_unmanaged(role: str, view: View) -> bool:
@@ -143,14 +140,16 @@ def delete_old_migrations(role: str, view: View) -> Iterator[Argv]:
     active = {node.name for node in view.monitor.nodes if is_reliable(node, view)}
     for member in unit.members if unit else ():
         # After a failed migration, Pacemaker reports the machine on its target, too.
-        other_nodes = active - {view.cib.node_names.get(node, node) for node in real_owners(member, view)}
+        owners = {view.cib.node_names.get(node, node) for node in real_owners(member, view)}
+        other_nodes = active - owners
         old = {done.node for done in view.cib.operations.get(member.id, ()) if done.task == "migrate_to"}
         refreshed = other_nodes & old
         if is_blocked_by_migration(member, view):
             refreshed |= other_nodes - {node.name for node in view.monitor.nodes if node.guest_resource}
         for node in sorted(refreshed):
             yield ("crm_resource", "--refresh", f"--resource={member.id}", f"--node={node}")
-        if old - active:
+        # Without its record on a node where it was left running, Pacemaker would start the resource a second time.
+        if old - active and active.issuperset(owners):
             yield from forget_on_absent_nodes(member.id, view)
 
 
@@ -260,11 +259,17 @@ def start_node(command: commands.StartNode, view: View) -> Iterable[Argv]:
 
 def node_start_task(command: commands.StartNode, view: View) -> Task:
     node = find_node(command.node, view)
-    return SUCCEEDED if node and node.online is True and node.pending is False else RUNNING
+    return SUCCEEDED if node and _has_joined(node) else RUNNING
+
+
+def _has_joined(node: ReportedNode) -> bool:
+    """A node on which only Corosync runs is reported as online: pending after a stop, and unclean after a crash."""
+    return node.online is True and node.pending is False and node.unclean is not True
 
 
 def start_refusal(identity: str, view: View) -> Message:
     node = find_node(identity, view)
     if node is None:
         return say("no-such-node", node=identity)
-    return say("node-runs-already", node=node.name) if node.online is not False and not node.pending else NOTHING
+    may_be_stopped = node.online is False or node.pending or node.unclean
+    return NOTHING if may_be_stopped else say("node-runs-already", node=node.name)

@@ -236,6 +236,8 @@ class HarmChecks:
         """Return which running machines these effects would harm."""
         if reason := await self._fencing_refusal(effects.fenced):
             return reason
+        if reason := await self._unclean_nodes_refusal(effects.fenced_unclean):
+            return reason
         if machines := await self._running(effects.off):
             return say("would-stop-machines", machines=machines)
         if machines := await self._running(effects.restarted):
@@ -256,6 +258,13 @@ class HarmChecks:
         if closed.machines:
             return say("would-fence-machines", nodes=", ".join(sorted(nodes)), machines=", ".join(closed.machines))
         return say("would-fence-unread-node", nodes=", ".join(closed.unanswered))
+
+    async def _unclean_nodes_refusal(self, nodes: Collection[str]) -> Message:
+        """The fencing of a lost node waits while nothing is managed. One that does not answer has to be fenced."""
+        for proof in await asyncio.gather(*(self._proof(node, self.hypervisor.running) for node in sorted(nodes))):
+            if proof.machines:
+                return say("would-fence-unclean-node", node=proof.node, machines=", ".join(sorted(proof.machines)))
+        return NOTHING
 
     async def _running(self, machines: Mapping[str, str]) -> str:
         """Return the names of those of the machines that run, or whose node (the value) does not answer."""

@@ -10,11 +10,14 @@ from clustermgr.backends.pacemaker.parsing.monitor import Instance, Unit
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.clones import configured_id
 from clustermgr.backends.pacemaker.state.exclusions import exclusions
+from clustermgr.backends.pacemaker.state.half_stopped import is_without_pacemaker
 from clustermgr.backends.pacemaker.state.mounts import folders_of
+from clustermgr.backends.pacemaker.state.nodes import is_only_in_corosync
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine, is_wanted
 from clustermgr.backends.pacemaker.state.staying_roles import is_movable
 from clusters.domain import commands
 from clusters.domain.commands import Command
+from clusters.domain.verdicts.handing_back import hands_back
 
 DRAINS = (commands.PauseNode, commands.StopNode)
 STOPS = (commands.StopRole, commands.TakeOffline)
@@ -26,16 +29,18 @@ SETTINGS = (commands.SetRole, commands.SetResource, commands.RemoveAffinityRule,
 @dataclass(frozen=True, slots=True)
 class SideEffects:
     """`off` and `restarted` have the node (by name) of each machine, by role. `leaving` are all machines that stop or
-    migrate. `unmounted` are folders, by node. `fenced` are nodes that lose their power, although none has failed."""
+    migrate. `unmounted` are folders, by node. `fenced` are nodes that lose their power, although none has failed, and
+    `fenced_unclean` are those that have."""
 
     off: Mapping[str, str] = field(default_factory=dict)
     restarted: Mapping[str, str] = field(default_factory=dict)
     leaving: frozenset[str] = frozenset()
     unmounted: Mapping[str, frozenset[str]] = field(default_factory=dict)
     fenced: frozenset[str] = frozenset()
+    fenced_unclean: frozenset[str] = frozenset()
 
     def __bool__(self) -> bool:
-        return bool(self.off or self.restarted or self.unmounted or self.fenced)
+        return bool(self.off or self.restarted or self.unmounted or self.fenced or self.fenced_unclean)
 
     def without(self, anyway: "SideEffects") -> "SideEffects":
         """Return the effects without those that Pacemaker has planned already."""
@@ -46,6 +51,7 @@ class SideEffects:
             self.leaving,
             {node: folders for node, folders in unmounted.items() if folders},
             self.fenced - anyway.fenced,
+            self.fenced_unclean - anyway.fenced_unclean,
         )
 
 
@@ -56,7 +62,7 @@ def can_have_side_effects(command: Command, view: View) -> bool:
         return bool(folders_of(resources, view.cib))
     if isinstance(command, STARTS):  # a start also cleans up failures
         return any(resource.nodes for resource in resources) or can_displace(view)
-    return isinstance(command, (*DRAINS, *SETTINGS, commands.ResumeNode)) or _releases(command)
+    return isinstance(command, (*DRAINS, *SETTINGS, commands.ResumeNode, commands.CleanUp)) or hands_back(command)
 
 
 def can_displace(view: View) -> bool:
@@ -66,15 +72,6 @@ def can_displace(view: View) -> bool:
     # A role can pull its leader to another node. Clones, such as shared volumes, stay where they are.
     are_tied = any(score < 0 or leader is None or is_movable(leader) for score, leader in leaders)
     return are_tied or view.cib.options.get("placement-strategy", "default") != "default"
-
-
-def _releases(command: Command) -> bool:
-    """Return whether Pacemaker acts on roles again that it has left alone."""
-    if isinstance(command, commands.ManageRole):
-        return command.on
-    if isinstance(command, commands.MaintainNode | commands.MaintainCluster):
-        return not command.on
-    return isinstance(command, commands.CleanUp)
 
 
 def of_plan(plan: Plan, view: View) -> SideEffects:
@@ -99,8 +96,15 @@ def of_plan(plan: Plan, view: View) -> SideEffects:
             if identity not in migrating and is_wanted(unit, view.cib, resource):
                 (restarted if identity in running_after else off)[unit.id] = node
     unmounted = {node: folders for node, stopped in stopping.items() if (folders := folders_of(stopped, view.cib))}
-    fenced = frozenset(node for node, _ in plan.fencings) - lost - guests
-    return SideEffects(off, restarted, frozenset(leaving), unmounted, fenced)
+    fenced = frozenset(node for node, _ in plan.fencings).union(_fenced_with_corosync(plan)) - guests
+    return SideEffects(off, restarted, frozenset(leaving), unmounted, fenced - lost, fenced & lost)
+
+
+def _fenced_with_corosync(plan: Plan) -> set[str]:
+    """Return the names of nodes with a managed resource on which only Corosync runs. They are fenced when it stops."""
+    managed = (member for unit in plan.units for member in unit.members if member.managed is not False)
+    hosts = {node for member in managed for node in member.nodes}
+    return {node.name for node in plan.nodes if is_only_in_corosync(node) and node.id in hosts}
 
 
 def guest_nodes(view: View) -> set[str]:
@@ -120,18 +124,19 @@ def without_plan(command: Command, view: View) -> SideEffects:
     machines = (unit for unit in view.monitor.units if any(is_virtual_machine(one.agent) for one in unit.members))
     endangered = (unit for unit in machines if unit.nodes and _may_lose_its_node(unit, command, view))
     off = {unit.id: names.get(unit.nodes[0], unit.nodes[0]) for unit in endangered}
-    return SideEffects(off=off, fenced=_may_be_fenced(command, view))
+    if not hands_back(command):
+        return SideEffects(off=off)
+    unclean = frozenset(node.name for node in view.monitor.nodes if node.unclean is True) - guest_nodes(view)
+    return SideEffects(off=off, fenced=_may_be_fenced(command, view), fenced_unclean=unclean)
 
 
 def _may_be_fenced(command: Command, view: View) -> frozenset[str]:
     """Return the names of stopped nodes on which a resource was left that the command lets Pacemaker manage again."""
-    if not _releases(command) or isinstance(command, commands.CleanUp):
-        return frozenset()
     resources = [member for unit in view.monitor.units for member in unit.members]
     if isinstance(command, commands.ManageRole):
         resources = list(start_stop.members(command.subject.id, view))
     active = {node for resource in resources for node in resource.nodes}
-    stopped = (node for node in view.monitor.nodes if node.online is False and node.unclean is not True)
+    stopped = filter(is_without_pacemaker, view.monitor.nodes)
     return frozenset(node.name for node in stopped if node.id in active) - guest_nodes(view)
 
 

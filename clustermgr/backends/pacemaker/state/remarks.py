@@ -9,7 +9,7 @@ from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_num
 from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Attribute, Monitor, ReportedNode, TicketStatus
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
-from clustermgr.backends.pacemaker.state import capacity, fencing, quorum_device
+from clustermgr.backends.pacemaker.state import capacity, fencing, half_stopped, quorum_device
 from clustermgr.backends.pacemaker.state.fencing_reach import fencing_refusal
 from clusters.domain.messages import Message, say
 
@@ -35,6 +35,7 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
     if node.feature_set and view.monitor.mixed_versions:
         yield say("node-feature-set", version=node.feature_set)
     yield from failed_fencing(node, view)
+    yield from half_stopped.of_node(node, view)
     if fencing.is_awaited(node, view) and (busy := _busy_elsewhere(node, view.monitor)):
         yield say("fencing-waits", node=node.name, roles=",".join(busy))
     if node.online is True and (reach := fencing_refusal(node, view)):

@@ -25,7 +25,22 @@ NODES = {
         "be running there while the cluster also starts them on other nodes."
     ),
     "node-pending": lazy("%(node)s is joining the cluster."),
-    "node-shutting-down": lazy("%(node)s is shutting down."),
+    "fenced-when-managed": lazy(
+        "Unmanaged roles were left on %(node)s, whose Cluster service is not running. Managing them again gets the "
+        "node fenced, which cuts its power. First start the Cluster service there."
+    ),
+    "fenced-after-node-maintenance": lazy(
+        "Roles were left on %(node)s, whose Cluster service is not running. Ending its maintenance mode gets the node "
+        "fenced, which cuts its power. First start the Cluster service there."
+    ),
+    "fenced-after-cluster-maintenance": lazy(
+        "%(node)s is not a working member of the cluster. Ending the cluster's maintenance mode gets the node fenced, "
+        "which cuts its power. First start the Cluster service there."
+    ),
+    "left-without-fencing": lazy(
+        "%(node)s has left the cluster, and fencing is disabled. A role that still runs there starts a second time "
+        "when the cluster manages it again. First start the Cluster service there."
+    ),
     "node-standby-after-failure": lazy(
         "%(node)s was put in standby because of a failure. Fix the cause, then clean up the failures."
     ),

@@ -22,6 +22,7 @@ SENTENCES = Sentences({
     "drain-stopped-by-several": lazy("These roles could not leave: %(roles)s. %(role)s: %(why)s"),
     "roles-return": lazy("%(done)s of %(total)s roles are back on this node."),
     "roles-not-returned": lazy("These roles did not return to this node: %(roles)s. Move them manually."),
+    "node-shutting-down": lazy("%(node)s is shutting down."),
     "node-restarts": lazy("The node is restarting."),
     "node-not-returned": lazy("%(node)s did not return to the cluster within %(minutes)s min. Check the node."),
     "cancelled-by-user": lazy("Cancelled by a user."),

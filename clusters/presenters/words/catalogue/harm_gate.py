@@ -41,6 +41,10 @@ CLOSED = {
         "Pacemaker would fence %(nodes)s, because unmanaged resources were left there. That would turn off these "
         "virtual machines: %(machines)s. First start the Cluster service there."
     ),
+    "would-fence-unclean-node": lazy(
+        "Pacemaker would fence %(node)s, which is not a working member of the cluster. That would turn off these "
+        "virtual machines: %(machines)s. First start the Cluster service there, or choose Fence."
+    ),
     "would-fence-unread-node": lazy(
         "Pacemaker would fence %(nodes)s, because unmanaged resources were left there. The hypervisor has not "
         "confirmed that no virtual machine runs there. First start the Cluster service there, or choose Fence."

@@ -1,15 +1,34 @@
 """Pacemaker fences a node that has left with an unmanaged resource, as soon as it manages that resource again."""
 
+from dataclasses import replace
+
 import pytest
 
+from clustermgr.backends.pacemaker.acting.maintenance import clean_up
 from clustermgr.backends.pacemaker.forecasting import harm_checks
-from clusters.domain.commands import MaintainCluster, ManageRole
-from tests.backends.pacemaker.acting.test_harm_checks import Hosts, cib, observed, refused
-from tests.backends.pacemaker.pacemaker_programs import meta, needs_pacemaker
+from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.commands import CleanUp, MaintainCluster, MaintainNode, ManageRole, StartNode
+from clusters.domain.keys import Key
+from clusters.domain.values.impact import Down
+from clusters.domain.verdicts.of_commands import verdict_on
+from tests.backends.pacemaker.acting.test_harm_checks import MACHINE, Hosts, cib, observed, refused
+from tests.backends.pacemaker.pacemaker_programs import (
+    JOINED,
+    build_cib,
+    cluster_state,
+    dummy,
+    meta,
+    needs_pacemaker,
+    pairs,
+    read_view,
+    run_program,
+)
 
 pytestmark = needs_pacemaker
 
 LEFT = 'in_ccm="false" crmd="offline" join="down" expected="down"'
+ONLY_COROSYNC = 'in_ccm="true" crmd="offline" join="down" expected="down"'
+CRASHED = 'in_ccm="true" crmd="offline" join="down" expected="member"'
 LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"'
 DEVICE = '<primitive id="power" class="stonith" type="fence_dummy"/>'
 CLONE = '<clone id="volume-clone">'
@@ -34,8 +53,9 @@ def hosts(on_node3):
     [({"outside"}, ("would-fence-machines", "outside")), (None, ("would-fence-unread-node", None)), (set(), None)],
     ids=["a machine runs", "no answer", "empty"],
 )
-async def test_a_command_makes_pacemaker_fence_only_an_empty_node(tmp_path, command, on_node3, reason):
-    cluster = await observed(without_node3(LEFT, command), tmp_path, hosts(on_node3))
+@pytest.mark.parametrize("node3", [ONLY_COROSYNC, LEFT], ids=["only Corosync runs", "both are stopped"])
+async def test_a_command_makes_pacemaker_fence_only_an_empty_node(tmp_path, command, node3, on_node3, reason):
+    cluster = await observed(without_node3(node3, command), tmp_path, hosts(on_node3))
     assert await refused(cluster, command) == reason
 
 
@@ -45,12 +65,95 @@ async def test_maintenance_mode_can_end_so_that_a_lost_node_is_fenced(tmp_path):
     assert await refused(cluster, command) is None
 
 
+@pytest.mark.slow_variants
+@pytest.mark.parametrize("node3", [LOST, CRASHED], ids=["Corosync has crashed", "Pacemaker has crashed"])
+async def test_maintenance_mode_does_not_end_while_a_machine_runs_on_an_unclean_node(tmp_path, node3):
+    command = MaintainCluster(on=False)
+    cluster = await observed(without_node3(node3, command), tmp_path, hosts({"outside"}))
+    assert await refused(cluster, command) == ("would-fence-unclean-node", "outside")
+    assert not cluster.backend.refusal(StartNode, Key("node", "3"))
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("command", [ManageRole("volume-clone", on=True), MaintainCluster(on=False)])
-async def test_the_fencing_is_expected_if_the_scheduler_gives_no_plan(tmp_path, monkeypatch, command):
+async def test_a_fencing_that_is_due_anyway_holds_no_command_back(tmp_path):
+    command = ManageRole("volume-clone", on=True)
+    cluster = await observed(without_node3(LOST, command), tmp_path, hosts({"outside"}))
+    assert await refused(cluster, command) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "node3", "code"),
+    [
+        (ManageRole("volume-clone", on=True), LEFT, "would-fence-machines"),
+        (ManageRole("volume-clone", on=True), ONLY_COROSYNC, "would-fence-machines"),
+        (MaintainCluster(on=False), LEFT, "would-fence-machines"),
+        (MaintainCluster(on=False), LOST, "would-fence-unclean-node"),
+    ],
+)
+async def test_the_fencing_is_expected_if_the_scheduler_gives_no_plan(tmp_path, monkeypatch, command, node3, code):
     async def too_slow(*_):
         raise TimeoutError
 
-    cluster = await observed(without_node3(LEFT, command), tmp_path, hosts({"outside"}))
+    cluster = await observed(without_node3(node3, command), tmp_path, hosts({"outside"}))
     monkeypatch.setattr(harm_checks, "plan_commands", too_slow)
-    assert await refused(cluster, command) == ("would-fence-machines", "outside")
+    assert await refused(cluster, command) == (code, "outside")
+
+
+RELEASES = {
+    "role": ManageRole("web", on=True),
+    "node": MaintainNode("1", on=False),
+    "cluster": MaintainCluster(on=False),
+}
+IN_MAINTENANCE = f'<instance_attributes id="held">{pairs("held", {"maintenance": "true"})}</instance_attributes>'
+
+
+def with_web_left(node1, holds, has_fencing=True):
+    """Return a cluster in which only web runs on node1, and which these settings keep from managing it."""
+    options = {"stonith-enabled": str(has_fencing).lower(), "maintenance-mode": str("cluster" in holds).lower()}
+    web = dummy("web", meta("web", is_managed="false") if "role" in holds else "", MACHINE)
+    nodes = {"node1": IN_MAINTENANCE} if "node" in holds else {}
+    return build_cib(web + DEVICE, options=options, nodes=nodes, running=[("web", "node1")], states={"node1": node1})
+
+
+def is_fenced(text, folder):
+    return "Fence (reboot) node1" in run_program(text, folder, "crm_simulate", "--live-check", "--run")
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize("node1", [ONLY_COROSYNC, LEFT, JOINED], ids=["only Corosync runs", "stopped", "healthy"])
+@pytest.mark.parametrize("holds", ["role", "node", "cluster", "role node", "node cluster", "cluster role"])
+def test_the_verdict_is_no_if_the_scheduler_fences_the_node_at_the_latest_without_corosync(tmp_path, holds, node1):
+    ended, *remaining = holds.split()
+    in_the_end = LEFT if node1 == ONLY_COROSYNC else node1
+    expected = is_fenced(with_web_left(in_the_end, remaining), tmp_path)
+    assert expected == (node1 != JOINED and not remaining)
+    state = cluster_state(with_web_left(node1, holds.split()), tmp_path)
+    assert verdict_on(state, [RELEASES[ended]]).answer == ("no" if expected else "yes")
+    effects = Assessment([RELEASES[ended]], state)
+    assert [one.down for one in effects.interruptions] == ([Down.POWER_CUT] if expected else [])
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize("node1", [LOST, CRASHED], ids=["Corosync has crashed", "Pacemaker has crashed"])
+def test_the_end_of_maintenance_mode_gets_no_yes_with_an_unclean_node(tmp_path, node1):
+    assert not is_fenced(with_web_left(node1, ["cluster"]), tmp_path)
+    assert is_fenced(with_web_left(node1, []), tmp_path)
+    assert verdict_on(cluster_state(with_web_left(node1, ["cluster"]), tmp_path), [RELEASES["cluster"]]).answer == "no"
+    assert verdict_on(cluster_state(with_web_left(node1, ["role"]), tmp_path), [RELEASES["role"]]).answer == "unknown"
+
+
+def test_without_fencing_a_role_of_a_stopped_node_may_start_twice(tmp_path):
+    state = cluster_state(with_web_left(LEFT, ["role"], has_fencing=False), tmp_path)
+    assert [one.message.code for one in verdict_on(state, [RELEASES["role"]]).missing] == ["left-without-fencing"]
+
+
+@pytest.mark.parametrize(("web_runs_on", "forgets"), [("node1", False), ("node2", True)])
+def test_a_clean_up_keeps_the_record_of_a_machine_that_was_left_on_a_stopped_node(tmp_path, web_runs_on, forgets):
+    web = dummy("web", meta("web", is_managed="false"), MACHINE)
+    options = {"stonith-enabled": "true"}
+    text = build_cib(web + DEVICE, options=options, running=[("web", web_runs_on)], states={"node1": LEFT})
+    view = read_view(text, tmp_path)
+    migration = replace(view.cib.operations["web"][0], node="node1", task="migrate_to")
+    view = replace(view, cib=replace(view.cib, operations={"web": (migration, *view.cib.operations["web"])}))
+    assert any("--delete-all" in program for program in clean_up(CleanUp("web"), view)) is forgets
