@@ -110,8 +110,10 @@ class Windows:
         snapshot, report = await observer.interpreter.report(cursor, self._at)
         transitions = executor.attribute(report.transitions, self._observed) if executor else report.transitions
         self._observed = snapshot.state
+        state = self._with_limits(snapshot.state)
         return Observation(
-            at=self._at, state=self._with_limits(snapshot.state), tasks=tasks, transitions=transitions,
+            at=self._at, state=executor.with_shutdowns(state) if executor else state, tasks=tasks,
+            transitions=transitions,
             explained=report.explained, log=report.log, has_own_log=True, cursor=report.cursor, sources=sources,
             readings=snapshot.readings, interval_s=0.1 if report.has_more else INTERVAL_SECONDS,
             reported_id=observer.cluster_id,

@@ -28,7 +28,11 @@ class PatchingCheck(Output):
     refusals: Annotated[list[MessageOut], Field(description="Why not.")]
     verdict: Annotated[VerdictValue, Field(description="Whether the drain and the restart of the node lose anything.")]
     ask_again: Annotated[
-        bool, Field(description="Cluster-Aware Updating is being read, or a volume is paused. Ask again in a second.")
+        bool,
+        Field(
+            description="Cluster-Aware Updating is being read, a volume is paused, or a role on the node is starting "
+            "or stopping. Ask again in a second."
+        ),
     ]
     waits_for_storage: Annotated[
         bool, Field(description="A run would wait: the volumes of Storage Spaces Direct are not known to be healthy.")
@@ -63,7 +67,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
             is_ready=not reasons,
             refusals=refusals,
             verdict=verdict_json(verdict, names),
-            ask_again=any(is_transient(state, reason) for reason in reasons),
+            ask_again=is_transient(state, reasons, verdict),
             waits_for_storage=bool(departure_refusal(state, checked.id)),
             needs_storage_maintenance=needs_maintenance_step(state),
         )

@@ -11,6 +11,7 @@ from clusters.domain.bookings import INACTIVE, Bookings, nodes_in_use
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import host_memory
+from clusters.domain.placement.leaving_nodes import SHUTTING_DOWN
 from clusters.domain.placement.needs import ArrivalMethod, Lacks, Needs
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.role_needs import needs_of
@@ -195,7 +196,7 @@ def reserved_from(role: Role, node: str, reserved: Iterable[Reservation]) -> int
 
 def node_refusal(node: Node) -> Message:
     """Return why the node accepts no roles now (its state, or a drain), or NOTHING."""
-    leaving = node.paused or node.drain is DrainState.DRAINING
+    leaving = node.paused or node.drain is DrainState.DRAINING or node.information.code == SHUTTING_DOWN
     code = REFUSING_STATES[node.state] or ("node-paused" if leaving else "")
     return say(code) if code else NOTHING
 

@@ -10,6 +10,7 @@ from clusters.domain.items import Node, Role, VolumeAccess, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.quorum import MEMBER_STATES
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
@@ -18,12 +19,14 @@ from clusters.domain.verdicts.emptied_nodes import is_emptied
 from clusters.domain.verdicts.loses import OutageAnalysis, loses
 from clusters.domain.verdicts.outage import drain, restart, stop
 from clusters.domain.verdicts.pools import UNREAD_POOL
-from clusters.domain.verdicts.storage import hides_paths
+from clusters.domain.verdicts.storage import PATH_HIDDEN, hides_paths
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.domain.versions.windows_versions import windows_version
 
 NO_DRAIN = "drain-not-in-version"
-MUST_BE_KNOWN = frozenset({"verdict-witness-unknown", "volume-access-unknown", *UNREAD_POOL})
+MUST_BE_KNOWN = frozenset(
+    {"verdict-witness-unknown", "verdict-witness-path-unknown", "volume-access-unknown", PATH_HIDDEN, *UNREAD_POOL}
+)
 
 
 def refusal(state: State, node: str, leaving: Collection[str] = (), analysis: OutageAnalysis | None = None) -> Message:
@@ -72,7 +75,8 @@ def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     if state.cluster.has_quorum is not True:
         return say("no-quorum")
     if not verdict.reasons:
-        return next((reason.message for reason in verdict.missing if reason.message.code in MUST_BE_KNOWN), NOTHING)
+        needed = MUST_BE_KNOWN - {PATH_HIDDEN} if _drain_shows_paths(state, node) else MUST_BE_KNOWN
+        return next((reason.message for reason in verdict.missing if reason.message.code in needed), NOTHING)
     first = verdict.reasons[0]
     if first.limit is Limit.QUORUM:
         return say("patching-costs-quorum", node=node)
@@ -84,6 +88,12 @@ def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     if role:
         return say("patching-roles-without-target", node=node, role=role.name, count=len(verdict.lost_roles))
     return first.message
+
+
+def _drain_shows_paths(state: State, node: str) -> bool:
+    """A drain gives each volume a coordinator that has a path. It is not tried while any path is known to be lost."""
+    member = state.find(Node, node)
+    return member is not None and not member.paused and not without_paths(state)
 
 
 def is_about_paused_volume(state: State, reason: Message) -> bool:

@@ -85,7 +85,8 @@ def _of_votes(analysis: OutageAnalysis, at_once: bool, enough: int) -> Bounds:
     serving = analysis.storage.serving
     heaviest = sorted(state.nodes(), key=lambda node: (node.id not in votes.with_witness, -node.current_vote))
     count = votes.spare
-    if count <= enough and not (at_once or votes.with_witness) and windows_version(state.cluster):
+    may_lose_witness = votes.with_witness or votes.far_from_witness
+    if count <= enough and not (at_once or may_lose_witness) and windows_version(state.cluster):
         count = max(count, quorum.survives_in_turn(quorum.ballot_of(state)))
     if votes.outages:
         count = max(votes.spare - len(analysis.away), 0)
@@ -100,7 +101,7 @@ def _of_storage(analysis: OutageAnalysis) -> Bounds:
     fewest = min((nodes | maybe[volume] for volume, nodes in paths.items()), key=len, default=serving)
     hoped = _exactly(max(len(fewest) - 1, 0), tuple(sorted(fewest)), serving)
     unread = [volume for volume, nodes in maybe.items() if nodes]
-    missing = tuple(Reason(Limit.STORAGE, say("volume-access-unknown", disk=volume)) for volume in unread[:1])
+    missing = tuple(Reason(Limit.STORAGE, storage.why_unread(volume)) for volume in unread[:1])
     certain = min((len(paths[volume]) - 1 for volume in unread), default=hoped.hoped)
     return replace(hoped, certain=max(min(certain, hoped.hoped), 0), missing=missing)
 

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator
 from clusters.domain.commands import PauseNode
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.state import State
+from clusters.domain.verdicts.loses import ROLE_PENDING
 from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.verdict import MAX_NAMED
 
@@ -23,6 +24,7 @@ def delayed_drain_refusal(state: State, command: PauseNode, accepted: Collection
 def _risks(state: State, command: PauseNode) -> Iterator[tuple[str, Message]]:
     """The keys have no amounts, because those change all the time."""
     verdict = verdict_on(state, [command])
-    for reason in (*verdict.reasons, *verdict.missing):
+    missing = (reason for reason in verdict.missing if reason.message.code != ROLE_PENDING)  # the drain only waits
+    for reason in (*verdict.reasons, *missing):
         for role in reason.roles or ("",):
             yield f"{reason.message.code} {reason.limit} {role}", reason.message

@@ -11,6 +11,7 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import choice
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.leaving_nodes import is_shutting_down
 from clusters.domain.placement.needs import ArrivalMethod
 from clusters.domain.placement.preemption import (
     MAY_PREEMPT_FROM,
@@ -44,8 +45,9 @@ MAY_NOT_START = say("failed-role-may-not-start")
 class Failover:
     """Where the roles run after some outages. `moved` has the new node of each role that left its own, or ""."""
 
-    def __init__(self, state: State, started: Collection[str] = ()) -> None:
-        """The caller books the roles that are `started`."""
+    def __init__(self, state: State, started: Collection[str] = (), *, fails_over_first: bool = True) -> None:
+        """The caller books the roles that are `started`. Without `fails_over_first`, the roles of the nodes that the
+        cluster has `given_up` take no room yet."""
         self.state = state
         self.capacity = Capacity(state)
         self.moved: dict[str, str] = {}
@@ -74,24 +76,24 @@ class Failover:
         self.stuck = without_volumes(state, (role for roles in self.hosted.values() for role in roles))
         self._lowest_priority = min((role.priority for roles in self.hosted.values() for role in roles), default=0)
         self._begun: dict[str, Verdict] = {}
-        for node in self.capacity.nodes:
-            if node.state in GIVEN_UP_SOON and self.hosted[node.id]:
-                verdict = self.apply_outage(failure(node.id))
-                self._begun[node.id] = verdict
+        self.given_up = [node.id for node in state.nodes() if node.state in GIVEN_UP_SOON and self.hosted[node.id]]
+        for node in self.given_up if fails_over_first else ():
+            verdict = self.apply_outage(failure(node))
+            self._begun[node] = verdict
         self._book_wanted_roles({*started, *self.unmanaged})
 
     def _is_emptying(self, node: Node) -> bool:
         """Return whether roles are leaving a node to which they cannot return."""
         if node.state not in IN_SERVICE or not self.capacity.node_refusals[node.id]:
             return False
-        return node.drain is DrainState.DRAINING or any(role.target for role in self.hosted[node.id])
+        return _loses_all_roles(node) or any(role.target for role in self.hosted[node.id])
 
     def end_moves(self, but: Collection[str] = ()) -> None:
         """Count the roles that are on their way from such nodes as arrived, whoever has moved them."""
         nodes = sorted(self.emptying.difference(but))
         self.emptying = frozenset()
         for node in nodes:
-            is_drained = self.capacity.by_id[node].drain is DrainState.DRAINING
+            is_drained = _loses_all_roles(self.capacity.by_id[node])
             staying = [] if is_drained else [role for role in self.hosted[node] if not role.target]
             self.hosted[node] = [role for role in self.hosted[node] if is_drained or role.target]
             doubts = self.apply_outage(drain(node)).missing
@@ -379,6 +381,10 @@ class Failover:
     ) -> None:
         why = choice.why_nowhere(role, self.capacity, unwanted, way)
         findings.lost[limit_of(why), why].append(role)
+
+
+def _loses_all_roles(node: Node) -> bool:
+    return node.drain is DrainState.DRAINING or is_shutting_down(node)
 
 
 def _stopped(role: Role, node: str) -> Role:

@@ -8,19 +8,23 @@ from clusters.domain.items import Item, Role, key_of
 from clusters.domain.messages import Message, say
 from clusters.domain.placement import backups, hypervisors
 from clusters.domain.placement.data_losses import data_losses
+from clusters.domain.placement.leaving_nodes import is_shutting_down
 from clusters.domain.placement.other_machines import UNREAD_HOSTS, OtherMachine
 from clusters.domain.placement.replicas import drain_refusal
 from clusters.domain.pools.mirrors import mirrors_of
 from clusters.domain.state import State
-from clusters.domain.states import NodeState, RoleState, RoleType
+from clusters.domain.states import DrainState, NodeState, RoleState, RoleType
+from clusters.domain.text.name_lists import listed
 from clusters.domain.values.registries import ListRegistry
+from clusters.domain.values.role_statuses import MOVING_STATUSES
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts import clones, votes
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.failure_plans import basis_of, plan_of, with_failure_plan
+from clusters.domain.verdicts.late_failover import LateFailover
 from clusters.domain.verdicts.links import Links
 from clusters.domain.verdicts.mirrors import verdicts_on_mirrors
-from clusters.domain.verdicts.outage import Manner, Outage
+from clusters.domain.verdicts.outage import Manner, Outage, stop
 from clusters.domain.verdicts.pools import Absence
 from clusters.domain.verdicts.recorded import completeness
 from clusters.domain.verdicts.storage import Storage
@@ -28,6 +32,7 @@ from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, rema
 
 DRAIN_REMARKS: ListRegistry[Callable[[State, str], Message]] = ListRegistry()
 """What other apps have to say about the drain of a node."""
+ROLE_PENDING = "verdict-role-pending"
 OUT_OF_SIGHT = frozenset({NodeState.UNKNOWN, NodeState.ISOLATED})
 
 
@@ -56,10 +61,13 @@ class OutageAnalysis:
         self.mirrors = mirrors_of(state)
         self.links = Links(state)
         self.failover = Failover(state, started)
+        self.late = LateFailover(state, started) if self.failover.given_up else None
         self.clones = clones.places_of_clones(state, self.failover.capacity)
         self.data_losses = data_losses(state)
         self.away = frozenset[str]()
         self.drained = frozenset[str]()
+        self._shutting_down = frozenset(node.id for node in state.nodes() if is_shutting_down(node))
+        self._draining = frozenset(node.id for node in state.nodes() if node.drain is DrainState.DRAINING)
         self.completeness = completeness(state)
         self.patching: dict[tuple[str, ...], Verdict] = {}  # what `patching_verdict` has found, until the next outage
         self._has_backups = bool(backups.in_backup(state))
@@ -73,11 +81,28 @@ class OutageAnalysis:
     def copy(self) -> "OutageAnalysis":
         other = copy(self)
         other.failover = self.failover.copy()
+        other.late = self.late.copy() if self.late else None
         return other
+
+    def after_shutdowns(self) -> "OutageAnalysis":
+        """Return the analysis without the nodes that are shutting down; the same object if there are none."""
+        if self._shutting_down <= self.away:
+            return self
+        other = self.copy()
+        other._end_shutdowns()
+        return other
+
+    def _end_shutdowns(self, but: Collection[str] = ()) -> None:
+        """Count the nodes that are shutting down as away. `Failover` moves their roles, as it does for a drain."""
+        if nodes := sorted(self._shutting_down.difference(self.away, but)):
+            self.votes = self.votes.after(stop(*nodes))
+            self.away = self.away.union(nodes)
 
     def apply_outage(self, outage: Outage) -> Verdict:
         """Return what this outage adds to the losses. The next one begins where it ends."""
         self.patching = {}
+        if outage.nodes or outage.witness or outage.volumes:
+            self._end_shutdowns(but=outage.nodes)
         of_pools = self.verdict_on_pools(outage)
         before = self.away
         closed_before = before | self.drained
@@ -100,6 +125,7 @@ class OutageAnalysis:
             verdicts += self._of_hypervisors(outage)
         of_data = self.verdict_on_data(outage)  # while the roles are still on their nodes
         verdicts += self._of_roles(outage, is_first=not closed_before), of_data
+        verdicts.append(self._of_late_failover(outage))
         verdicts += clones.without_nodes(self.clones, self.away | self.drained, closed_before)
         for node in outage.nodes:
             verdicts += self._rest_of_node(node, outage.manner)
@@ -145,12 +171,19 @@ class OutageAnalysis:
         node = self.failover.capacity.by_id.get(outage.nodes[0]) if is_planned else None
         return with_failure_plan(verdict, node, self._basis) if node else verdict
 
+    def _of_late_failover(self, outage: Outage) -> Verdict:
+        if self.late is None or not outage.nodes:
+            return YES
+        self.late.failover.apply_outage(outage)
+        return YES if outage.manner is Manner.FAIL else self.late.verdict()
+
     def verdict_on_pools(self, outage: Outage) -> Verdict:
         """Return what the outage would do to Storage Spaces Direct, without suffering it."""
         if self.storage.pools is None:
             return YES
         has_witness = not any(earlier.witness for earlier in self.votes.outages)
-        return self.storage.pools.verdict(outage, Absence(self.away, self.drained, has_witness))
+        drained = self.drained | self._draining.difference(outage.nodes)
+        return self.storage.pools.verdict(outage, Absence(self.away, drained, has_witness))
 
     def _backups(self, node: str, manner: Manner) -> Verdict:
         """A drain waits for backups, so none is left on the node afterwards. A stop or restart does not wait."""
@@ -169,6 +202,9 @@ class OutageAnalysis:
             return
         if manner is not Manner.FAIL and member.state in OUT_OF_SIGHT:
             yield unknown(Limit.DATA, say("verdict-node-unknown", node=node))
+        if manner is not Manner.FAIL and (pending := _pending_roles(self.state, node)):
+            message = say("verdict-role-pending", node=node, roles=listed(pending))
+            yield unknown(Limit.RECOVERY, message, (role.id for role in pending))
         if manner is Manner.DRAIN and (reason := drain_refusal(self.state, node)):
             yield no(Limit.OTHER_MACHINES, reason)
         if manner is Manner.DRAIN or member.state is NodeState.DOWN:
@@ -197,6 +233,12 @@ class OutageAnalysis:
                 running = role.state if target else RoleState.OFFLINE
                 changed.append(replace(role, state=running, owner=target or role.owner, target=""))
         return self.state.with_changes((key_of(item), item) for item in changed)
+
+
+def _pending_roles(state: State, node: str) -> list[Role]:
+    """Return the roles that are starting or stopping. A drain waits for them, for ever if a guest hangs."""
+    pending = (role for role in state.roles_on(node) if role.state is RoleState.PENDING)
+    return [role for role in pending if not role.target and role.status not in MOVING_STATUSES]
 
 
 def _names(machines: Iterable[OtherMachine]) -> str:

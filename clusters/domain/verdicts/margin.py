@@ -86,6 +86,7 @@ def margin(state: State, at_once: bool = False, counts_votes: bool = True) -> Ma
 
 def margin_of(analysis: OutageAnalysis, at_once: bool = False) -> Margin:
     """Return the margin of a cluster after the outages that it has suffered."""
+    analysis = analysis.after_shutdowns()
     known = bounds(analysis, at_once)
     search = _Search(analysis, known, at_once)
     found = search.margin()
@@ -97,7 +98,7 @@ def margin_of(analysis: OutageAnalysis, at_once: bool = False) -> Margin:
 
 def single_failures(state: State) -> Iterator[NodeFailure]:
     """Yield the nodes whose failure is not certain to cost nothing, without regard to votes. The fullest is first."""
-    analysis = OutageAnalysis(state, counts_votes=False)
+    analysis = OutageAnalysis(state, counts_votes=False).after_shutdowns()
     known = bounds(analysis, at_once=True)
     for node in _fullest_first(analysis):
         if known.certain or (node not in known.unproven and not known.missing):

@@ -24,6 +24,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.can_run import can_run, limit_of
 from clusters.domain.verdicts.failover import Failover
 from clusters.domain.verdicts.handing_back import verdict_on_handing_back
+from clusters.domain.verdicts.late_failover import LateFailover
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.scores import final_node
@@ -87,9 +88,22 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         _moving_too(moves, state),
         *(no(Limit.STORAGE, loss) for loss in backups.interruption(backed_up)),
         *(_start(command, state, analysis.failover) for command in starts),
+        _before_late_failover(moves, starts, state, analysis.late),
         analysis.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
         Verdict(remarks=meetings(state, analysis.failover.moved | _targets(moves))),
     ))  # fmt: skip
+
+
+def _before_late_failover(
+    moves: Sequence[Command], starts: Sequence[Command], state: State, late: LateFailover | None
+) -> Verdict:
+    if late is None or not (moves or starts):
+        return YES
+    for move in moves:
+        booked_move(move, state, late.failover.capacity)
+    for start in starts:
+        _start(start, state, late.failover)
+    return late.verdict()
 
 
 def _starts_machine(starts: Iterable[Command], state: State) -> bool:

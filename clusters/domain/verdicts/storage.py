@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.items import Disk, Role, VolumeAccess
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say
 from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.placement.other_machines import other_machines
 from clusters.domain.placement.recovery import by_priority
@@ -23,6 +23,11 @@ NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENA
 WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
 NEW_COORDINATOR = "CoordinatorChange"
 """The reason of a pause that lasts two seconds."""
+HIDING_REASONS = frozenset(
+    {"UserRequest", "IncompatibleFileSystemFilter", "IncompatibleVolumeFilter", "BitLockerInitializing"}
+)
+"""With these, only the coordinator uses its own path. ReFS and tiers do that by design, and are no fault."""
+PATH_HIDDEN = "volume-path-hidden"
 SERVE_ANY_VOLUME = frozenset({RoleType.SCALE_OUT_FILE_SERVER, RoleType.INFRASTRUCTURE_FILE_SERVER})
 
 
@@ -46,8 +51,13 @@ class Storage:
         self.serving = frozenset(node.id for node in servers if node.state in IN_SERVICE)
         self.pools = Pools(state, self.without_volume) if has_direct_storage(state) else None
         read, direct = defaultdict[str, set[str]](set), defaultdict[str, set[str]](set)
+        coordinators = {disk.id: disk.owner for disk in state.all(Disk)}
+        self._redirected = set[str]()
         for access in state.all(VolumeAccess):
             if hides_paths(access):
+                continue
+            if access.reason in HIDING_REASONS and access.node != coordinators.get(access.disk):
+                self._redirected.add(access.disk)
                 continue
             read[access.disk].add(access.node)
             if access.state not in WITHOUT_ACCESS and access.reason != NO_PATH:
@@ -63,9 +73,15 @@ class Storage:
             if paths.difference(away) or not (paths | self.unread[volume]).difference(before):
                 continue
             if self.unread[volume].difference(away):
-                yield unknown(Limit.STORAGE, say("volume-access-unknown", disk=volume))
+                yield unknown(Limit.STORAGE, self.why_unread(volume))
             else:
                 yield self.without_volume(volume, has_lost_paths=True)
+
+    def why_unread(self, volume: str) -> Message:
+        """Return why it is unknown whether some nodes have a path to the volume."""
+        if volume in self._redirected:
+            return say("volume-path-hidden", disk=volume)
+        return say("volume-access-unknown", disk=volume)
 
     def without_volume(self, volume: str, has_lost_paths: bool = False) -> Verdict:
         """Return what stops with the volume."""

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from clusters.domain import quorum
 from clusters.domain.items import Interface, Resource, Role, Witness
 from clusters.domain.messages import say
+from clusters.domain.placement.role_needs import without_paths
 from clusters.domain.quorum import Ballot, QuorumResult
 from clusters.domain.state import State
 from clusters.domain.states import WitnessKind, WitnessState
@@ -54,6 +55,12 @@ def witness_nodes(state: State) -> frozenset[str]:
     })  # fmt: skip
 
 
+def _without_path_to_witness(state: State) -> frozenset[str]:
+    """The cluster reports paths only for shared volumes. A node that has lost one may have lost that to the witness."""
+    witness = state.find(Witness, "witness")
+    return without_paths(state) if witness and witness.type is WitnessKind.DISK else frozenset()
+
+
 def _nodes_called(state: State, server: str) -> set[str]:
     named = {node.id for node in state.nodes() if node.name.casefold() == server}
     return named | {adapter.node for adapter in state.all(Interface) if server and adapter.address == server}
@@ -67,6 +74,7 @@ class Votes:
     spare: int  # nodes that may be away for certain, whichever they are
     with_witness: frozenset[str]
     outages: tuple[Outage, ...] = ()
+    far_from_witness: frozenset[str] = frozenset()  # nodes that may not reach the disk witness
 
     @classmethod
     def of(cls, state: State) -> "Votes":
@@ -74,7 +82,9 @@ class Votes:
             return cls(state, _spare_of_fixed_votes(state), frozenset())
         ballot = quorum.ballot_of(state)
         inside = witness_nodes(state)
-        return cls(state, quorum.survives(_with_witness(ballot, online=False) if inside else ballot), inside)
+        far = _without_path_to_witness(state)
+        spare = quorum.survives(_with_witness(ballot, online=False) if inside or far else ballot)
+        return cls(state, spare, inside, far_from_witness=far)
 
     def after(self, outage: Outage) -> "Votes":
         if outage.manner is Manner.DRAIN or not (outage.nodes or outage.witness):
@@ -87,7 +97,7 @@ class Votes:
             return YES
         result = self.result()
         if result.quorum:
-            return YES
+            return self._verdict_on_paths()
         if NOT_READ in self.state.cluster.remarks and result.present + 1 >= result.needed:
             return unknown(Limit.QUORUM, say("verdict-witness-unknown"))
         witness = self.state.find(Witness, "witness")
@@ -95,6 +105,14 @@ class Votes:
             return unknown(Limit.QUORUM, say("verdict-witness-unknown"))
         figures = {"present": result.present, "votes": result.votes, "needed": result.needed}
         return no(Limit.QUORUM, say("quorum-would-be-lost", **figures))
+
+    def _verdict_on_paths(self) -> Verdict:
+        """Return unknown if the quorum depends on a disk witness that none of the remaining nodes may reach."""
+        if not self.outages or not self._members_left() <= self.far_from_witness:
+            return YES
+        *earlier, last = self.outages
+        without_witness = replace(self, outages=(*earlier, replace(last, witness=True)))
+        return YES if without_witness.result().quorum else unknown(Limit.QUORUM, say("verdict-witness-path-unknown"))
 
     def result(self, has_witness: bool = False) -> QuorumResult:
         """Return the count at the worst moment. `has_witness` assumes that the witness works."""

@@ -11,7 +11,7 @@ from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.services import patching
 from clusters.domain.commands import ShutDownNode
 from clusters.domain.items import VolumeAccess
-from clusters.domain.states import AccessState
+from clusters.domain.states import AccessState, RoleState
 from clusters.domain.values.traits import Trait
 from clusters.domain.values.updating import Updating
 from clusters.ledger import clocks, notify, snapshots
@@ -75,6 +75,17 @@ def test_a_program_waits_for_a_paused_volume_but_not_for_an_unread_one(reader, c
     Source.objects.update(seen_at=timezone.now())
     assert refusals(reader) == ["volume-access-unknown"]
     assert reader.get(f"{CHECK}AMS-HV01").json()["ask_again"] == is_paused
+
+
+def test_a_program_waits_for_a_role_that_is_stopping(reader, cluster):
+    change(cluster, profile="", votes_present=7)
+    state = snapshots.current(cluster.pk).state
+    role = next(role for role in state.roles_on("ams-hv01") if role.state is RoleState.ONLINE)
+    assert reader.get(f"{CHECK}AMS-HV01").json()["ask_again"] is False
+    sample_cluster.store(cluster, instead=(state.cluster, replace(role, state=RoleState.PENDING, status="stopping")))
+    Source.objects.update(seen_at=timezone.now())
+    answer = reader.get(f"{CHECK}AMS-HV01").json()
+    assert (answer["verdict"]["answer"], answer["ask_again"]) == ("unknown", True)
 
 
 def test_old_data_is_a_refusal(reader):

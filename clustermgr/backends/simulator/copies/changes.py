@@ -10,6 +10,7 @@ from clusters.domain.items import Resource, Role
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.placement import choice as placement
 from clusters.domain.placement.capacity import Capacity
+from clusters.domain.placement.leaving_nodes import SHUTTING_DOWN
 from clusters.domain.placement.recovery import MoveMethod, by_priority
 from clusters.domain.states import DrainState, ResourceState, RoleState
 from clusters.domain.values.role_statuses import LIVE_STATUSES, WAITING_STATUSES, RoleStatus
@@ -33,7 +34,9 @@ def resume(engine: Engine) -> None:
             _resume_attempts(engine, resource)
     for node in engine.facts.nodes():
         service = engine.services[node.id]
-        if service is Service.MEMBER and node.drain is DrainState.DRAINING:
+        if service is Service.MEMBER and node.information.code == SHUTTING_DOWN:
+            drains.begin(engine, Drain(node.id, ChangeReason(Cause.DRAIN), afterwards="stop", remember=False))
+        elif service is Service.MEMBER and node.drain is DrainState.DRAINING:
             drains.begin(engine, Drain(node.id, ChangeReason(Cause.DRAIN)))
         elif service in (Service.OFF, Service.STOPPED) and any(map(_may_run, engine.facts.roles_on(node.id))):
             engine.after(0, f"outsider:{node.id}", "outsider-lost", node.id)

@@ -130,6 +130,8 @@ def cancel(engine: Engine, drain: Drain) -> None:
         transfers.cancel(engine, role)
     with engine.caused_by(drain.why):
         engine.change(engine.facts.node(drain.node), drain=DrainState.NONE, drain_done=0, drain_total=0)
+        if drain.afterwards:
+            services.refresh_node(engine, drain.node)  # it is not shutting down any more
     engine.report(drain.task, Phase.CANCELLED, say("cancelled-by-user"))
 
 

@@ -25,6 +25,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.capacity import node_refusal
+from clusters.domain.placement.leaving_nodes import marked_as_shutting_down
 from clusters.domain.states import DrainState, NodeState
 
 AFTER_DRAINS = {
@@ -222,6 +223,8 @@ def _leave(engine: Engine, key: str, node: str, afterwards: str, *, drained: boo
     # Stopping replaces the drain: two drains would move the same roles twice.
     if node in engine.drains:
         engine.finish(engine.drains.pop(node).task, say("interrupted-by-operation", by=cause))
+    with engine.caused_by(why):
+        engine.put(marked_as_shutting_down(engine.facts.node(node)))
     drains.begin(engine, drain)
 
 

@@ -13,7 +13,7 @@ from clustermgr.backends.windows.acting.endings import Ended
 from clustermgr.backends.windows.acting.handlers import Handlers
 from clustermgr.backends.windows.acting.inspector import Inspector
 from clustermgr.backends.windows.acting.job import Abandoned, Job
-from clustermgr.backends.windows.acting.journal import Journal, Store
+from clustermgr.backends.windows.acting.journal import LEFT, Journal, Store
 from clustermgr.backends.windows.acting.restorer import Restorer
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.acting.sender import Sender
@@ -24,11 +24,15 @@ from clustermgr.backends.windows.remoting.account import Account
 from clusters.contract.access_checks import Secrets
 from clusters.domain.commands import Command, Replay
 from clusters.domain.events.attribution import with_operations
+from clusters.domain.items import key_of
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Operation, Phase, Task
+from clusters.domain.placement.leaving_nodes import marked_as_shutting_down
+from clusters.domain.requests.announced_stops import LEAVING
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
+from clusters.domain.values.node_states import IN_SERVICE
 
 CLEAN_UP_SECONDS = 60.0
 FIRST_LOOK_SECONDS = 8.0
@@ -82,6 +86,14 @@ class Executor:
         if self._is_loaded and self._may_send:
             self._restorer.start_next(self._inspector.state)
         return {key: job.task for key, job in self._jobs.items()}
+
+    def with_shutdowns(self, state: State) -> State:
+        """Return the state in which the nodes that a procedure is stopping say so. Windows does not report that."""
+        jobs = (self._jobs[key] for key in self._running if key in self._jobs)
+        stopping = (job.command for job in jobs if not job.journal.end and LEFT not in job.journal.values)
+        leaving = {command.subject.id for command in stopping if isinstance(command, LEAVING)}
+        nodes = [node for node in state.nodes() if node.id in leaving and node.state in IN_SERVICE]
+        return state.with_changes((key_of(node), marked_as_shutting_down(node)) for node in nodes) if nodes else state
 
     def attribute(self, transitions: Sequence[Transition], before: State) -> tuple[Transition, ...]:
         """Return the transitions, with the operations that caused them. `before` is the last observed state."""

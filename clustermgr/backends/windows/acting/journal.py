@@ -12,6 +12,8 @@ from clusters.domain.values.impact import Impact, impact_json, stored_impact
 
 DATE = "$date"
 CONFIRMED = "confirmed impact"
+LEFT = "left"
+"""The step that ends when the node of the command has left the cluster."""
 
 
 class JobStore(Protocol):

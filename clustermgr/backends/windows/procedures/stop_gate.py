@@ -9,6 +9,7 @@ from functools import partial
 from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.acting.calls import Call, Gate, WsfcKind, found, step
 from clustermgr.backends.windows.acting.endings import Failed
+from clustermgr.backends.windows.acting.journal import LEFT
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.procedures.backup_waits import require_no_backup
 from clustermgr.backends.windows.procedures.goals import refuse
@@ -33,8 +34,7 @@ from clusters.domain.states import DiskUse, RoleState
 STOPPED = frozenset({3, 6, 32769, 32779})  # values of EnabledState: off, saved in two spellings, and fast saved
 UNKNOWN_ROLE = "?"
 TURN = "turn"
-LEFT = "left"
-"""Steps: the node may leave, and it has left. The end of the command also ends its turn."""
+"""The step with which the node may leave. Its turn ends with `LEFT`, or with the command."""
 UPDATING = "updating node"
 """The step of a command whose node can restart without asking, until the command has ended."""
 

@@ -4,6 +4,7 @@ from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import Record
 from clusters.domain.items import Disk, Node, VolumeAccess
+from clusters.domain.placement.role_needs import NO_PATH
 from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, NodeState
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
@@ -53,10 +54,10 @@ def _certain(disk: Disk, node: Node) -> tuple[AccessState, str] | None:
 
 def _reported(row: Record) -> tuple[AccessState, str] | None:
     state = STATES.get(row.code("StateInfo"))
-    # A volume with tiers always has a reason of the file system, which must not hide a lost disk.
     columns = reversed(REASONS) if state is AccessState.BLOCK_REDIRECTED else REASONS
-    reasons = (name for column in columns for flag, name in REASONS[column].items() if row.flags(column) & flag)
-    reason = next(reasons, "")
+    reasons = [name for column in columns for flag, name in REASONS[column].items() if row.flags(column) & flag]
+    # Tiers or a user can redirect a volume as well, which must not hide a lost disk.
+    reason = NO_PATH if NO_PATH in reasons else next(iter(reasons), "")
     # Windows always redirects ReFS, which Storage Spaces Direct uses: that is no fault.
     if state is AccessState.FILE_SYSTEM_REDIRECTED and not reason and row.flags("FileSystemRedirectedIOReason") & REFS:
         return state, BECAUSE_OF_REFS

@@ -9,6 +9,7 @@ from clusters.presenters.words.sentences import Sentences
 NEEDS = {
     "not-enough-memory-where-allowed": lazy("The nodes that can run the role do not have enough free memory."),
     "volume-access-unknown": lazy("It is unknown which nodes reach %(disk)s."),
+    "volume-path-hidden": lazy("Access to %(disk)s is redirected, so it is unknown which other nodes reach it."),
     "volume-not-usable": lazy("%(disk)s is not online."),
     "host-may-need-memory": lazy("The node would be so full that it may lack memory for itself."),
     "fits-only-if-early": lazy("There may be no room left if the cluster places smaller roles first."),
@@ -46,6 +47,13 @@ OUTAGES = {
     "verdict-never-observed": lazy("The cluster has not responded yet."),
     "verdict-quorum-unknown": lazy("The cluster does not report whether it has quorum."),
     "verdict-witness-unknown": lazy("The quorum would depend on the witness, whose state is unknown."),
+    "verdict-witness-path-unknown": lazy(
+        "The quorum would depend on the disk witness, and the remaining nodes have lost paths to the storage."
+    ),
+    "verdict-room-of-isolated-node": lazy(
+        "%(node)s has lost contact with the cluster. If it does not return, there may be no room left for %(roles)s."
+    ),
+    "verdict-role-pending": lazy("%(roles)s cannot leave %(node)s while starting or stopping."),
     "verdict-node-unknown": lazy("The state of %(node)s is unknown."),
     "verdict-role-state-unknown": lazy("The cluster does not know whether these roles run."),
     "verdict-role-unmanaged": lazy("The cluster does not manage these roles."),

@@ -2,10 +2,14 @@
 
 import pytest
 
-from clusters.domain.commands import PauseNode, ResumeNode
+from clusters.domain.commands import PauseNode, ResumeNode, ShutDownNode
 from clusters.domain.items import Disk, Node, Role, VolumeAccess
 from clusters.domain.operations import Phase
+from clusters.domain.placement.leaving_nodes import is_shutting_down
 from clusters.domain.states import DiskUse, DrainState, NodeState
+from clusters.domain.verdicts.loses import ROLE_PENDING
+from clusters.domain.verdicts.margin import margin
+from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.domain.verdicts.storage import hides_paths
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -13,6 +17,7 @@ from tests.backends.windows.acting.controlled_lab import controlled
 from tests.winlab.commands import nodes
 from tests.winlab.commands.call import TRANSLATIONS
 from tests.winlab.commands.refusals import win32_error
+from tests.winlab.disagreeing.distortions import rows_changed
 from tests.winlab.lab import Lab
 
 pytestmark = pytest.mark.slow
@@ -42,6 +47,41 @@ async def test_a_drain_reports_how_many_roles_have_left():
         assert text(console, console.tasks[key][-1]) == "Draining: 0 of 3 roles moved."
         assert not console.tasks[key][-1].against_cancelling
         assert (await console.end(key)).phase is Phase.SUCCEEDED
+
+
+async def test_a_node_counts_as_away_while_it_is_drained_for_its_restart():
+    async with controlled(Lab.sized(nodes=3, machines=6)) as console:
+        before = margin(console.state).nodes
+        key = await console.begin(ShutDownNode(console.id(Node, "N2"), restart=True))
+        await console.until(lambda: console.find(Node, "N2").drain is DrainState.DRAINING)
+        assert is_shutting_down(console.find(Node, "N2"))
+        assert margin(console.state).nodes < before
+        assert (await console.end(key)).phase is Phase.SUCCEEDED
+        await console.look()
+        assert not console.find(Node, "N2").information
+
+
+async def test_a_machine_that_does_not_finish_stopping_gives_its_node_no_yes_for_a_drain():
+    stuck = {
+        "groups": ("Name", "web", {"State": 4}),
+        "resources": ("Name", "Virtual Machine web", {"State": 130}),
+        "machines": ("ElementName", "web", {"EnabledState": 4, "Heartbeat": None}),
+    }
+
+    def distortion(table, column, name, values):
+        return rows_changed(table, lambda _node, row: values if row[column] == name else {})
+
+    lab = Lab.scenario("cluster nodes=3 witness=share\ncsv vol1\nvm web on=N1 memory=4g\nvm db on=N2 memory=4g")
+    for node in lab.nodes.values():
+        node.distortions = [distortion(table, *change) for table, change in stuck.items()]
+    async with controlled(lab) as console:
+        await console.read_everything()
+        doubts = {
+            name: [one.message.code for one in verdict_on(console.state, [PauseNode(console.id(Node, name))]).missing]
+            for name in ("N1", "N2")
+        }
+        assert ROLE_PENDING in doubts["N1"]
+        assert ROLE_PENDING not in doubts["N2"]
 
 
 async def test_a_failed_drain_names_the_role_and_the_reason_and_can_be_repeated():

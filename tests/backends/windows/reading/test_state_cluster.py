@@ -209,8 +209,10 @@ def test_redirection_because_of_refs_is_normal():
     assert observed.find(VolumeAccess, f"{VOLUME}@2").state is AccessState.FILE_SYSTEM_REDIRECTED
 
 
-def test_storage_tiers_do_not_hide_a_lost_disk():
-    tables = small().change("access", None, StateInfo=4, FileSystemRedirectedIOReason=8, BlockRedirectedIOReason=1)
+@pytest.mark.parametrize(("state", "other_reason"), [(4, 8), (3, 1)], ids=["storage tiers", "a user's request"])
+def test_another_reason_does_not_hide_a_lost_disk(state, other_reason):
+    reasons = {"FileSystemRedirectedIOReason": other_reason, "BlockRedirectedIOReason": 1}
+    tables = small().change("access", None, StateInfo=state, **reasons)
     assert seen(tables).find(VolumeAccess, f"{VOLUME}@2").reason == "NoDiskConnectivity"
 
 

@@ -9,6 +9,7 @@ from clustermgr.backends.windows.acting.calls import NO_OUTPUT, Call, Gate, step
 from clustermgr.backends.windows.acting.checks import View
 from clustermgr.backends.windows.acting.endings import Cancelled, Declined, Failed, Unknown
 from clustermgr.backends.windows.acting.handlers import TemporarySetting, handles
+from clustermgr.backends.windows.acting.journal import LEFT
 from clustermgr.backends.windows.acting.run import Run
 from clustermgr.backends.windows.acting.temporary import TemporaryChange
 from clustermgr.backends.windows.history.records import OPERATIONAL
@@ -20,7 +21,7 @@ from clustermgr.backends.windows.procedures.nodes.drains import pause
 from clustermgr.backends.windows.procedures.nodes.failbacks import require_member, resume
 from clustermgr.backends.windows.procedures.nodes.membership import has_left, is_member, is_running, searching
 from clustermgr.backends.windows.procedures.nodes.tested_replicas import drain_with_tests
-from clustermgr.backends.windows.procedures.stop_gate import LEFT, gate_in_turn, require_only_roles, require_proof
+from clustermgr.backends.windows.procedures.stop_gate import gate_in_turn, require_only_roles, require_proof
 from clustermgr.backends.windows.reads import Part, Read
 from clusters.domain.commands import Failback, PatchNode, PauseNode, ResumeNode, SetStorageMaintenance, ShutDownNode
 from clusters.domain.items import Node
