@@ -7,7 +7,7 @@ import pytest
 from clusters.domain.commands import BringOnline, SetRole, StartRole, StopRole
 from clusters.domain.items import Disk, Resource
 from clusters.domain.placement.data_losses import data_losses
-from clusters.domain.states import DiskUse
+from clusters.domain.states import DiskUse, RoleType
 from clusters.domain.verdicts.of_commands import verdict_on
 from tests.clusters.domain.verdicts.small_cluster import GB, MACHINE, PACEMAKER, WEB, cluster
 from vms.domain.commands import CloneMachine, DeleteSavedState
@@ -19,6 +19,7 @@ KEYS = UnmetNeed("/var/lib/libvirt/swtpm", NeedKind.TPM_KEYS, Shortfall.LOST)
 OTHERS = (
     Disk("vol", "vol", use=DiskUse.SHARED_VOLUME, owner="N1", capacity_mb=1000 * GB, used_mb=GB),
     Resource("web-guest", "web-guest", "web", "virtual-machine"),
+    replace(WEB, id="files", name="files", type=RoleType.FILE_SERVER),
     replace(WEB, id="db", name="db"),
     replace(MACHINE, id="db", name="db", role="db"),
 )
@@ -37,6 +38,8 @@ CASES = {
     "continue from the saved state": (Power.SAVED, StartRole("web"), "yes"),
     "start while it runs": (Power.RUNNING, StartRole("web"), "yes"),
     "change a setting": (Power.OFF, SetRole("web", (("priority", "3000"),)), "yes"),
+    "start a role without a machine": (Power.OFF, StartRole("files"), "yes"),
+    "bring a deleted resource online": (Power.OFF, BringOnline("gone"), "yes"),
     "stop another machine": (Power.RUNNING, StopRole("db"), "yes"),
 }
 

@@ -15,6 +15,7 @@ from clusters.contract.backend import Refused
 from clusters.domain import commands
 from clusters.domain.messages import from_parameter, say
 from clusters.domain.values.impact import NO_HARM
+from tests.backends.pacemaker.acting.test_fencing_checks import LEFT
 from tests.backends.pacemaker.acting.test_harm_checks import APART, NODE3_PAUSED, UNMANAGED, bars, cib
 from tests.backends.pacemaker.forecasting.small_view import Hypervisors, checks, instance, move, node, now, role, view
 from tests.backends.pacemaker.pacemaker_programs import NODES, needs_pacemaker, read_view
@@ -122,6 +123,13 @@ async def test_a_harmful_command_is_refused_although_the_plan_without_it_is_late
     text = cib(WEB_DISPLACES_DB + prefers, web={"priority": 1000, **UNMANAGED})
     slow, before = with_scheduler(text, tmp_path, plans=1)
     assert await slow.command_refusal(commands.ManageRole("web", on=True), before, now()) == STOPS_DB
+
+
+@needs_pacemaker
+@pytest.mark.slow
+async def test_the_stop_of_a_node_is_checked_as_its_drain_because_its_dialog_asks_about_quorum(tmp_path):
+    made, before = with_scheduler(cib(states={"node3": LEFT}), tmp_path)
+    assert not await made.command_refusal(commands.StopNode("1"), before, now())
 
 
 JOBS = {
