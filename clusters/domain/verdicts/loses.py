@@ -101,7 +101,7 @@ class OutageAnalysis:
     def apply_outage(self, outage: Outage) -> Verdict:
         """Return what this outage adds to the losses. The next one begins where it ends."""
         self.patching = {}
-        if outage.nodes or outage.witness or outage.volumes:
+        if outage.nodes or outage.witness:
             self._end_shutdowns(but=outage.nodes)
         of_pools = self.verdict_on_pools(outage)
         before = self.away

@@ -108,7 +108,7 @@ class Votes:
 
     def _verdict_on_paths(self) -> Verdict:
         """Return unknown if the quorum depends on a disk witness that none of the remaining nodes may reach."""
-        if not self.outages or not self._members_left() <= self.far_from_witness:
+        if not self._members_left() <= self.far_from_witness:
             return YES
         *earlier, last = self.outages
         without_witness = replace(self, outages=(*earlier, replace(last, witness=True)))

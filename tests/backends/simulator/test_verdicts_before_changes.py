@@ -88,3 +88,12 @@ def test_a_node_with_a_redirected_volume_can_be_patched_because_its_drain_shows_
     state = cluster.run("set disk vol1 redirected=on", "run 2m")
     assert not out_of_service.refusal(state, "N1")
     assert not out_of_service.restart_refusal(cluster.run("pause N1 drain", "run 5m"), "N1")
+
+
+def test_only_one_node_of_a_pool_is_drained_at_a_time_whoever_has_begun():
+    cluster = Cluster(POOL.replace("nodes=3", "nodes=4"))
+    assert verdict_on(cluster.engine.state(), [PauseNode("N1")]).is_yes
+    state = cluster.run("pause N3 drain", "run 1s")
+    assert "verdict-pool-one-node-at-a-time" in [
+        one.message.code for one in verdict_on(state, [PauseNode("N1")]).reasons
+    ]

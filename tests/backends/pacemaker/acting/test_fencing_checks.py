@@ -4,11 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from clustermgr.backends.pacemaker.acting.maintenance import clean_up
+from clustermgr.backends.pacemaker.acting.maintenance import clean_up, node_start_task, start_refusal
 from clustermgr.backends.pacemaker.forecasting import harm_checks
+from clustermgr.backends.pacemaker.state import half_stopped
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import CleanUp, MaintainCluster, MaintainNode, ManageRole, StartNode
 from clusters.domain.keys import Key
+from clusters.domain.operations import SUCCEEDED
 from clusters.domain.values.impact import Down
 from clusters.domain.verdicts.of_commands import verdict_on
 from tests.backends.pacemaker.acting.test_harm_checks import MACHINE, Hosts, cib, observed, refused
@@ -157,3 +159,17 @@ def test_a_clean_up_keeps_the_record_of_a_machine_that_was_left_on_a_stopped_nod
     migration = replace(view.cib.operations["web"][0], node="node1", task="migrate_to")
     view = replace(view, cib=replace(view.cib, operations={"web": (migration, *view.cib.operations["web"])}))
     assert any("--delete-all" in program for program in clean_up(CleanUp("web"), view)) is forgets
+
+
+@pytest.mark.parametrize("node1", [JOINED, LEFT, ONLY_COROSYNC, LOST, CRASHED])
+def test_the_cluster_service_can_be_started_until_the_node_has_joined(tmp_path, node1):
+    view = read_view(with_web_left(node1, ["cluster"]), tmp_path)
+    has_joined = node1 == JOINED
+    assert bool(start_refusal("1", view)) is has_joined
+    assert (node_start_task(StartNode("1"), view) is SUCCEEDED) is has_joined
+
+
+@pytest.mark.parametrize(("node1", "has_fencing"), [(LOST, True), (LEFT, False)])
+def test_a_node_has_no_warning_while_everything_is_managed(tmp_path, node1, has_fencing):
+    view = read_view(with_web_left(node1, [], has_fencing), tmp_path)
+    assert not half_stopped.of_node(view.monitor.nodes[0], view)

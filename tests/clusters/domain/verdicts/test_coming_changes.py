@@ -24,6 +24,7 @@ from tests.clusters.domain.verdicts.small_cluster import (
     access,
     cluster,
     node,
+    offer,
 )
 from vms.domain.commands import LiveMigrate
 
@@ -102,9 +103,12 @@ def test_the_margin_counts_a_node_that_shuts_down_as_away():
 
 def test_the_margin_doubts_a_disk_witness_that_a_node_may_not_reach():
     assert margin(cluster(*TWO_NODES)).for_one_node.is_yes
-    assert not margin(cluster(*TWO_NODES, *OTHER_VOLUME)).for_one_node.is_yes
+    other_paths = [replace(OTHER_VOLUME[2], id=f"other@{name}", node=name) for name in ("N2", "N3")]
+    found = margin(cluster(replace(DISK_WITNESS, vote=0), *OTHER_VOLUME, *other_paths))
+    assert (found.nodes, found.certain, found.missing[0].message.code) == (2, 1, "verdict-witness-path-unknown")
 
 
+OF_N4 = [offer("N4"), access("N4")]
 ISOLATED = [node("N3", state=NodeState.ISOLATED), role("sql", "N3", 44)]
 ROOM_ON_N2 = [
     *ISOLATED,
@@ -124,6 +128,19 @@ ROOM_ON_N2 = [
 )
 def test_a_start_or_a_move_can_take_the_room_of_an_isolated_node(command, others, answer):
     assert verdict_on(cluster(*ROOM_ON_N2, *others), [command]).answer == answer
+
+
+def test_a_move_to_the_best_node_can_take_that_room_too():
+    state = cluster(*ISOLATED, role("web", "N1", 24), role("filler", "N1", 30), node("N4", memory_mb=30 * GB), *OF_N4)
+    assert verdict_on(state, [LiveMigrate("web")]).missing[0].message.code == "verdict-room-of-isolated-node"
+    assert verdict_on(state, [LiveMigrate("web", "N4")]).is_yes
+
+
+def test_the_roles_of_an_isolated_node_may_also_fail_over_first():
+    state = cluster(
+        *ISOLATED, role("web", "N1", 24), role("filler", "N1", 1, priority=0), node("N1", memory_mb=30 * GB)
+    )
+    assert loses(state, drain("N1")).lost_roles == ("web",)
 
 
 def test_a_drain_that_has_waited_is_not_refused_for_a_role_that_starts_or_stops():

@@ -41,6 +41,10 @@ CASES = {
     "the role stays unmanaged": ([noted("N1", "fenced-when-managed")], END, "yes"),
     "unmanaging is harmless": ([noted("N1", "fenced-when-managed")], ManageRole("web", on=False), "yes"),
     "a node's mode": ([noted("N1", "fenced-after-node-maintenance")], END_ON_N1, "no fenced-after-node-maintenance"),
+    "a node with only a volume": (
+        [noted("N2", "fenced-after-node-maintenance")], MaintainNode("N2", on=False),
+        "no fenced-after-node-maintenance",
+    ),
     "another node's mode": ([noted("N2", "fenced-after-node-maintenance")], END_ON_N1, "yes"),
     "the cluster's mode": (
         [noted("N2", "fenced-after-cluster-maintenance")], END, "no fenced-after-cluster-maintenance",
