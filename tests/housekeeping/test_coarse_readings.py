@@ -7,13 +7,14 @@ import pytest
 from django.apps import apps
 from django.contrib.auth.models import User
 from django.db import IntegrityError, connection, transaction
+from django.utils import timezone
 
 from clustermgr.housekeeping.domain.findings import FindingKind
 from clustermgr.housekeeping.services.survey import survey_for
 from clusters.contract.backend import Reading
 from clusters.domain.messages import say
 from clusters.ledger.readings import weeks
-from clusters.models import Cluster, Sample
+from clusters.models import Cluster, Gauge, Sample
 from tests.clusters.ledger.test_readings import ReadingRecorder
 from tests.fixtures.ledger import after, books  # noqa: F401
 
@@ -56,6 +57,17 @@ def test_the_minutes_and_quarters_before_an_upgrade_stay_coarse_in_the_week(book
     history.record(after(60 * 110), web=EXACT)
     assert quarters(history) == (4, 2)
     assert history.recent(after(60 * 123)).latest == EXACT
+
+
+def test_a_later_machine_does_not_inherit_coarse_quarters(untidy):
+    Cluster.objects.update(backend="windows")
+    upgrade()
+    last = Sample.objects.order_by("at").last()
+    Sample.objects.filter(pk=last.pk).update(coarse=b"\x08")  # only the first slot existed
+    Gauge.objects.filter(key="idle").update(since=last.at)
+    weeks.forget(untidy.pk)
+    uses = weeks.last_weeks([untidy.pk], timezone.now())[untidy.pk].roles
+    assert [(uses[role].cpu_quarters, uses[role].coarse_quarters) for role in ("big", "idle")] == [(672, 672), (8, 0)]
 
 
 @pytest.mark.parametrize(("backend", "is_idle"), [("windows", False), ("pacemaker", True), ("simulator", True)])
