@@ -110,8 +110,9 @@ function Write-ProcessorUse {
     if (-not $count -or -not $running.Count) { return }
     $ids = @($running | ForEach-Object { $_.Name })
     $processors = @(Get-Row $of['Load'] processorload | Where-Object { $ids -contains $_.SystemName })
-    $coarse = ($running | ForEach-Object { $_.ProcessorLoad } | Measure-Object -Sum).Sum
-    $busy = ($processors | ForEach-Object { $_.LoadPercentage } | Measure-Object -Sum).Sum
+    $coarse = $busy = 0
+    foreach ($row in $running) { $coarse += $row.ProcessorLoad }
+    foreach ($row in $processors) { $busy += $row.LoadPercentage }
     $exact = if ($processors.Count) { [Math]::Round($busy / $count) } else { '?' }
     Write-Host "Virtual machines use $coarse % of $Node according to ProcessorLoad, and $exact % according to LoadPercentage."
 }

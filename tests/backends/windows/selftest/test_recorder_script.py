@@ -8,8 +8,7 @@ from tests.support.source_code import ROOT
 
 HARMLESS_VERBS = "Get Find Write ConvertTo ConvertFrom Format Hide Where ForEach Sort Wait Receive".split()
 HARMLESS = """Add-Inversion Import-Module Initialize-Address Invoke-Command Invoke-Read New-Module Remove-Job
-    Set-StrictMode Start-Job Start-Visit Stop-WsfcCall Test-Path Debug-StorageSubSystem Measure-VMReplication
-    Measure-Object""".split()
+    Set-StrictMode Start-Job Start-Visit Stop-WsfcCall Test-Path Debug-StorageSubSystem Measure-VMReplication""".split()
 
 
 def code():
