@@ -9,6 +9,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from functools import cache
 from pathlib import Path
 
+from clusters.contract.certificates import as_trust_anchors
 from clusters.domain.text.text_files import NotText, text_of
 
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[\w\s+/=]+-----END CERTIFICATE-----", re.ASCII)
@@ -23,19 +24,20 @@ def trusted_bundle() -> Iterator[str]:
     """
     from requests.utils import DEFAULT_CA_BUNDLE_PATH  # slow to load
 
-    if chosen := os.environ.get("REQUESTS_CA_BUNDLE"):
-        yield chosen
-        return
+    chosen = os.environ.get("REQUESTS_CA_BUNDLE")
     system = ssl.get_default_verify_paths()
     usual = os.environ.get("CURL_CA_BUNDLE") or DEFAULT_CA_BUNDLE_PATH
-    places = filter(None, (system.cafile, system.capath, usual))
+    places = [chosen] if chosen else filter(None, (system.cafile, system.capath, usual))
     certificates = dict.fromkeys(one for place in places for one in _certificates_in(Path(place)))
+    content = as_trust_anchors("\n".join(certificates)).encode()
     with ExitStack() as stack:
         try:
             bundle = Path(stack.enter_context(tempfile.TemporaryDirectory()), "authorities.pem")
-            bundle.write_bytes("\n".join(certificates).encode())
+            if chosen and not Path(chosen).is_dir():
+                content += Path(chosen).read_bytes()  # it may have other forms that OpenSSL reads
+            bundle.write_bytes(content)
         except OSError:  # a full disk must not stop alerts
-            bundle = Path(system.cafile or usual)
+            bundle = Path(chosen or system.cafile or usual)
         yield str(bundle)
 
 

@@ -5,10 +5,13 @@ from contextlib import suppress
 import pytest
 from django.utils import timezone
 
+from clustermgr.accounts.domain.openid_claims import NotConfirmed, Problem
+from clustermgr.accounts.services.openid.provider_session import ProviderSession
 from clustermgr.alerts.services import signing, transport, trial
 from clusters.presenters.words.sentences import sentence
 from tests.alerts.delivery.conftest import add_address
 from tests.alerts.delivery.receivers import MailController
+from tests.clients.command_line.scripted_api import ScriptedApi
 from tests.support.two_tiers import two_tiers
 from tests.winlab.server.certificates import authority, certificate
 
@@ -33,8 +36,8 @@ def stores(tmp_path, monkeypatch):
 def send(request, db, webhook, stores):
     """Send to a receiver with a certificate of the company, and return why that failed."""
 
-    def to_receiver(name="127.0.0.1", days=1):
-        context, accept = certificate([name], COMPANY, days).context, webhook.get_request
+    def to_receiver(name="127.0.0.1", days=1, shown=None):
+        context, accept = (shown or certificate([name], COMPANY, days)).context, webhook.get_request
         webhook.get_request = lambda: (context.wrap_socket(accept()[0], server_side=True), ("127.0.0.1", 0))
         url = webhook.url.replace("http:", "https:")
         if request.param == "plain":
@@ -99,3 +102,23 @@ def test_mail_needs_only_the_issuing_authority(stores, settings, trusted, shown,
     finally:
         controller.stop()
     assert bool(controller.server.mails) is is_accepted
+
+
+@pytest.mark.parametrize("variable", ["SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"])
+@two_tiers("issuing", "sibling")
+def test_receivers_need_only_the_issuing_authority(send, stores, monkeypatch, variable, trusted, shown, is_accepted):
+    (own := stores["system"].with_name("own.pem")).write_text(trusted)
+    monkeypatch.setenv(variable, str(own))
+    assert (send(shown=shown) == "") is is_accepted
+
+
+@two_tiers("issuing", "sibling")
+def test_openid_providers_need_only_the_issuing_authority(stores, trusted, shown, is_accepted):
+    stores["system"].write_text(trusted)
+    with ScriptedApi(shown.context) as provider, ProviderSession() as session:
+        if is_accepted:
+            assert session.get(f"{provider.url}/api/v1/me").json() == {}
+        else:
+            with pytest.raises(NotConfirmed) as refused:
+                session.get(f"{provider.url}/api/v1/me")
+            assert refused.value.problem is Problem.CERTIFICATE
