@@ -1,6 +1,6 @@
 """The verdict on commands: what their outages cost, whether moved and started roles can run, and what stops too."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import groupby
 
 from clusters.domain import commands
@@ -8,7 +8,7 @@ from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import Command
 from clusters.domain.commands.definition import WithNode
 from clusters.domain.faults import FaultType
-from clusters.domain.items import Disk, Role
+from clusters.domain.items import Disk, Resource, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import backups, choice
 from clusters.domain.placement.apart import meetings
@@ -69,7 +69,7 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         return no(Limit.QUORUM, say("verdict-cluster-stops"))
     outages = together(requested, state)
     moves = [command for command in requested if command.name in MOVES]
-    starts = [command for command in requested if isinstance(command, commands.StartRole)]
+    starts = list(dict.fromkeys(_starts(requested, state)))
     further = (analysis(state, requested) for analysis in FURTHER_VERDICTS)
     others = join((_stopping_too(requested, state), verdict_on_handing_back(state, requested), *further))
     if not (outages or moves or starts):
@@ -92,6 +92,17 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
         analysis.verdict_on_unsteered_starts() if _starts_machine(starts, state) else YES,
         Verdict(remarks=meetings(state, analysis.failover.moved | _targets(moves))),
     ))  # fmt: skip
+
+
+def _starts(requested: Iterable[Command], state: State) -> Iterator[Command]:
+    """Yield the starts of roles. Bringing the resource of a machine online starts it, too."""
+    for command in requested:
+        if isinstance(command, commands.StartRole):
+            yield command
+        elif isinstance(command, commands.BringOnline):
+            resource = state.find(Resource, command.resource)
+            if resource and resource.type == "virtual-machine":
+                yield commands.StartRole(resource.role)
 
 
 def _before_late_failover(

@@ -158,3 +158,11 @@ def test_the_margin_is_calculated_again_if_a_kind_that_matters_comes_or_goes():
 def test_only_a_reason_about_roles_has_a_cause_inside():
     message = say("verdict-pool-not-settled", why="x")
     assert Reason(Limit.STORAGE, message).cause == message
+
+
+@pytest.mark.parametrize(("resource", "answer"), [("web.vm", "no"), ("web.configuration", "yes"), ("gone", "yes")])
+def test_bringing_a_machine_online_needs_room_like_its_start(resource, answer):
+    too_large = replace(WEB, state=RoleState.OFFLINE, memory_mb=100 * GB, persistent_online=False)
+    machine = Resource("web.vm", "web", "web", "virtual-machine")
+    configuration = Resource("web.configuration", "web", "web", "virtual-machine-configuration")
+    assert verdict_on(cluster(too_large, machine, configuration), [commands.BringOnline(resource)]).answer == answer
