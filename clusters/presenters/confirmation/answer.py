@@ -63,7 +63,8 @@ def _verdict(sources: Sources, lines: Sequence[Line]) -> Answer | None:
     tone = _tone(lines) if harm else ""
     after = (f"{capfirst(harm)}.",) if harm else ()
     if sources.finding(WOULD_BE_REFUSED) or sources.forecast.failures:
-        return Answer(_("The operation would fail"), "crit", after)
+        otherwise = (_("If it is carried out after all: %(harm)s.") % {"harm": harm},) if harm else ()
+        return Answer(_("The operation would fail"), "crit", otherwise)
     if ANY_ROLE in sources.impact.objects:
         is_critical = tone == "crit" or sources.finding(NOT_SAFE) or not sources.is_simulated_fault
         return Answer(_any_role().removesuffix("."), "crit" if is_critical else "warn", after)

@@ -11,6 +11,7 @@ from clusters.domain.requests.next_loss import NEXT_LOSS_CODES
 from clusters.domain.values.impact import Down, role_key
 from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.forecasts import NOT_SAFE, QUORUM_LOST, WOULD_BE_REFUSED
+from clusters.domain.verdicts.handing_back import FENCED_AFTER
 from clusters.domain.verdicts.verdict import Reason
 from clusters.presenters.confirmation.answer import ABOUT_CLIENTS, Answer
 from clusters.presenters.confirmation.lines import INTERRUPTED, Fate, Line
@@ -18,7 +19,7 @@ from clusters.presenters.confirmation.sources import Effect, Sources
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import REASONS, sentence
 
-CRITICAL = frozenset({QUORUM_LOST.code, NOT_SAFE, WOULD_BE_REFUSED})
+REFUSED_FENCINGS = frozenset({"would-fence-machines", "would-fence-unread-node", "would-fence-unclean-node"})
 CALM = frozenset({
     "forecast-nothing", "forecast-survives", "forecast-roles-move", "forecast-roles-start", "forecast-roles-removed",
     "forecast-takes",
@@ -99,7 +100,16 @@ def _is_move_warning(shown: Shown, message: Message) -> bool:
     return shown.sources.is_in_move and message in meetings(shown.sources.state, shown.sources.targets)
 
 
+def _refuses_fencing(shown: Shown, message: Message) -> bool:
+    """The refusal names the same node and remedy, and also the machines."""
+    refusal = shown.sources.finding(WOULD_BE_REFUSED)
+    reasons = (reason for reason in (_causes_in(refusal) if refusal else ()) if reason.code in REFUSED_FENCINGS)
+    named = (dict(reason.params).get("nodes") or dict(reason.params)["node"] for reason in reasons)
+    return any(dict(message.params)["node"] in nodes.split(", ") for nodes in named)
+
+
 SHOWN_BY_BLOCK: dict[str, Test] = {
+    **dict.fromkeys((*FENCED_AFTER.values(), "forecast-fences"), _refuses_fencing),
     **dict.fromkeys(ABOUT_CLIENTS, lambda shown, message: shown.answer is not None and shown.answer.names_clients),
     **dict.fromkeys(NEXT_LOSS_CODES, lambda shown, message: True),  # `aftermath` has it
     "role-stops": lambda shown, message: shown.count(Fate.STOPS) > 0,
@@ -163,7 +173,9 @@ def _findings(shown: Shown) -> Iterator[Effect]:
             told = {reason.message for reason in _reasons_in_lines(shown.sources, shown.lines) if shown.has_table}
             reasons = from_parameter(dict(finding.params)["why"])
             yield from (Effect(reason, "crit") for reason in reasons if reason not in told)
-        elif finding.code in CRITICAL:
+        elif finding.code == WOULD_BE_REFUSED:  # likewise
+            yield from (Effect(reason, "crit") for reason in _causes_in(finding))
+        elif finding.code == QUORUM_LOST.code:
             yield Effect(finding, "crit")
         else:
             yield Effect(finding, "" if finding.code in CALM or finding.code.startswith(ASSUMPTION) else "warn")

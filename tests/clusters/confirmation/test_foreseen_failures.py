@@ -6,9 +6,15 @@ from clustermgr.backends.simulator.machines import samples
 from clusters.domain.actions import registry
 from clusters.domain.commands import InjectFault, PauseNode
 from clusters.domain.faults import Fault, FaultType
+from clusters.domain.forecast import Forecast
 from clusters.domain.items import Resource
 from clusters.domain.keys import Key
+from clusters.domain.messages import say, to_parameter
+from clusters.domain.state import State
 from clusters.domain.values.impact import Down
+from clusters.presenters.confirmation.remarks import Shown, remarks_of
+from clusters.presenters.confirmation.sources import Effect, Place, Sources
+from clusters.presenters.forecasts.forecast import Foresight
 from tests.backends.simulator.random_commands import ORIGIN
 from tests.clusters.confirmation.test_every_action import Case
 from tests.impacts.drawing import cluster_of
@@ -83,3 +89,22 @@ def test_a_drain_does_not_pause_a_machine_that_is_being_live_migrated(engine):
     engine.run_until(engine.now + 500)
     assert len(paused) > 1
     assert block_of(engine, "pause-drain", "node", "AMS-HV03").paused_roles == []
+
+
+@pytest.mark.parametrize(
+    ("refusal", "codes"),
+    [
+        (say("would-fence-machines", nodes="n1, n2", machines="web"), ["would-fence-machines"]),
+        (say("would-fence-unclean-node", node="n2", machines="web"), ["would-fence-unclean-node"]),
+        (
+            say("would-fence-unclean-node", node="n3", machines="db"),
+            ["fenced-when-managed", "would-fence-unclean-node"],
+        ),
+        (say("would-stop-machines", machines="web"), ["fenced-when-managed", "would-stop-machines"]),
+    ],
+)
+def test_a_refused_fencing_is_said_once(refusal, codes):
+    forecast = Forecast((say("would-be-refused", why=to_parameter([refusal])),))
+    effects = [Effect(say("fenced-when-managed", node="n2"), "crit")]
+    sources = Sources(State(), Place.DIALOG, effects=effects, foresight=Foresight(forecast=forecast))
+    assert [effect.message.code for effect in remarks_of(Shown(sources, (), None, has_table=False))] == codes
