@@ -77,9 +77,10 @@ def _disabled_text(count: int) -> str:
 
 def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:
     first = findings[0]
-    if first.harm is Harm.CRITICAL:  # the unknown roles of another cluster would seem to be its effect
-        clusters = [cluster for cluster in clusters if cluster.pk == first.cluster]
-    unknown = sum(summarize(cluster).unknown_roles for cluster in clusters)
+    by_cluster = {cluster.pk: summarize(cluster).unknown_roles for cluster in clusters}
+    unknown = sum(by_cluster.values())
+    if first.harm is Harm.CRITICAL and not by_cluster.get(first.cluster):
+        unknown = 0  # those of another cluster would seem to be its effect
     nodes = sum(finding.is_node_down for finding in findings) if first.is_node_down else 0
     return headline(first.harm, down, unknown, nodes)
 

@@ -13,6 +13,7 @@ from clusters.domain.states import NodeState
 from clusters.incidents.acknowledging import acknowledge
 from clusters.models import Cluster, Incident, Operation
 from clusters.operations import services
+from clusters.presenters.lists.summary import summarize
 from tests.bulk.office import Office
 from tests.clusters.live.simulated_browser import read
 from tests.support.api_client import ApiClient
@@ -110,6 +111,21 @@ def test_the_last_line_counts_the_rest_by_level(office):
         office.observe(100)
     assert part(office, "wall-answer").startswith("7 nodes down")
     assert part(office, "wall-lines").endswith("and 3 more 2 critical, 1 warning")
+
+
+def test_a_headline_with_unknown_roles_counts_those_of_all_clusters(office):
+    office.add("B", nodes=4, machines=8)
+    request(office, InjectFault(Fault(FaultType.POWER, "A-HV02")))
+    for _ in range(4):
+        office.observe(100)
+    request(office, InjectFault(Fault(FaultType.ISOLATE, "B-HV01")), "B")
+    office.observe(30)
+    assert part(office, "wall-answer").startswith("1 node down")
+    request(office, InjectFault(Fault(FaultType.ISOLATE, "A-HV01")))
+    office.observe(30)
+    unknown = [summarize(each.cluster).unknown_roles for each in office.clusters.values()]
+    assert all(unknown)
+    assert part(office, "wall-answer").startswith(f"{sum(unknown)} roles unknown")
 
 
 def test_nothing_is_said_to_run_while_a_cluster_does_not_respond(office):
