@@ -67,7 +67,7 @@ def check_node_for_patching(request: ApiRequest, cluster: str, node: str) -> Htt
             is_ready=not reasons,
             refusals=refusals,
             verdict=verdict_json(verdict, names),
-            ask_again=is_transient(state, reasons, verdict),
+            ask_again=any(is_transient(state, reason) for reason in reasons),
             waits_for_storage=bool(departure_refusal(state, checked.id)),
             needs_storage_maintenance=needs_maintenance_step(state),
         )

@@ -16,7 +16,7 @@ from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.verdicts import recovery
 from clusters.domain.verdicts.emptied_nodes import is_emptied
-from clusters.domain.verdicts.loses import OutageAnalysis, loses
+from clusters.domain.verdicts.loses import ROLE_PENDING, OutageAnalysis, loses
 from clusters.domain.verdicts.outage import drain, restart, stop
 from clusters.domain.verdicts.pools import UNREAD_POOL
 from clusters.domain.verdicts.storage import PATH_HIDDEN, hides_paths
@@ -24,9 +24,10 @@ from clusters.domain.verdicts.verdict import Limit, Reason, Verdict, join
 from clusters.domain.versions.windows_versions import windows_version
 
 NO_DRAIN = "drain-not-in-version"
-MUST_BE_KNOWN = frozenset(
-    {"verdict-witness-unknown", "verdict-witness-path-unknown", "volume-access-unknown", PATH_HIDDEN, *UNREAD_POOL}
-)
+MUST_BE_KNOWN = frozenset({
+    "verdict-witness-unknown", "verdict-witness-path-unknown", "volume-access-unknown", PATH_HIDDEN, ROLE_PENDING,
+    *UNREAD_POOL,
+})  # fmt: skip
 
 
 def refusal(state: State, node: str, leaving: Collection[str] = (), analysis: OutageAnalysis | None = None) -> Message:
@@ -71,7 +72,7 @@ def _is_about_roles(reason: Reason) -> bool:
 
 def reason_to_wait(state: State, node: str, verdict: Verdict) -> Message:
     """Return the reason to wait. A drain shows whether its roles find a node. Before a restart, the gate asks the
-    hypervisor. No later step finds out about votes, paths and copies."""
+    hypervisor. No later step finds out about votes, paths and copies, and a drain would hang with a stuck role."""
     if state.cluster.has_quorum is not True:
         return say("no-quorum")
     if not verdict.reasons:

@@ -28,6 +28,7 @@ from clusters.domain.verdicts.late_failover import LateFailover
 from clusters.domain.verdicts.loses import OutageAnalysis
 from clusters.domain.verdicts.outage import Manner, Outage, failure, restart, stop
 from clusters.domain.verdicts.scores import final_node
+from clusters.domain.verdicts.storage import verdict_on_coordinator
 from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no
 
 MOVES = {"move-role": ArrivalMethod.STARTS, "quick-migrate": ArrivalMethod.SAVED, "live-migrate": ArrivalMethod.LIVE}
@@ -70,7 +71,8 @@ def verdict_on(state: State, requested: Sequence[Command], open_commands: Iterab
     outages = together(requested, state)
     moves = [command for command in requested if command.name in MOVES]
     starts = list(dict.fromkeys(_starts(requested, state)))
-    further = (analysis(state, requested) for analysis in FURTHER_VERDICTS)
+    further = [analysis(state, requested) for analysis in FURTHER_VERDICTS]
+    further += (verdict_on_coordinator(state, one) for one in requested if isinstance(one, commands.MoveDisk))
     others = join((_stopping_too(requested, state), verdict_on_handing_back(state, requested), *further))
     if not (outages or moves or starts):
         return others

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 
 from clusters.domain.bookings import INACTIVE
+from clusters.domain.commands import MoveDisk
 from clusters.domain.items import Disk, Role, VolumeAccess
 from clusters.domain.messages import Message, say
 from clusters.domain.placement.guest_nodes import is_guest_node
@@ -17,7 +18,7 @@ from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.outage import Outage
 from clusters.domain.verdicts.pools import Absence, Pools
-from clusters.domain.verdicts.verdict import YES, Limit, Verdict, no, remark, unknown
+from clusters.domain.verdicts.verdict import YES, Limit, Verdict, join, no, remark, unknown
 
 NOT_WORKING = frozenset({DiskState.OFFLINE, DiskState.FAILED, DiskState.MAINTENANCE})
 WITHOUT_ACCESS = frozenset({AccessState.UNAVAILABLE, AccessState.MAINTENANCE})
@@ -35,6 +36,20 @@ def verdict_on_pools(state: State, outage: Outage) -> Verdict:
     """Return only what Storage Spaces Direct says to an outage."""
     pools = Storage(state).pools
     return pools.verdict(outage, Absence(frozenset(), frozenset(), has_witness=True)) if pools else YES
+
+
+def verdict_on_coordinator(state: State, command: MoveDisk) -> Verdict:
+    """Return whether the node that is to coordinate a shared volume has its own path to it."""
+    storage = Storage(state)
+    disk = state.find(Disk, command.disk)
+    if disk is None or disk.id not in storage.paths:
+        return YES
+    candidates = {command.target} if command.target else storage.serving - {disk.owner}
+    if candidates & storage.paths[disk.id]:
+        return YES
+    if candidates & storage.unread[disk.id]:
+        return unknown(Limit.STORAGE, storage.why_unread(disk.id))
+    return join(no(Limit.STORAGE, say("node-does-not-reach-disk", node=node)) for node in sorted(candidates))
 
 
 def hides_paths(access: VolumeAccess) -> bool:

@@ -85,7 +85,7 @@ def test_a_program_waits_for_a_role_that_is_stopping(reader, cluster):
     sample_cluster.store(cluster, instead=(state.cluster, replace(role, state=RoleState.PENDING, status="stopping")))
     Source.objects.update(seen_at=timezone.now())
     answer = reader.get(f"{CHECK}AMS-HV01").json()
-    assert (answer["verdict"]["answer"], answer["ask_again"]) == ("unknown", True)
+    assert (answer["verdict"]["answer"], answer["is_ready"], answer["ask_again"]) == ("unknown", False, True)
 
 
 def test_old_data_is_a_refusal(reader):

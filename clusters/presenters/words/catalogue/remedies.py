@@ -24,7 +24,7 @@ REMEDIES = {
     "failed-role-may-not-start": lazy("Start the role, or take it offline."),
     "nodes-without-common-network": lazy("Repair their networks."),
     "disk-paths-unknown verdict-witness-path-unknown": lazy("Repair the paths."),
-    "volume-path-hidden": lazy("End the redirected access, or first move the volume to another node."),
+    "volume-path-hidden": lazy("End the redirected access, so that Windows reports the paths again."),
     "verdict-role-pending": lazy("Ask again when that has ended. If a guest hangs, turn it off."),
     "verdict-fault-not-judged": lazy("The forecast shows its effects."),
     "verdict-witness-unknown": lazy("Check the witness on the Quorum page."),

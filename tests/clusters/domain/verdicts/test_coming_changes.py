@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from clusters.domain.commands import PauseNode, StartRole
+from clusters.domain.commands import MoveDisk, PauseNode, StartRole
 from clusters.domain.items import Disk
 from clusters.domain.messages import say
 from clusters.domain.requests import out_of_service
@@ -150,3 +150,27 @@ def test_a_drain_that_has_waited_is_not_refused_for_a_role_that_starts_or_stops(
 def test_a_paused_node_is_not_restarted_while_only_it_is_known_to_reach_a_volume():
     state = cluster(*redirected("UserRequest"), node("N1", state=NodeState.PAUSED, paused=True), role("web", "N2", 8))
     assert out_of_service.restart_refusal(state, "N1").code == "volume-path-hidden"
+
+
+def without_path(*names):
+    return [access(name, state=AccessState.BLOCK_REDIRECTED, reason="NoDiskConnectivity") for name in names]
+
+
+@pytest.mark.parametrize(
+    ("accesses", "command", "answer"),
+    [
+        ([], MoveDisk("vol", "N2"), "yes"),
+        (without_path("N2"), MoveDisk("vol", "N2"), "no"),
+        (without_path("N2"), MoveDisk("vol"), "yes"),
+        (without_path("N2", "N3"), MoveDisk("vol"), "no"),
+        (redirected("UserRequest"), MoveDisk("vol", "N2"), "unknown"),
+        ([Disk("own", "own", use=DiskUse.AVAILABLE)], MoveDisk("own", "N2"), "yes"),
+        ([], MoveDisk("gone", "N2"), "yes"),
+    ],
+)
+def test_a_new_coordinator_needs_a_path(accesses, command, answer):
+    assert verdict_on(cluster(*accesses), [command]).answer == answer
+
+
+def test_patching_waits_for_a_role_that_is_stopping():
+    assert out_of_service.refusal(cluster(STOPPING), "N1").code == "verdict-role-pending"
