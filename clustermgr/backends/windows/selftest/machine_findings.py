@@ -6,7 +6,7 @@ from clustermgr.backends.windows.hyperv.processor_use import by_machine
 from clustermgr.backends.windows.reads import Part
 from clustermgr.backends.windows.selftest.measurements import Measurements, Visit, plain_id
 from clustermgr.backends.windows.state.records import Record, records_of
-from clustermgr.backends.windows.tables import Row
+from clustermgr.backends.windows.tables import Row, incomplete_tables
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import say
 
@@ -98,14 +98,17 @@ def processor_load_finding(visit: Visit) -> AccessFinding:
         return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-no-running-machine"))
     shares = [row.number("ProcessorLoad") for row in running]
     percentages = by_machine(_records(visit, Part.LOAD, "processorload"))
+    if (call := visit.call(Part.LOAD)) and "processorload" in incomplete_tables(call.tables):
+        percentages = {}  # the missing processors may be the busy ones
     loads = [load for row in running for load in percentages.get(row.guid("Name"), [None])]
     coarse = sum(filter(None, shares))
     exact = round(sum(filter(None, loads)) / cpus)
     figures = {"coarse": "?" if None in shares else coarse, "exact": "?" if None in loads else exact}
     if None in shares or None in loads:
         return AccessFinding(check, AccessVerdict.WARNING, say("self-test-processor-load-missing", **figures))
-    # The share of each machine is rounded.
-    if max(coarse, exact) > LOAD_FACTOR * min(coarse, exact) + len(running) + LEAST_LOAD:
+    # Rounding can hide up to 1 % of each machine, but it adds at most 0.5 %, and nothing to a share of 0.
+    least = sum(share - 0.5 for share in shares if share)
+    if least > LOAD_FACTOR * exact + LEAST_LOAD or exact > LOAD_FACTOR * coarse + len(running) + LEAST_LOAD:
         return AccessFinding(check, AccessVerdict.WARNING, say("self-test-processor-load-differs", **figures))
     if min(coarse, exact) < LEAST_LOAD:
         return AccessFinding(check, AccessVerdict.SKIPPED, say("self-test-processor-load-low", **figures))

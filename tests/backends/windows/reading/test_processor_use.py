@@ -7,6 +7,7 @@ import pytest
 from clustermgr.backends.simulator.machines import readings as simulated
 from clustermgr.backends.windows.hyperv.processor_use import ProcessorUse, processor_use
 from clustermgr.backends.windows.reads import Part, Read
+from clustermgr.backends.windows.tables import Table
 from clusters.domain.items import Node, Role, key_of
 from tests.backends.windows.lab_reader import LabReader
 from tests.backends.windows.lab_reads import read
@@ -70,6 +71,16 @@ def test_the_exact_figure_does_not_outlast_a_failed_read(busy_lab, fault):
     reader = reader_of(lab)
     lab.set(**fault)
     reader.read(Read(Part.LOAD, "N1"))
+    assert shown(reader) == (0, True, 0)
+
+
+def test_a_table_that_fails_halfway_gives_no_exact_figure(busy_lab):
+    reader = reader_of(busy_lab(0.01, machines=1, cpus=1, host_cpus=64))
+    assert shown(reader) == (1, False, 0)
+    reply = reader.reply_to(Read(Part.LOAD, "N1"))
+    assert reply.tables["processorload"].values
+    problems = Table("problems", ("Table", "Message"), [["processorload", "Quota violation"]])
+    reader.mirror.take(replace(reply, tables={**reply.tables, "problems": problems}))
     assert shown(reader) == (0, True, 0)
 
 

@@ -106,6 +106,33 @@ def test_both_processor_figures_are_reported(seen, of_host, each, code, exact, v
     assert finding.verdict is verdict
 
 
+@pytest.mark.parametrize(("shares", "each", "code"), [
+    ([1] * 15, 0, "differs"),
+    ([2] * 5 + [1] * 5 + [0] * 30, 0, "differs"),
+    ([1] * 40, 33, "agrees"),  # each has 0.52 % of the node, rounded up
+    ([1] * 4 + [0] * 96, 1, "low"),
+    ([0] * 40, 60, "low"),  # each has 0.94 %, cut off
+    ([0] * 40, 100, "differs"),
+])  # fmt: skip
+def test_only_rounding_excuses_a_difference_of_the_processor_figures(seen, shares, each, code):
+    """Machines with one processor, on a node with 64."""
+    names = [f"5c0ffee1-1234-4abc-8def-{number:012}" for number in range(len(shares))]
+    machines = [[name, 2, share] for name, share in zip(names, shares, strict=True)]
+    columns = ("Name", "EnabledState", "ProcessorLoad")
+    seen.main.call(Part.LOCAL_MACHINES).tables["machines"] = Table("machines", columns, machines)
+    loads = [[name, each] for name in names]
+    seen.main.call(Part.LOAD).tables["processorload"] = Table("processorload", ("SystemName", "LoadPercentage"), loads)
+    assert processor_load_finding(seen.main).message.code == f"self-test-processor-load-{code}"
+
+
+def test_half_a_table_of_processors_is_not_compared(seen):
+    del seen.main.call(Part.LOCAL_MACHINES).tables["machines"].values[1:]
+    seen.main.call(Part.LOAD).tables["problems"] = Table(
+        "problems", ("Table", "Message"), [["processorload", "Quota violation"]]
+    )
+    assert processor_load_finding(seen.main).message.code == "self-test-processor-load-missing"
+
+
 def test_an_older_endpoint_has_only_one_processor_figure(seen):
     del seen.main.call(Part.LOAD).tables["processorload"]
     assert "7 % of the node according to ProcessorLoad, and ? %" in sentence(processor_load_finding(seen.main).message)
