@@ -22,11 +22,15 @@ def main() -> None:
     collect_seldom()
     os.umask(0o077)  # files with password hashes, keys and sessions are readable by their owner only
     settings_module = os.environ.setdefault("DJANGO_SETTINGS_MODULE", OWN_SETTINGS)
+    from clustermgr.server.database_access import require_database
     from clustermgr.server.installation import require_installation
 
+    options = " ".join(sys.argv)
     try:
-        if settings_module == OWN_SETTINGS and "--settings" not in " ".join(sys.argv):
+        if settings_module == OWN_SETTINGS and "--settings" not in options:
             require_installation(sys.argv[1:])
+        if "--settings" not in options and "--pythonpath" not in options:  # Django applies these later
+            require_database(sys.argv[1:])
         execute(sys.argv)
     except SettingError as error:
         sys.exit(f"Error in a setting. {error}.")

@@ -12,7 +12,12 @@ from pathlib import Path
 from django.conf import settings
 
 from clustermgr.server.configuration import databases
-from clustermgr.server.configuration.folders import DATABASE_FILE, DATABASE_IN_USE_FILE, OWN_SETTINGS
+from clustermgr.server.configuration.folders import (
+    DATABASE_FILE,
+    DATABASE_IN_USE_FILE,
+    MOVED_DATABASE_FILE,
+    OWN_SETTINGS,
+)
 
 log = logging.getLogger(__name__)
 
@@ -28,6 +33,30 @@ def recorded(folder: Path) -> str:
 def is_own_file() -> bool:
     """Whether this process uses the SQLite file in its data folder."""
     return _current() == databases.description(databases.sqlite(settings.VAR_DIR / DATABASE_FILE))
+
+
+def setup_refusal() -> str:
+    """Return why no new console may be set up in the database of this process, which has no users, or "".
+
+    It would replace the stored password of the real administrator, and then this record. Raises OSError.
+    """
+    if settings.SETTINGS_MODULE != OWN_SETTINGS:
+        return ""
+    folder = settings.VAR_DIR
+    used = recorded(folder)
+    if used == _current():
+        return ""
+    marks = [folder / DATABASE_IN_USE_FILE] if used else []
+    if (folder / MOVED_DATABASE_FILE).exists() and not is_own_file():
+        marks.append(folder / MOVED_DATABASE_FILE)
+    if not marks:
+        return ""
+    reason = f"last ran on {used}" if used else "was moved to another database"
+    return (
+        f"No new console was set up in {_current()}, because the console in {folder} {reason}. Correct DATABASE_URL, "
+        "or fill this database with `manage.py restore` (docs/run/processes.md). To start without data, use another "
+        f"CLUSTERMGR_VAR_DIR, or move {' and '.join(map(str, marks))} out of the folder."
+    )
 
 
 def record() -> None:

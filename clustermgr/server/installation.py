@@ -34,7 +34,7 @@ def require_installation(arguments: Sequence[str]) -> None:
     """Raise SettingError if the command in these arguments would work on a missing or an abandoned installation."""
     name = "".join(arguments[:1])
     folder = folders.data()
-    if {"-h", "--help", "--version"} & set(arguments):
+    if only_asks_for_help(arguments):
         return
     try:
         if name in WORK_ON_DATABASE and not text("DATABASE_URL"):
@@ -45,6 +45,10 @@ def require_installation(arguments: Sequence[str]) -> None:
             _require_files(name, folder)
     except OSError as error:
         raise SettingError(f"CLUSTERMGR_VAR_DIR: {folder} cannot be used: {error.strerror}") from error
+
+
+def only_asks_for_help(arguments: Sequence[str]) -> bool:
+    return bool({"-h", "--help", "--version"} & set(arguments))
 
 
 def _require_sqlite_in_use(folder: Path) -> None:

@@ -4,6 +4,8 @@ import sqlite3
 from contextlib import closing
 
 import pytest
+from django.contrib.auth.models import User
+from django.core.management import CommandError, call_command
 from django.db import OperationalError
 
 from clustermgr.server import database_in_use
@@ -132,6 +134,33 @@ def test_no_new_database_takes_the_place_of_a_renamed_one(folder, command):
     assert refusal(command).startswith("DATABASE_URL: the variable is not set, but the data")
 
 
+@pytest.mark.django_db
+@pytest.mark.parametrize(("used", "is_moved", "url", "is_refused"), [
+    (NAMED, False, URL + "2", True),
+    (NAMED, True, URL + "2", True),
+    ("", True, URL, True),
+    (NAMED, True, URL, False),  # the same database was emptied
+    ("", False, URL, False),
+    ("", False, "", False),
+    ("", True, "", False),  # back on SQLite
+])  # fmt: skip
+def test_no_new_console_is_set_up_in_the_folder_of_another(folder, start, settings, used, is_moved, url, is_refused):
+    settings.VAR_DIR, settings.NO_DEMO = folder, True
+    start(url)
+    (folder / "database-in-use").write_text(used)
+    if is_moved:
+        (folder / "console.sqlite3.moved").touch()
+    password = folder / "administrator-password"
+    password.write_text("real")
+    if is_refused:
+        with pytest.raises(CommandError, match="Correct DATABASE_URL"):
+            call_command("firststart")
+        assert (password.read_text(), User.objects.count()) == ("real", 0)
+        User.objects.create(username="restored")
+    call_command("firststart")
+    assert User.objects.count() == 1
+
+
 def test_a_missing_database_may_be_on_postgresql(folder):
     (folder / "console.sqlite3").unlink()
     assert "If the console uses PostgreSQL, set DATABASE_URL." in refusal("backup")
@@ -143,10 +172,11 @@ def test_a_missing_database_may_be_on_postgresql(folder):
     [
         (URL, NAMED),
         ("postgresql://other@db1:5432/console?password=s3cret&sslmode=require", NAMED),
-        ("postgres:///?dbname=console&host=db1&port=6432", f"{NAMED}, port 6432"),
+        ("postgres:///?service=any&dbname=console&host=db1&port=6432", f"{NAMED}, port 6432"),
         ("postgres://db1:6432/console", f"{NAMED}, port 6432"),
         ("postgres:///console?service=db1", NAMED),
-        ("postgres://", "the PostgreSQL database without a name on the default host"),
+        ("postgres:///console", "the PostgreSQL database console on the default host"),
+        ("postgres://?service=db1", "the PostgreSQL database without a name on db1"),
         ("sqlite:////absent/var/../data", "the SQLite database /absent/data"),
     ],
 )

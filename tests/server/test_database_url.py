@@ -3,6 +3,7 @@
 import pytest
 
 from clustermgr.server.configuration import databases
+from clustermgr.server.configuration.environment import SettingError
 
 
 def test_sqlite_locks_at_the_start_of_a_transaction() -> None:
@@ -32,3 +33,32 @@ def test_options_in_the_address_are_kept() -> None:
 def test_other_databases_are_refused() -> None:
     with pytest.raises(ValueError, match="not mysql"):
         databases.configuration("mysql://console@127.0.0.1/console")
+
+
+@pytest.mark.parametrize(("url", "cause"), [
+    ("postgress://console:s3cret@db1/console", "must begin with postgres://"),
+    ("console:s3cret@db1/console", "must begin with postgres://"),
+    ("postgres://console:s3cret@db1:873o/console", "port is not valid"),
+    ("postgres://console:s3cret/x@db1/console", "%2F"),
+    ("postgres://console:12/s3cret@db1/console", "password ends too early"),
+    ("postgres://console:12/s3cret#x@db1/console", "password ends too early"),
+    ("postgres:/console:s3cret@db1/console", "two slashes"),
+    ("postgres:///console:s3cret@db1", "two slashes"),
+    ("postgres:/db1/console", "two slashes"),
+    ("postgres://console:s3cret@db1", "name of the database is missing"),
+    ("postgres://console:s3cret@db1/" + "x" * 64, "too long"),
+])  # fmt: skip
+def test_a_typing_error_is_named_without_the_password(url, cause):
+    with pytest.raises(SettingError, match=f"DATABASE_URL: .*{cause}") as refusal:
+        databases.configuration(url)
+    assert "s3cret" not in str(refusal.value)
+
+
+@pytest.mark.parametrize(("url", "name"), [
+    ("postgres:/console", "console"),
+    ("postgres://me@site:p@ss@db1/a@b", "a@b"),
+    ("postgres:///console?host=/run/postgresql&user=me@site", "console"),
+    ("postgres://console@%2Frun%2Fpostgresql/console", "console"),
+])  # fmt: skip
+def test_an_unusual_address_is_accepted(url, name):
+    assert databases.configuration(url)["NAME"] == name

@@ -6,12 +6,16 @@ theirs (`clusters/ledger/database/threads.py`).
 """
 
 import os
+import re
 from collections.abc import Mapping
 from pathlib import Path
 from socket import gethostname
 from typing import Any
+from urllib.parse import urlsplit
 
 import dj_database_url
+
+from clustermgr.server.configuration.environment import SettingError
 
 # SQLite allows one writer at a time, and the largest commits (8,000 objects at once) take seconds.
 SQLITE_LOCK_WAIT_SECONDS = 20
@@ -20,6 +24,8 @@ POSTGRESQL_POOL_SIZE = 20
 POSTGRESQL_WAIT_SECONDS = 2  # for a connection; then the page reports that the database does not respond
 POSTGRESQL_NAME_LENGTH = 63
 POSTGRESQL_PORT = "5432"
+_FORM = "write postgres://user:password@host:port/name"
+_ESCAPES = "with %2F, %3F, %23, %5B and %5D for /, ?, #, [ and ] in the password"
 
 
 def sqlite(file: Path) -> dict[str, Any]:
@@ -33,14 +39,20 @@ def sqlite(file: Path) -> dict[str, Any]:
 
 
 def configuration(url: str, connections: int = POSTGRESQL_POOL_SIZE) -> dict[str, Any]:
-    """Return the settings for the database at `url`. Raises ValueError for an unsupported database."""
-    database: dict[str, Any] = dict(dj_database_url.parse(url, conn_max_age=0))
+    """Return the settings for the database at `url`. Raises SettingError, which does not repeat the URL."""
+    try:
+        database: dict[str, Any] = dict(dj_database_url.parse(url, conn_max_age=0))
+    except dj_database_url.UnknownSchemeError:
+        raise SettingError("DATABASE_URL: the address must begin with postgres:// or sqlite:///") from None
+    except ValueError:
+        raise SettingError(f"DATABASE_URL: the host or the port is not valid; {_FORM}, {_ESCAPES}") from None
     engine = str(database["ENGINE"]).rpartition(".")[2]
     if engine not in _OPTIONS:
-        raise ValueError(f"DATABASE_URL: use sqlite:///path or postgres://…, not {engine}")
+        raise SettingError(f"DATABASE_URL: use sqlite:///path or postgres://…, not {engine}")
     options = database.get("OPTIONS", {})
     database["OPTIONS"] = {**options, **_OPTIONS[engine]}
     if engine == "postgresql":
+        _require_name(url, database)
         database["OPTIONS"]["pool"] = {**_OPTIONS[engine]["pool"], "max_size": connections}
         database["OPTIONS"]["application_name"] = _application_name(options.get("application_name", "cluster console"))
     return database
@@ -56,6 +68,19 @@ def description(database: Mapping[str, Any]) -> str:
     port = database["PORT"] or options.get("port")
     place = f"{host}, port {port}" if port and str(port) != POSTGRESQL_PORT else host
     return f"the PostgreSQL database {name} on {place}"
+
+
+def _require_name(url: str, database: Mapping[str, Any]) -> None:
+    """Raise SettingError unless the URL names a database. After a typing error, the name may contain the password."""
+    parts = urlsplit(url)
+    if not parts.netloc and re.search(r":.*@|./", parts.path):
+        raise SettingError(f"DATABASE_URL: the host needs exactly two slashes before it; {_FORM}")
+    if re.search(r"@.*/", parts.path) or "@" in parts.fragment:
+        raise SettingError(f"DATABASE_URL: the password ends too early; {_FORM}, {_ESCAPES}")
+    if not database["NAME"] and not database["OPTIONS"].get("service"):
+        raise SettingError(f"DATABASE_URL: the name of the database is missing; {_FORM}, {_ESCAPES}")
+    if len(database["NAME"]) > POSTGRESQL_NAME_LENGTH:
+        raise SettingError(f"DATABASE_URL: the name of the database is too long; {_FORM}")
 
 
 def _application_name(name: str) -> str:

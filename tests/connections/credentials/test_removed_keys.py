@@ -6,7 +6,7 @@ from io import StringIO
 
 import pytest
 from django.core.management import CommandError, call_command
-from django.db import connection
+from django.db import OperationalError, connection
 from django.utils import timezone
 
 from clustermgr.server.configuration import databases
@@ -63,6 +63,16 @@ def test_rotations_on_the_wrong_database_lose_no_secret(elsewhere):
     assert output[:2] == ["Credentials encrypted with the new key: 0", "Old keys removed: 1"]
     assert f"recoverable until {day + timedelta(days=30)}, in {file}." in output[2]
     assert output[3] == f"The command worked on {databases.description(connection.settings_dict)}."
+
+
+def test_no_key_is_added_before_the_database_has_answered(elsewhere):
+    def fail(*_):
+        raise OperationalError
+
+    before = keyring.read_keys()
+    with connection.execute_wrapper(fail), pytest.raises(OperationalError):
+        rotate()
+    assert keyring.read_keys() == before
 
 
 def test_the_first_rotation_has_nothing_to_keep():

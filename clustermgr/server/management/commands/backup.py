@@ -15,6 +15,7 @@ from django.db import DatabaseError, connection
 from clustermgr.server.backups import postgresql, sqlite
 from clustermgr.server.configuration import databases
 from clustermgr.server.configuration.environment import text
+from clustermgr.server.database_access import require_tables
 from clusters.audit.recording import record
 from clusters.domain.audit.events import AuditEvent
 
@@ -31,6 +32,7 @@ class Command(BaseCommand):
         if connection.vendor == "sqlite":
             sqlite.save(Path(connection.settings_dict["NAME"]), backup)
         else:
+            require_tables()  # pg_dump also succeeds without them
             postgresql.save(connection.settings_dict, backup)
         try:
             record(AuditEvent.BACKUP_WRITTEN, None, str(backup.absolute()))

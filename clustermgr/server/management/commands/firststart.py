@@ -22,6 +22,7 @@ from clustermgr.server.configuration.console_url import server_url
 from clustermgr.server.configuration.environment import number, text
 from clustermgr.server.demo_schedule import add_schedule
 from clustermgr.server.start import notes
+from clustermgr.server.start.database import require_own_database
 from clusters.domain.text.text_files import NotText, text_of
 from clusters.models import Cluster
 
@@ -48,6 +49,7 @@ class Command(BaseCommand):
         """Create what is missing, then print the address and how to sign in."""
         password_file = Path(settings.VAR_DIR) / "administrator-password"
         if not get_user_model().objects.exists():
+            require_own_database()
             # Store the password first: if this fails, no administrator with an unknown password exists.
             write_password(password_file, secrets.token_urlsafe(_PASSWORD_BYTES))
             password = _password_in(password_file)

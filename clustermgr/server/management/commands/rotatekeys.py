@@ -48,12 +48,13 @@ class Command(BaseCommand):
             raise CommandError(sentence(unreadable.message)) from unreadable
 
     def _rotate(self, *, keep_old: bool, destroy_old: bool) -> None:
+        needed = keys_in_use()  # first, so that a database that fails leaves the keys as they are
         fixed = False
         try:
             keyring.add_key()
         except keyring.KeysInEnvironment:
             fixed = True
-        keyring.recover_keys(keys_in_use())
+        keyring.recover_keys(needed)
         results = [store.encrypt_again() for store in STORES]
         done = sum(count for count, _lost in results)
         lost = [one for _count, some in results for one in some]
