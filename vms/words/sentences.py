@@ -22,11 +22,12 @@ CONFLICTS = {
     ),
     "runs-outside-cluster": lazy(
         "Off in the cluster, but running on %(node)s. Shut the machine down there before you start it here, or run "
-        "crm_resource --refresh --resource %(role)s so that the cluster finds it."
+        "crm_resource --refresh --resource %(role)s so that the cluster finds it. That needs the Cluster service there."
     ),
     "runs-on-another-host": lazy(
         "The machine is running on %(node)s, but the cluster runs it on %(owner)s and may start it there a second "
-        "time. Run crm_resource --refresh --resource %(role)s so that the cluster finds it."
+        "time. Run crm_resource --refresh --resource %(role)s so that the cluster finds it. That needs the Cluster "
+        "service on both nodes."
     ),
 }
 

@@ -304,7 +304,7 @@ def another_node_up(context: ActionContext, key: Key) -> Message:
 
 def is_maintained(state: State, key: Key) -> bool:
     node = state.find(Node, key.id)
-    return node is not None and node.information.code == "node-maintenance"
+    return node is not None and any(note.code == "node-maintenance" for note in (node.information, *node.remarks))
 
 
 def is_cluster_maintained(state: State, key: Key) -> bool:

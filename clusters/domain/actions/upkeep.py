@@ -8,6 +8,7 @@ from clusters.domain.actions import goals, role_interruptions
 from clusters.domain.actions.cluster import CLUSTER
 from clusters.domain.actions.definition import (
     Action,
+    ActionContext,
     Check,
     CommandSpec,
     Group,
@@ -26,12 +27,12 @@ from clusters.domain.actions.submenus import PACEMAKER, PROPERTIES
 from clusters.domain.impacts import of_nodes, of_roles
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.releases import Release
 from clusters.domain.values.traits import Trait
-from clusters.domain.verdicts.handing_back import second_start_refusal
+from clusters.domain.verdicts.handing_back import fencings, second_start_refusal
 
 
 def is_lost(state: State, key: Key) -> bool:
@@ -46,6 +47,11 @@ def fence_effects(state: State, key: Key) -> tuple[Message, ...]:
 def starts_nothing_twice(make: Make) -> Check:
     """Return the condition that the command hands back no machine which runs outside the cluster."""
     return lambda context, key: second_start_refusal(context.state, make(key, {}))
+
+
+def node_is_not_fenced(context: ActionContext, key: Key) -> Message:
+    """The warning says what to do, unlike the state of the node."""
+    return next((warning for _node, warning in fencings(context.state, end_node_maintenance(key, {}))), NOTHING)
 
 
 def end_node_maintenance(key: Key, answers: Mapping[str, str]) -> commands.MaintainNode:
@@ -137,7 +143,7 @@ ACTIONS = (
         icon="settings",
         sends=MAINTAIN_NODE,
         make=end_node_maintenance,
-        check=first(when.node_in_service, starts_nothing_twice(end_node_maintenance)),
+        check=first(node_is_not_fenced, when.node_in_service, starts_nothing_twice(end_node_maintenance)),
         effects=lambda state, key: (say("node-roles-managed-again"),),
         may_move_roles=True,
         applies=lambda state, key: Trait.MAINTENANCE in state.cluster.traits and when.is_maintained(state, key),

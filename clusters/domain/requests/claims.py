@@ -58,7 +58,10 @@ def changed_by(command: Command, state: State) -> frozenset[Key]:
 
 
 def is_shared(key: Key, command: Command, other_name: str, other_subject: str) -> bool:
-    """Return whether the command may claim a key that another one has: both only copy this role."""
+    """Return whether the command may claim a key that another one has: both only copy this role, or it fences a node
+    whose start is waiting for an answer."""
+    if isinstance(command, commands.FenceNode | commands.ConfirmNodeOff):
+        return other_name == commands.StartNode.name
     is_read = isinstance(command, commands.CopyOfRole) and key == command.subject
     return is_read and (other_name, other_subject) == (command.name, key.id)
 

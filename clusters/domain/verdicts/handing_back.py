@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from clusters.domain import commands
 from clusters.domain.commands import Command
 from clusters.domain.items import Node, Role
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import hypervisors
 from clusters.domain.placement.leaving_nodes import is_shutting_down
 from clusters.domain.state import State
@@ -20,8 +20,8 @@ FENCED_AFTER: dict[type, str] = {
     commands.MaintainCluster: "fenced-after-cluster-maintenance",
 }
 """Codes in `Node.remarks`: only the setting that this command ends keeps the cluster from fencing the node."""
-NOT_FENCED = "left-without-fencing"
-"""A code in `Node.remarks`: roles that seem to be offline may still run there."""
+NOT_FENCED = frozenset({"left-without-fencing", "left-and-silent"})
+"""Codes in `Node.remarks`: roles that seem to be offline may still run there."""
 
 
 def hands_back(command: Command) -> bool:
@@ -41,7 +41,12 @@ def fencings(state: State, command: Command) -> Iterator[tuple[Node, Message]]:
 def second_start_refusal(state: State, command: Command) -> Message:
     """Return that the cluster would start a machine which runs on a host where it does not look for it, or NOTHING."""
     wanted = (role for role in _released_roles(state, command) if role.persistent_online)
-    return next((role.information for role in wanted if role.status == RoleStatus.RUNNING_OUTSIDE), NOTHING)
+    role = next((role for role in wanted if role.status == RoleStatus.RUNNING_OUTSIDE), None)
+    if role is None:
+        return NOTHING
+    if isinstance(command, commands.ManageRole):
+        return role.information
+    return say("about-objects", names=role.name, why=to_parameter([role.information]))
 
 
 def verdict_on_handing_back(state: State, requested: Iterable[Command]) -> Verdict:
@@ -69,7 +74,7 @@ def _verdicts(state: State, command: Command) -> Iterator[Verdict]:
 def _of_starts(state: State, starting: list[Role]) -> Iterator[Verdict]:
     if starting:
         remarks = (remark for node in state.nodes() for remark in node.remarks)
-        yield from (unknown(Limit.RECOVERY, remark) for remark in remarks if remark.code == NOT_FENCED)
+        yield from (unknown(Limit.RECOVERY, remark) for remark in remarks if remark.code in NOT_FENCED)
     if any(role.type is RoleType.VIRTUAL_MACHINE for role in starting):
         yield from (unknown(Limit.RECOVERY, risk) for risk in hypervisors.fencing_risks(state).values())
 

@@ -3,7 +3,7 @@
 import pytest
 
 from clusters.contract.backend import Refused
-from clusters.domain.commands import MaintainCluster, MaintainNode, ManageRole, StartNode
+from clusters.domain.commands import FenceNode, MaintainCluster, MaintainNode, ManageRole, StartNode
 from clusters.domain.items import Node, Role
 from clusters.domain.states import RoleState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -68,9 +68,45 @@ async def test_maintenance_mode_does_not_end_after_corosync_has_crashed(lab, bac
     await backend.observe("")
     await do(backend, "leave-alone", leave_alone)
     lab.run("exec", "node2", "systemctl", "kill", "corosync")
+    lab.wait_until(lambda: not lab.run("exec", "node2", "cibadmin", "--query", exit_codes=range(256)))
+    with pytest.raises(Refused, match="would-fence-unclean-node"):  # the other nodes have not noticed it yet
+        await backend.submit("at-once", hand_back)
     assert await expect_refusal(backend, hand_back, "node-unclean") == "would-fence-unclean-node"
     lab.run("exec", "node2", "systemctl", "stop", "pacemaker")
     lab.run("exec", "node2", "systemctl", "start", "corosync")
     assert await expect_refusal(backend, hand_back, "node-unclean-online") == "would-fence-unclean-node"
     await start_and_hand_back(lab, backend, hand_back)
     assert process_of_guest(lab) == process
+
+
+async def test_a_machine_that_was_moved_by_hand_to_a_node_that_falls_silent_does_not_start_twice(
+    lab, backend, connect, reset_machines
+):
+    def web(seen):
+        return seen.state.find(Role, "vm1")
+
+    await backend.observe("")
+    await do(backend, "leave-alone", ManageRole("vm1", on=False))
+    hand_back = ManageRole("vm1", on=True)
+    for service in ("pacemaker", "corosync"):
+        lab.run("exec", "node2", "systemctl", "stop", service)
+    lab.settle()
+    definition = lab.run("exec", "node1", "crm_resource", "--resource=vm1", "--get-parameter=config").strip()
+    lab.run("exec", "node1", "virsh", "destroy", "vm1")
+    lab.run("exec", "node2", "virsh", "create", definition)
+    with pytest.raises(Refused, match="would-start-twice"):
+        await backend.submit("at-once", hand_back)
+    lab.run("exec", "node1", "crm_resource", "--refresh", "--resource=vm1", "--node=node1")
+    await until(backend, lambda seen: web(seen).information.code == "runs-outside-cluster")
+    lab.run("unplug", "node2")
+    seen = (await until(backend, lambda seen: web(seen).information.code != "runs-outside-cluster"))[-1]
+    assert (web(seen).information.code, verdict_on(seen.state, [hand_back]).answer) == ("last-seen-outside", "no")
+    after_restart = await connect().observe("")
+    assert "left-and-silent" in [one.message.code for one in verdict_on(after_restart.state, [hand_back]).missing]
+    lab.run("plug", "node2")
+    await do(backend, "fence", FenceNode(NODE2))
+    await until(backend, lambda seen: web(seen).status != "running-outside")
+    lab.run("power-on", "node2")
+    await until(backend, lambda seen: seen.state.find(Node, NODE2).state in IN_SERVICE)
+    await do(backend, "hand-back", hand_back)
+    lab.settle()

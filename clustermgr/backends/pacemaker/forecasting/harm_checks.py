@@ -11,7 +11,13 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from clustermgr.backends.pacemaker.forecasting import down_hypervisors, drafts, move_checks, side_effects
+from clustermgr.backends.pacemaker.forecasting import (
+    down_hypervisors,
+    drafts,
+    hand_back_checks,
+    move_checks,
+    side_effects,
+)
 from clustermgr.backends.pacemaker.forecasting.confirmations import Confirmations
 from clustermgr.backends.pacemaker.forecasting.forecasting import (
     MOVE_CHECK_SECONDS,
@@ -36,6 +42,7 @@ from clusters.domain.commands import Command, PauseNode, ResumeNode
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests import harm_gate
 from clusters.domain.requests.harm_gate import Proof
+from clusters.domain.verdicts.handing_back import hands_back
 
 JOB_CHECK_SECONDS = 120.0  # no request waits for a job, and large clusters need that long
 Question = Callable[[Transport], Awaitable[frozenset[str] | None]]
@@ -69,6 +76,8 @@ class HarmChecks:
             return reason
         if draining and not leaving:
             return NOTHING
+        if hands_back(command) and (reason := await self._hand_back_refusal(command, view)):
+            return reason
         transport = self._transports[view.node]
         targets = self.hypervisor.drain_targets([command])
         down = self.hypervisor.down_nodes()
@@ -258,6 +267,13 @@ class HarmChecks:
         if closed.machines:
             return say("would-fence-machines", nodes=", ".join(sorted(nodes)), machines=", ".join(closed.machines))
         return say("would-fence-unread-node", nodes=", ".join(closed.unanswered))
+
+    async def _hand_back_refusal(self, command: Command, view: View) -> Message:
+        twice, crashed = await asyncio.gather(
+            hand_back_checks.second_start_refusal(command, view, self._transports, self.hypervisor),
+            hand_back_checks.crashed_nodes(command, view, self._transports),
+        )
+        return twice or await self._unclean_nodes_refusal(crashed)
 
     async def _unclean_nodes_refusal(self, nodes: Collection[str]) -> Message:
         """The fencing of a lost node waits while nothing is managed. One that does not answer has to be fenced."""

@@ -46,7 +46,12 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     with_progress,
 )
 from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
-from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine, events, find_misplaced
+from clustermgr.backends.pacemaker.libvirt.misplaced_machines import (
+    MisplacedMachine,
+    events,
+    find_misplaced,
+    last_seen_outside,
+)
 from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNeeds, LastSeen
 from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
@@ -148,6 +153,8 @@ class Libvirt:
         ids = {node.name: node.id for node in observation.state.all(Node)}
         hosts, errors, misplaced = await self._hosts(subjects, unreachable, ids)
         by_id = hosts_by_id(hosts, ids)
+        if self._misplaced and self._cluster.view:
+            misplaced = last_seen_outside(self._misplaced, by_id, self._cluster.view) | misplaced
         subjects, state = with_findings(subjects, by_id, observation.state)
         names = {identity: name for name, identity in ids.items()}
         log = (*observation.log, *events(misplaced, self._misplaced, names, observation.at))

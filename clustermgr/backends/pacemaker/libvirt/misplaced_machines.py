@@ -5,14 +5,17 @@ resources only when that node joins, and after a clean-up. The reports of all ho
 cluster's.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
 from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.parsing.monitor import Instance
 from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.state import fencing
+from clustermgr.backends.pacemaker.state.half_stopped import is_without_pacemaker
 from clustermgr.backends.pacemaker.state.instances import MIGRATING
+from clustermgr.backends.pacemaker.state.nodes import why_down
 from clustermgr.backends.pacemaker.state.remarks import busy_roles
 from clusters.domain.keys import Key
 from clusters.domain.log import Level, LogEntry
@@ -45,6 +48,20 @@ def find_misplaced(subjects: Iterable[Subject], hosts: Mapping[str, Host], view:
         if machine := _misplaced(subject, running_on, members, view, subject.role.id in in_transition):
             misplaced[subject.role.id] = machine
     return misplaced
+
+
+def last_seen_outside(
+    previous: Mapping[str, MisplacedMachine], answering: Container[str], view: View
+) -> dict[str, MisplacedMachine]:
+    """Return the machines that were running on a node which has since fallen silent, and which nobody has fenced."""
+    stopped = (node for node in view.monitor.nodes if is_without_pacemaker(node) and node.id not in answering)
+    unfenced = [node.id for node in stopped if why_down(node, view).code != "node-fenced"]
+    return {
+        role: MisplacedMachine(RoleStatus.RUNNING_OUTSIDE, (node,), say("last-seen-outside", node=node))
+        for role, machine in previous.items()
+        for node in unfenced
+        if node in machine.hosts and role in view.monitor.by_id and fencing.is_enabled(view)
+    }
 
 
 def _running(subjects: tuple[Subject, ...], hosts: Mapping[str, Host]) -> Iterator[tuple[Subject, list[str]]]:

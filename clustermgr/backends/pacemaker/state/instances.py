@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperat
 from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Failure, Instance
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.state import failure_causes, fencing
-from clustermgr.backends.pacemaker.state.nodes import is_reliable, lost_nodes, unreliable_nodes
+from clustermgr.backends.pacemaker.state.nodes import is_only_in_corosync, is_reliable, lost_nodes, unreliable_nodes
 from clustermgr.backends.pacemaker.state.probes import is_unprobed_on
 from clustermgr.backends.pacemaker.state.staying_roles import MOVABLE
 from clusters.domain.messages import NOTHING, Message, say
@@ -111,9 +111,9 @@ def _owner_message(owners: list[str], view: View) -> Message:
     unmanaged resources, which may still be running there."""
     nodes = [node for node in view.monitor.nodes if node.id in owners]
     names = ", ".join(owners)
-    if nodes and all(node.pending is True for node in nodes):
+    if nodes and all(node.pending is True and not is_only_in_corosync(node) for node in nodes):
         return say("owner-joining", node=names)
-    left = nodes and all(node.online is False and node.unclean is False for node in nodes)
+    left = nodes and all(node.unclean is False and (node.online is False or node.pending) for node in nodes)
     return say("owner-left-running", node=names) if left else say("owner-unclean", node=names)
 
 

@@ -35,6 +35,7 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
     if node.feature_set and view.monitor.mixed_versions:
         yield say("node-feature-set", version=node.feature_set)
     yield from failed_fencing(node, view)
+    yield from _hidden_maintenance(node)
     yield from half_stopped.of_node(node, view)
     if fencing.is_awaited(node, view) and (busy := _busy_elsewhere(node, view.monitor)):
         yield say("fencing-waits", node=node.name, roles=",".join(busy))
@@ -52,6 +53,12 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
             yield say("node-attribute-low", expected=attribute.expected, **parameters)
         else:
             yield say("node-attribute", **parameters)
+
+
+def _hidden_maintenance(node: ReportedNode) -> Iterator[Message]:
+    """Only the state of a working member shows its maintenance mode."""
+    if node.maintenance is True and (node.online is not True or node.pending or node.unclean):
+        yield say("node-maintenance", node=node.name)
 
 
 def failed_fencing(node: ReportedNode, view: View) -> Iterator[Message]:

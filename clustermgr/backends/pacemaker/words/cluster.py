@@ -37,6 +37,18 @@ NODES = {
         "%(node)s is not a working member of the cluster. Ending the cluster's maintenance mode gets the node fenced, "
         "which cuts its power. First start the Cluster service there."
     ),
+    "would-start-twice": lazy(
+        "%(role)s is running on %(node)s, where the cluster does not expect it, and would start a second time. Run "
+        "crm_resource --refresh --resource %(role)s while the Cluster service is running on that node."
+    ),
+    "left-and-silent": lazy(
+        "%(node)s has left the cluster without being fenced, and does not report its virtual machines. One that was "
+        "moved there by hand may still run. Start the Cluster service there, or fence the node."
+    ),
+    "last-seen-outside": lazy(
+        "Last seen running on %(node)s, which has left the cluster and does not respond. Start the Cluster service "
+        "there, or fence the node, before the machine starts elsewhere."
+    ),
     "left-without-fencing": lazy(
         "%(node)s has left the cluster, and fencing is disabled. A role that still runs there starts a second time "
         "when the cluster manages it again. First start the Cluster service there."

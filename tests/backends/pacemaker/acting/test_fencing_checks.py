@@ -6,14 +6,21 @@ import pytest
 
 from clustermgr.backends.pacemaker.acting.maintenance import clean_up, node_start_task, start_refusal
 from clustermgr.backends.pacemaker.forecasting import harm_checks
+from clustermgr.backends.pacemaker.libvirt.misplaced_machines import MisplacedMachine, last_seen_outside
+from clustermgr.backends.pacemaker.observing.queries import NOT_CONNECTED
 from clustermgr.backends.pacemaker.state import half_stopped
+from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions.command_risks import Assessment
+from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import CleanUp, MaintainCluster, MaintainNode, ManageRole, StartNode
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING
 from clusters.domain.operations import SUCCEEDED
 from clusters.domain.values.impact import Down
 from clusters.domain.verdicts.of_commands import verdict_on
-from tests.backends.pacemaker.acting.test_harm_checks import MACHINE, Hosts, cib, observed, refused
+from tests.backends.pacemaker.acting.test_harm_checks import MACHINE, Hosts, being_probed, cib, observed, refused
 from tests.backends.pacemaker.pacemaker_programs import (
     JOINED,
     build_cib,
@@ -173,3 +180,56 @@ def test_the_cluster_service_can_be_started_until_the_node_has_joined(tmp_path, 
 def test_a_node_has_no_warning_while_everything_is_managed(tmp_path, node1, has_fencing):
     view = read_view(with_web_left(node1, [], has_fencing), tmp_path)
     assert not half_stopped.of_node(view.monitor.nodes[0], view)
+
+
+@pytest.mark.parametrize("node1", [ONLY_COROSYNC, LEFT])
+def test_the_maintenance_mode_of_a_stopped_node_is_shown_and_its_end_is_refused(tmp_path, node1):
+    state = cluster_state(with_web_left(node1, ["node"]), tmp_path)
+    action, key = ACTIONS["node-maintenance-off"], Key("node", "1")
+    assert action.applies(state, key)
+    assert action.check(ActionContext(state), key).code == "fenced-after-node-maintenance"
+    assert state.find(Role, "web").information.code == "owner-left-running"
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("command", "is_wanted", "code"),
+    [
+        (ManageRole("web", on=True), True, "would-start-twice"),
+        (MaintainNode("1", on=False), True, "would-start-twice"),
+        (MaintainCluster(on=False), True, "would-start-twice"),
+        (MaintainNode("2", on=False), True, None),
+        (ManageRole("db", on=True), True, None),
+        (ManageRole("web", on=True), False, None),
+    ],
+)
+async def test_a_machine_that_was_just_moved_by_hand_is_not_handed_back(tmp_path, command, is_wanted, code):
+    web = {"is_managed": "false", "target_role": "Started" if is_wanted else "Stopped"}
+    cluster = await observed(cib(web=web), tmp_path, Hosts({"node1": set(), "node2": {"db"}, "node3": {"web"}}))
+    assert await refused(cluster, command) == (code and (code, None))
+
+
+@pytest.mark.parametrize(
+    ("on_node3", "reason"), [({"outside"}, ("would-fence-unclean-node", "outside")), (set(), None)]
+)
+async def test_a_crash_counts_before_the_other_nodes_have_noticed_it(tmp_path, monkeypatch, on_node3, reason):
+    command = MaintainCluster(on=False)
+    cluster = await observed(without_node3(JOINED, command), tmp_path, hosts(on_node3))
+    cluster.nodes[2].answers, cluster.nodes[2].default = {}, Finished(NOT_CONNECTED, "", "")
+    monkeypatch.setattr(cluster.nodes[2], "changes", list)  # its query is no change
+    assert await refused(cluster, command) == reason
+
+
+@pytest.mark.parametrize(
+    ("node1", "has_fencing", "answering", "is_kept"),
+    [(LEFT, True, (), True), (LEFT, True, ("1",), False), (LEFT, False, (), False), (JOINED, True, (), False)],
+)
+def test_a_machine_is_remembered_on_a_stopped_node_that_falls_silent(tmp_path, node1, has_fencing, answering, is_kept):
+    view = read_view(with_web_left(node1, ["role"], has_fencing), tmp_path)
+    seen = {name: MisplacedMachine("running-outside", (on,), NOTHING) for name, on in (("web", "1"), ("removed", "1"))}
+    assert list(last_seen_outside(seen, answering, view)) == (["web"] if is_kept else [])
+
+
+async def test_a_machine_that_pacemaker_is_probing_can_be_handed_back(tmp_path):
+    cluster = await observed(being_probed(cib(web={"is_managed": "false"})), tmp_path)
+    assert await refused(cluster, ManageRole("web", on=True)) is None

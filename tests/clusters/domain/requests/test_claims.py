@@ -67,3 +67,9 @@ def test_a_form_cannot_send_the_token_of_a_request_of_the_console():
     reserved = ["again-1", "Patching-1-N1", "undo-1", "validation"]
     assert [form_token(token) for token in reserved] == [f"form-{token}" for token in reserved]
     assert form_token("4f2a") == "4f2a"
+
+
+def test_a_node_can_be_fenced_while_its_start_waits_for_an_answer():
+    fence = commands.FenceNode("n1")
+    assert is_shared(fence.subject, fence, commands.StartNode.name, "n1")
+    assert not is_shared(fence.subject, fence, commands.FenceNode.name, "n1")

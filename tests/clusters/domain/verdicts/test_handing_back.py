@@ -62,7 +62,9 @@ CASES = {
         [noted("N2", "left-without-fencing"), replace(OFFLINE, persistent_online=False)], MANAGE, "yes",
     ),
     "another remark of a node": ([noted("N2", "node-is-remote"), OFFLINE], MANAGE, "yes"),
-    "the machine was moved by hand": ([OUTSIDE], END, "no runs-on-another-host"),
+    "the machine was moved by hand": ([OUTSIDE], MANAGE, "no runs-on-another-host"),
+    "a maintenance mode names it": ([OUTSIDE], END, "no about-objects"),
+    "a silent node": ([noted("N2", "left-and-silent"), OFFLINE], MANAGE, "unknown left-and-silent"),
     "the cluster does not want it to run": ([replace(OUTSIDE, persistent_online=False)], END, "yes"),
     "it belongs to another node": ([replace(OUTSIDE, owner="N2")], END_ON_N1, "yes"),
     "the role is gone": ([], ManageRole("gone", on=True), "yes"),
@@ -80,7 +82,7 @@ def test_a_fact_gives_its_answer(case):
     ("action", "command"), [("manage", MANAGE), ("node-maintenance-off", END_ON_N1), ("cluster-maintenance-off", END)]
 )
 def test_no_action_hands_back_a_machine_that_would_start_twice(action, command):
-    assert ACTIONS[action].check(ActionContext(cluster(PACEMAKER, OUTSIDE)), command.subject) == OUTSIDE.information
+    assert ACTIONS[action].check(ActionContext(cluster(PACEMAKER, OUTSIDE)), command.subject)
     assert not ACTIONS[action].check(ActionContext(cluster(PACEMAKER)), command.subject)
 
 

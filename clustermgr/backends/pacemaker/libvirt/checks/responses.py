@@ -60,6 +60,8 @@ class Responses:
         return state.with_changes(changes)
 
     def _conclusion(self, node: Node, state: State, is_reached: bool) -> Message:
+        if node.information.code == "node-left" and any(resource.locked for resource in state.all(Resource)):
+            return say("left-and-silent", node=node.name)
         if node.name in self._answering or node.state not in IN_SERVICE or not _is_for_machines(node, state):
             return NOTHING
         if node.name in self._down:
