@@ -36,6 +36,7 @@ RELEVANT = frozenset({*KINDS, "operation", "event", SOURCE})
 """The kinds of changes that matter for incidents, besides those of `REPORTERS`."""
 SAVE_POSITION = timedelta(minutes=1)  # after a crash, the changes since then are evaluated again
 CHECK_SOON = timedelta(seconds=10)
+CHECK_PLANS = timedelta(minutes=1)
 CHECK_LATER = timedelta(hours=1)
 
 
@@ -81,7 +82,7 @@ class Evaluator:
             self._reports.read(changed, snapshot, now)
             problems = tuple(self._reports.problems(snapshot, thresholds, now))
             incidents = self._follow(snapshot, problems, thresholds, now)
-            self._checked_at, self._pause = now, CHECK_SOON if self._reports.may_change(snapshot) else CHECK_LATER
+            self._checked_at, self._pause = now, self._next_pause(snapshot)
         self._state = snapshot.state
         self._seq = snapshot.seq
         self._thresholds = thresholds
@@ -90,6 +91,11 @@ class Evaluator:
         if self._saved_at is None or abs(now - self._saved_at) >= SAVE_POSITION:
             self._save_position(now)
         return None
+
+    def _next_pause(self, snapshot: Snapshot) -> timedelta:
+        if self._reports.may_change(snapshot):
+            return CHECK_SOON
+        return CHECK_PLANS if self._reports.plans else CHECK_LATER
 
     def _must_check(self, thresholds: Thresholds, now: datetime) -> bool:
         """Return whether problems may have begun or ended without a change."""
@@ -115,6 +121,7 @@ class Evaluator:
         successors = Counter[Identity]()
         roles = {incident.subject.id for incident in self._known.values() if incident.subject.kind == "role"}
         ends = identities.times_of_ends(self.cluster_id, roles) if roles else {}
+        overdue = self._reports.overdue(snapshot, now)
         for moment in self._moments(snapshot):
             for identity in self._of_deleted_roles(ends, moment.at):
                 del self._known[identity]
@@ -129,6 +136,7 @@ class Evaluator:
                 missing,
                 starting=self._reports.starting,
                 starting_before=self._starting,
+                overdue=overdue,
             )
             self._starting = step.starting
             latest = history.latest(self.cluster_id, moment)

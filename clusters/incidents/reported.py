@@ -14,11 +14,12 @@ from clusters.domain.commands import StartRole
 from clusters.domain.incidents.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.lasting import LastingProblems
+from clusters.domain.incidents.plans import Plan, plans
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.requests import FailedOperation, failed_requests, without_incident
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
 from clusters.domain.incidents.trials import is_trial
-from clusters.domain.items import Node, Role
+from clusters.domain.items import ClusterInfo, Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import OPEN, Status
@@ -28,6 +29,7 @@ from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.domain.verdicts.verdict import REFUSALS
+from clusters.incidents.out_of_service import FAILURES, read_past
 from clusters.ledger.changes_since import SOURCE
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.ledger.sources import MAIN
@@ -36,7 +38,6 @@ from clusters.models.operation import CLONING
 from clusters.models.query_internals import Prepared
 from clusters.operations.verdicts import NODES_IN_WORK
 
-FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)
 FAILURE_STANDS = timedelta(days=1)
 """A failed operation is no longer a problem after this time, when a later operation on its object succeeds, or when an
 incident of its object has ended since then: the object is healthy again."""
@@ -59,6 +60,7 @@ class Reports:
         self._lasting = LastingProblems()
         self._failed: tuple[FailedOperation, ...] = ()
         self._reported: dict[str, tuple[ObjectProblem, ...]] = {}  # by the keys of REPORTERS
+        self.plans: tuple[Plan, ...] = ()  # of the objects that are out of service
         self.patched = frozenset[str]()  # the nodes that a patching run has taken out of service
         self.starting = frozenset[str]()  # the roles whose start is an open operation
 
@@ -75,6 +77,8 @@ class Reports:
             self.starting = _starting_roles(self._cluster_id)
         if any(kind in changed for kind in REPORTERS) or (self.patched and Node.kind in changed):
             self.patched = frozenset(node for find in NODES_IN_WORK for node in find(self._cluster_id))
+        if any(kind in changed for kind in (ClusterInfo.kind, Node.kind, "operation", *REPORTERS)):
+            self.plans = tuple(plans(snapshot.state, read_past(self._cluster_id, snapshot), self.patched))
         for kind, report in REPORTERS.items():
             # A run can leave disks in maintenance mode, nodes down, and machines off.
             may_end = (Role.kind in changed or Node.kind in changed) and bool(self._reported.get(kind))
@@ -89,6 +93,14 @@ class Reports:
         """Return whether a problem may begin although nothing changes."""
         is_failing = self._main is not None and self._main.failing_since is not None
         return is_failing or self._lasting.is_counting or bool(self._lacking or draining_nodes(snapshot.state))
+
+    def overdue(self, snapshot: Snapshot, now: datetime) -> tuple[ObjectProblem, ...]:
+        """Return the problems of the plans that have ended at `now` (wall time)."""
+        # An old state does not show that a node has stayed away. A stopped cluster does not respond anyway.
+        is_running = snapshot.state.cluster.has_quorum is not False
+        silent_since = self._main.failing_since if self._main and is_running else None
+        at = cluster_time(snapshot, silent_since or now)
+        return tuple(plan.problem for plan in self.plans if plan.until <= at)
 
     def problems(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> Iterator[ObjectProblem]:
         """Return the problems at `now` (wall time)."""

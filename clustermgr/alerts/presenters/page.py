@@ -80,6 +80,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
     RuleCode.NODE_ISOLATED: (lazy("Node isolated"), lazy("A node has lost contact with the others.")),
     RuleCode.NODE_QUARANTINED: (lazy("Node in quarantine"), lazy("A node left the cluster too often.")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("Node will be fenced"), lazy("Pacemaker is going to turn a node off.")),
+    RuleCode.OUT_OF_SERVICE: (
+        lazy("Still out of service"),
+        lazy("A node or the cluster stays stopped or paused for longer than planned work takes."),
+    ),
     RuleCode.HYPERVISOR_DOWN: (
         lazy("libvirt does not respond"),
         lazy("A node has been unable to take virtual machines for a minute."),

@@ -8,13 +8,13 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
-from clusters.domain.incidents import maintenance, outcomes
+from clusters.domain.incidents import maintenance, outcomes, plans
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import SETTLED, AffectedRole, Identity, Incident, IncidentOutcome, ObjectProblem
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
 from clusters.domain.incidents.patching import patching_explains
 from clusters.domain.incidents.problems import Thresholds, find_causes, is_healthy, partners, role_problems
-from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
@@ -38,6 +38,7 @@ class ObservedStep:
     """A change of a cluster. `before` is None if the former state is not known.
 
     `reported` are problems that the state does not contain: no response, failed operations, drains without progress.
+    `overdue` are those of the plans that have ended.
     """
 
     before: State | None
@@ -48,6 +49,7 @@ class ObservedStep:
     missing_since: Mapping[Key, datetime] = field(default_factory=dict)  # the nodes that the quorum has lacked
     starting: frozenset[str] = frozenset()  # the roles whose start is an open operation
     starting_before: frozenset[str] = frozenset()
+    overdue: tuple[ObjectProblem, ...] = ()
 
 
 def continue_incidents(
@@ -76,6 +78,7 @@ class _Evaluation:
         self._patched = step.patched
         self._missing_since = step.missing_since
         self._starting = step.starting
+        self._overdue = [problem for problem in step.overdue if plans.holds_in(problem, step.after)]
         self._latest = latest
         # Roles that depend on others come last: they belong to the incident of those.
         changes = _changes_to_follow(step)
@@ -96,12 +99,18 @@ class _Evaluation:
     def update_causes(self, problems: Iterable[ObjectProblem]) -> None:
         """Begin and continue the incidents of these problems, and note which causes are gone."""
         by_identity = {problem.identity: problem for problem in problems}
+        by_identity |= {problem.identity: problem for problem in self._overdue if self._is_told(problem)}
         causes = by_identity.values()
         present = [problem.subject for problem in causes if self._begins(problem) or self._returns(problem)]
         last = self._latest(present) if present else {}
         losing = {change.before.owner for change in self._changes if change.before and change.is_interrupted}
         for problem in causes:
             self._record(problem, last, losing)
+        # Last, because an object that has really failed has its incident by now.
+        for problem in self._overdue:
+            if self._begins(problem) and not self._has_failed(problem.subject):
+                by_identity[problem.identity] = problem
+                self._record(problem, last, is_overdue=True)
         for identity in [*self.incidents]:
             if identity not in by_identity and identity[1].kind != Role.kind:
                 self._end_cause(identity)
@@ -145,7 +154,9 @@ class _Evaluation:
 
     # --- one problem ---
 
-    def _record(self, problem: ObjectProblem, last: maintenance.Last, losing: Collection[str] = ()) -> None:
+    def _record(
+        self, problem: ObjectProblem, last: maintenance.Last, losing: Collection[str] = (), *, is_overdue: bool = False
+    ) -> None:
         """Begin or continue the incident of a problem, unless maintenance explains it."""
         former = self.incidents.get(problem.identity)
         if self._begins(problem) or self._returns(problem):
@@ -154,11 +165,7 @@ class _Evaluation:
                 began_at = min(began_at, self._missing_since.get(problem.subject, began_at))
             self._beginnings[problem.identity] = began_at
         if self._begins(problem):
-            if maintenance.explains(problem, self._state, last, losing):
-                return
-            if maintenance.is_about_to_start(problem, self._state, self._starting):
-                return
-            if patching_explains(problem, self._state, self._patched, losing):
+            if not is_overdue and self._is_planned(problem, last, losing):
                 return
             if former and former.is_open:
                 former = replace(former, began_at=began_at)
@@ -169,6 +176,26 @@ class _Evaluation:
         assert former
         self.incidents[problem.identity] = continued(former, problem)
         self._roles_of(problem.identity)
+
+    def _is_planned(self, problem: ObjectProblem, last: maintenance.Last, losing: Collection[str]) -> bool:
+        return (
+            maintenance.explains(problem, self._state, last, losing)
+            or maintenance.is_about_to_start(problem, self._state, self._starting)
+            or patching_explains(problem, self._state, self._patched, losing)
+        )
+
+    def _is_told(self, overdue: ObjectProblem) -> bool:
+        """Return whether an open incident is about this end of a plan. That of a real failure keeps its own summary."""
+        if not self._is_open(overdue.identity):
+            return False
+        summary = self.incidents[overdue.identity].summary
+        return overdue.rule == RuleCode.OUT_OF_SERVICE or summary.code == overdue.summary.code
+
+    def _has_failed(self, subject: Key) -> bool:
+        """Return whether the node has an open incident for having left, or the cluster for its lost quorum."""
+        if subject != QUORUM[1]:
+            return self._is_open((family(RuleCode.NODE_DOWN), subject))
+        return self._is_open(QUORUM) and self.incidents[QUORUM].highest_level is IncidentLevel.CRITICAL
 
     def _begins(self, problem: ObjectProblem) -> bool:
         """Return whether the problem is new, or the loss of a quorum that was only at risk."""

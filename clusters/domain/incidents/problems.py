@@ -173,12 +173,18 @@ def threshold(rule: RuleCode, thresholds: Thresholds) -> int:
     return thresholds.get(rule, RULES[rule].threshold or 0)
 
 
+def lost_quorum(state: State) -> ObjectProblem:
+    cluster = state.cluster
+    summary = say("incident-no-quorum", present=cluster.votes_present, votes=cluster.votes)
+    return _problem(RuleCode.QUORUM, cluster, summary)
+
+
 def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
     cluster = state.cluster
     present = cluster.votes_present
     votes = cluster.votes
     if cluster.has_quorum is False:
-        yield _problem(RuleCode.QUORUM, cluster, say("incident-no-quorum", present=present, votes=votes))
+        yield lost_quorum(state)
     elif cluster.is_frozen:
         yield _problem(RuleCode.QUORUM, cluster, say("incident-frozen", present=present, votes=votes))
     elif cluster.has_quorum and cluster.survives < wanted and len(state.all(Node)) > 1:

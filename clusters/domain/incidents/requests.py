@@ -7,7 +7,7 @@ from datetime import datetime
 from clusters.domain.commands import PatchNode
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.problems import Thresholds, find_causes, role_problems
-from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
+from clusters.domain.incidents.rules import NO_FAILURES, RULES, IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -31,15 +31,21 @@ def without_incident(
 ) -> tuple[FailedOperation, ...]:
     """Return the operations whose objects have no failure of their own now. Changed settings explain no failure.
 
-    A node that is being patched is in maintenance, so it has no incident of its own if it does not return.
+    A failed operation ends the plan of a node that is down, except while a patching run waits for that node.
     """
-    causes = {problem.subject for problem in find_causes(state, thresholds)} if failed else set()
+    problems = find_causes(state, thresholds) if failed else ()
+    causes = {problem.subject for problem in problems if not _is_small_margin(problem)}
     return tuple(
         operation
         for operation in failed
         if operation.action == PatchNode.name
         or (operation.subject not in causes and not _has_failed(operation.subject, state))
     )
+
+
+def _is_small_margin(problem: ObjectProblem) -> bool:
+    """That explains no failure, and has no incident during planned work."""
+    return problem.rule == RuleCode.QUORUM and problem.level is IncidentLevel.WARNING
 
 
 def _has_failed(subject: Key, state: State) -> bool:

@@ -18,6 +18,7 @@ class RuleCode(StrEnum):
     NODE_ISOLATED = "node-isolated"
     NODE_QUARANTINED = "node-quarantined"
     NODE_TO_BE_FENCED = "node-to-be-fenced"
+    OUT_OF_SERVICE = "out-of-service"
     HYPERVISOR_DOWN = "hypervisor-down"
     NODE_OVERFILLED = "node-overfilled"
     ROLES_TOGETHER = "roles-together"
@@ -75,6 +76,8 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NODE_ISOLATED, _W, only_after_min=4),
         Rule(RuleCode.NODE_QUARANTINED, _W, only_after_min=4),
         Rule(RuleCode.NODE_TO_BE_FENCED, _C),
+        # `plans` has the times after which planned work becomes this problem.
+        Rule(RuleCode.OUT_OF_SERVICE, _W),
         Rule(RuleCode.HYPERVISOR_DOWN, _C),
         Rule(RuleCode.NODE_OVERFILLED, _W, only_after_min=2),
         Rule(RuleCode.ROLES_TOGETHER, _W, only_after_min=30),
@@ -119,12 +122,12 @@ STATE_RULES = frozenset(RuleCode) - {
     RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.TEST_FORGOTTEN,
     RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
     RuleCode.POOL_AT_RISK, RuleCode.NODE_OVERFILLED, RuleCode.ROLES_TOGETHER, RuleCode.PATCHING_LEFT_OFF,
-    RuleCode.HYPERVISOR_DOWN, RuleCode.MIRROR_DEGRADED,
+    RuleCode.HYPERVISOR_DOWN, RuleCode.MIRROR_DEGRADED, RuleCode.OUT_OF_SERVICE,
 }  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 
-NO_FAILURES = (RuleCode.DRIFT, RuleCode.REPLICATION)
-"""Rules about a role that say nothing about whether it runs."""
+NO_FAILURES = (RuleCode.DRIFT, RuleCode.REPLICATION, RuleCode.OUT_OF_SERVICE)
+"""Rules that do not say that their object has failed."""
 
 _NODE_RULES = frozenset({
     RuleCode.NODE_DOWN, RuleCode.NODE_ISOLATED, RuleCode.NODE_QUARANTINED, RuleCode.NODE_TO_BE_FENCED,

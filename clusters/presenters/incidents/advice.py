@@ -17,6 +17,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Then clear its quarantine, or wait until it ends."),
     ),
     RuleCode.NODE_TO_BE_FENCED: (lazy("Check the fencing device"), lazy("Roles start elsewhere only after fencing.")),
+    RuleCode.OUT_OF_SERVICE: (
+        lazy("Put it back into service"),
+        lazy("Start or resume it when the work is done. If the work takes longer, acknowledge this incident."),
+    ),
     RuleCode.RUNNING_TWICE: (
         lazy("Turn off all but one of the machines"),
         lazy("Two running machines with the same disk destroy its data."),

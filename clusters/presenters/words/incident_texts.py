@@ -31,6 +31,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NODE_ISOLATED: (lazy("%(name)s is isolated"), lazy("%(name)s was isolated")),
     RuleCode.NODE_QUARANTINED: (lazy("%(name)s is in quarantine"), lazy("%(name)s was in quarantine")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("%(name)s will be fenced"), lazy("%(name)s had to be fenced")),
+    RuleCode.OUT_OF_SERVICE: (lazy("%(name)s is still out of service"), lazy("%(name)s was out of service")),
     "incident-migration-failed": (lazy("The live migration of %(name)s failed"),) * 2,
     RuleCode.HYPERVISOR_DOWN: (
         lazy("libvirt does not respond on %(name)s"),

@@ -70,6 +70,11 @@ SENTENCES = Sentences(
         ),
         "incident-needs-operator": lazy("Its priority is No Auto Start. Start the role manually if it is needed."),
         "incident-patching-drained": lazy("%(node)s is drained. Install its updates, then confirm that it is patched."),
+        "incident-down-after-failure": lazy("The node is down, and an operation has failed: %(action)s. %(why)s"),
+        "incident-node-not-joined": lazy("The node has not joined the cluster since the cluster was started."),
+        "incident-node-left-off": lazy("The node was taken out of service, and has not returned."),
+        "incident-cluster-left-off": lazy("The cluster was shut down, and has not been started again."),
+        "incident-left-paused": lazy("The node has been paused for more than %(days)s days, and takes no roles."),
         "incident-operation-failed": ngettext_lazy(
             "%(count)s operation failed, or its result is unknown: %(action)s.",
             "%(count)s operations failed, or their results are unknown: %(action)s.",
@@ -77,5 +82,5 @@ SENTENCES = Sentences(
         ),
         "incident-operation-failed-because": lazy("%(why)s"),
     },
-    {("incident-operation-failed", "action"): operation},
+    {("incident-operation-failed", "action"): operation, ("incident-down-after-failure", "action"): operation},
 )
