@@ -49,8 +49,16 @@ def returned(incident: Incident, problem: ObjectProblem, began_at: datetime) -> 
         incident.roles,
         incident.cause_ended_at,
     )
-    earlier = _with_few_roles((*incident.earlier, former)[-MAX_EARLIER:])
+    earlier = _with_few_roles(_most_important([*incident.earlier, former]))
     return replace(incident, began_at=began_at, highest_level=problem.level, roles=(), earlier=earlier)
+
+
+def _most_important(failures: list[EarlierFailure]) -> tuple[EarlierFailure, ...]:
+    """Drop the oldest failure that did no harm. The first harmful one always stays, because it has emptied the node."""
+    if len(failures) > MAX_EARLIER:
+        harmless = (place for place, failure in enumerate(failures) if not failure.affected)
+        del failures[next(harmless, 1)]
+    return tuple(failures)
 
 
 def _with_few_roles(failures: tuple[EarlierFailure, ...]) -> tuple[EarlierFailure, ...]:

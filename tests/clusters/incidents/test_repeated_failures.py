@@ -12,6 +12,7 @@ from clustermgr.alerts.services import composing
 from clustermgr.backends.windows.outage import during_outage
 from clustermgr.backends.windows.remoting.errors import ServiceStopped
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
+from clusters.domain.incidents import failures
 from clusters.domain.incidents.downtimes import down_periods, ended_downtime
 from clusters.domain.incidents.failovers import Failover, unreversed
 from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED
@@ -75,6 +76,19 @@ def test_a_second_failure_hides_neither_the_first_nor_itself(watched):
     handover = text_for(OPERATOR, watched, "/handover/")
     assert "N2 crashed, with the stop code 0x00000133. 1 of 1 affected role was restarted." in handover
     assert watched.incidents().get(name="N2").acknowledged_at is None
+
+
+@pytest.mark.slow
+def test_a_node_that_keeps_failing_does_not_hide_the_failure_that_emptied_it(watched, monkeypatch):
+    monkeypatch.setattr(failures, "MAX_EARLIER", 2)
+    for _ in range(5):
+        watched.run("fail power N2", 60)
+        watched.run("heal", 1200)
+    incident = incident_of(watched.incidents().get(name="N2"))
+    assert (incident.times, [failure.affected for failure in incident.earlier]) == (5, [1, 0])
+    page = text_for(OPERATOR, watched, watched.url(name="N2"))
+    assert "1 role was down earlier" in page
+    assert "1 of its roles still runs" in page
 
 
 def test_a_note_keeps_the_one_that_its_author_has_not_seen(watched):
