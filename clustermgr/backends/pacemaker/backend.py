@@ -11,7 +11,14 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
-from clustermgr.backends.pacemaker.acting import commands, drains, move_cancellation, move_results, settings
+from clustermgr.backends.pacemaker.acting import (
+    commands,
+    drains,
+    maintenance,
+    move_cancellation,
+    move_results,
+    settings,
+)
 from clustermgr.backends.pacemaker.acting.background import SingleTask
 from clustermgr.backends.pacemaker.acting.emptying import first_step, has_begun
 from clustermgr.backends.pacemaker.acting.migration_queue import (
@@ -43,6 +50,7 @@ from clusters.domain.commands import (
     CleanUp,
     Command,
     Failback,
+    FenceNode,
     ManageRole,
     MoveDisk,
     MoveRole,
@@ -264,6 +272,8 @@ class Pacemaker(StartingCluster):
         goal: Goal = partial(handler.task, command)
         if isinstance(command, PauseNode | StopNode):
             goal = self._draining.limited(key, command, goal)
+        elif isinstance(command, FenceNode):
+            goal = partial(maintenance.fencing_task, command, view)
         if waits_for(command) == ANY or isinstance(command, ManageRole | CleanUp):
             await self._supervisor.protect(view, self._cluster_time(view))
         before = self._state

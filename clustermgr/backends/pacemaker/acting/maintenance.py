@@ -217,6 +217,15 @@ def node_down_task(command: commands.FenceNode | commands.ConfirmNodeOff | comma
     return SUCCEEDED if node and node.online is False and node.unclean is False else RUNNING
 
 
+def fencing_task(command: commands.FenceNode, before: View, view: View) -> Task:
+    """Return the task of a fencing. A node that had left `before` may still have power, so only the history tells."""
+    if node_down_task(command, before) is not SUCCEEDED:
+        return node_down_task(command, view)
+    name = node_name(command.node, before)
+    new = (attempt for attempt in view.monitor.fencings if attempt not in before.monitor.fencings)
+    return SUCCEEDED if any(attempt.target == name and attempt.status == "success" for attempt in new) else RUNNING
+
+
 def node_stop_task(command: commands.StopNode, view: View) -> Task:
     """Return the task of stopping a node, which fails if a role cannot leave. If a clone cannot be stopped, the node is
     fenced."""

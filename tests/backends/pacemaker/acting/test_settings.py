@@ -309,11 +309,26 @@ async def test_a_node_is_never_asked_to_fence_itself() -> None:
     assert fencing_nodes != [backend.view.node]
 
 
+def first_missing(recording: str) -> str:
+    return next((node.id for node in recorded_view(recording).monitor.nodes if not node.online), "")
+
+
+@pytest.mark.parametrize(("changes", "phase"), [
+    ({}, Phase.SUCCEEDED), ({"status": "failed"}, Phase.RUNNING), ({"target": "another"}, Phase.RUNNING),
+])  # fmt: skip
+def test_a_node_that_had_left_is_fenced_when_the_history_says_so(changes, phase) -> None:
+    fenced = recorded_view("host-crashed-fenced")
+    before = replace(fenced, monitor=replace(fenced.monitor, fencings=()))
+    attempts = tuple(replace(attempt, **changes) for attempt in fenced.monitor.fencings)
+    after = replace(fenced, monitor=replace(fenced.monitor, fencings=attempts))
+    assert maintenance.fencing_task(FenceNode(first_missing("host-crashed-fenced")), before, after).phase is phase
+
+
 class Fencing(RecordedNode):
     """A node whose fencing device takes its time, and then fails."""
 
-    def __init__(self, node: str) -> None:
-        super().__init__(node, script("healthy"))
+    def __init__(self, node: str, recording: str) -> None:
+        super().__init__(node, script(recording))
         self.gate = asyncio.Event()
 
     async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
@@ -324,12 +339,13 @@ class Fencing(RecordedNode):
 
 
 @pytest.mark.usefixtures("idle_clock")
-async def test_a_slow_fencing_is_followed_until_it_fails() -> None:
-    nodes = [Fencing(name) for name in NODES]
+@pytest.mark.parametrize("recording", ["healthy", "node-shutdown-clean", "host-crashed-fenced"])
+async def test_a_slow_fencing_is_followed_until_it_fails(recording: str) -> None:
+    nodes = [Fencing(name, recording) for name in NODES]
     backend = Pacemaker(nodes)
     await backend.observe("")
     async with asyncio.timeout(1):
-        await backend.submit("k", FenceNode("2"))
+        await backend.submit("k", FenceNode(first_missing(recording) or "2"))
     assert (await backend.observe("")).tasks["k"].phase is Phase.RUNNING
     for node in nodes:
         node.gate.set()
