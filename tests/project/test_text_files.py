@@ -23,7 +23,7 @@ PASS_ON = {
 NOT_SAVED_BY_PEOPLE = frozenset(
     """
     clients.ccon.ccon.completion clients.ccon.ccon.schema
-    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql
+    clustermgr.server.api.dispatch clustermgr.server.backups.postgresql clustermgr.server.database_in_use
     clustermgr.server.novnc clustermgr.connections.services.node_script
     clustermgr.server.start.notes clustermgr.server.start.static_files clustermgr.server.upgrades.shared_files
     clustermgr.server.upgrades.version clusters.presenters.documents.moved_sections
