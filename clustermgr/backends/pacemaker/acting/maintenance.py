@@ -221,9 +221,9 @@ def fencing_task(command: commands.FenceNode, before: View, view: View) -> Task:
     """Return the task of a fencing. A node that had left `before` may still have power, so only the history tells."""
     if node_down_task(command, before) is not SUCCEEDED:
         return node_down_task(command, view)
-    name = node_name(command.node, before)
     new = (attempt for attempt in view.monitor.fencings if attempt not in before.monitor.fencings)
-    return SUCCEEDED if any(attempt.target == name and attempt.status == "success" for attempt in new) else RUNNING
+    fenced = {attempt.target for attempt in new if attempt.status == "success"}
+    return SUCCEEDED if node_name(command.node, before) in fenced else RUNNING
 
 
 def node_stop_task(command: commands.StopNode, view: View) -> Task:

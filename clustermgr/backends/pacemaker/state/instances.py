@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation
-from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Failure, Instance
+from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Failure, Instance, ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.state import failure_causes, fencing
 from clustermgr.backends.pacemaker.state.nodes import is_only_in_corosync, is_reliable, lost_nodes, unreliable_nodes
@@ -113,8 +113,14 @@ def _owner_message(owners: list[str], view: View) -> Message:
     names = ", ".join(owners)
     if nodes and all(node.pending is True and not is_only_in_corosync(node) for node in nodes):
         return say("owner-joining", node=names)
-    left = nodes and all(node.unclean is False and (node.online is False or node.pending) for node in nodes)
-    return say("owner-left-running", node=names) if left else say("owner-unclean", node=names)
+    if nodes and all(_has_left_cleanly(node) for node in nodes):
+        return say("owner-left-running", node=names)
+    return say("owner-unclean", node=names)
+
+
+def _has_left_cleanly(node: ReportedNode) -> bool:
+    """A node on which only Corosync still runs is reported as pending."""
+    return node.unclean is False and (node.online is False or node.pending is True)
 
 
 def with_several_owners(view: View) -> frozenset[str]:
