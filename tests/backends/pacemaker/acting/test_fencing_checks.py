@@ -233,3 +233,9 @@ def test_a_machine_is_remembered_on_a_stopped_node_that_falls_silent(tmp_path, n
 async def test_a_machine_that_pacemaker_is_probing_can_be_handed_back(tmp_path):
     cluster = await observed(being_probed(cib(web={"is_managed": "false"})), tmp_path)
     assert await refused(cluster, ManageRole("web", on=True)) is None
+
+
+async def test_a_stopped_node_probes_nothing_so_its_machine_is_not_handed_back(tmp_path):
+    text = being_probed(cib(web={"is_managed": "false"}, states={"node3": LEFT}))
+    cluster = await observed(text, tmp_path, Hosts({"node1": set(), "node2": {"db"}, "node3": {"web"}}))
+    assert await refused(cluster, ManageRole("web", on=True)) == ("would-start-twice", None)
