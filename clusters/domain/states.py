@@ -126,6 +126,11 @@ class AccessState(StrEnum):
 
 BECAUSE_OF_REFS = "FileSystemReFs"
 """The reason of an access that Windows always redirects. That is no fault."""
+REDIRECTED_BY_DESIGN = frozenset(
+    {BECAUSE_OF_REFS, "FileSystemTiering", "StorageSpaceNotAttached", "VolumeReplicationEnabled"}
+)
+"""Reasons for which Windows always redirects: ReFS, Storage Spaces, and Storage Replica."""
+REDIRECTED_ACCESS = frozenset({AccessState.FILE_SYSTEM_REDIRECTED, AccessState.BLOCK_REDIRECTED})
 USABLE_ACCESS = frozenset({AccessState.DIRECT, AccessState.FILE_SYSTEM_REDIRECTED, AccessState.BLOCK_REDIRECTED})
 """With this access, a node can read and write."""
 

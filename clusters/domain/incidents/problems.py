@@ -10,9 +10,10 @@ from clusters.domain.incidents.lasting import OPENS_AFTER, is_lasting_problem_ov
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
 from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, pool_problems
+from clusters.domain.incidents.redirects import redirect_summary
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
-from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, VolumeAccess, Witness, key_of
+from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, Witness, key_of
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.apart import lasting_meetings
 from clusters.domain.placement.data_losses import LOSES_DATA
@@ -20,7 +21,6 @@ from clusters.domain.placement.recovery import starts_by_itself
 from clusters.domain.placement.replicas import has_old_copy
 from clusters.domain.state import State
 from clusters.domain.states import (
-    BECAUSE_OF_REFS,
     INTERNAL_ROLES,
     DiskState,
     DiskUse,
@@ -56,7 +56,6 @@ WAITS_FOR_PROVIDERS = "waits-for-providers"
 WITHOUT_PARTNER = frozenset({"why-earlier-stopped", "why-partner-stopped"})
 FENCING_DELAYS = frozenset({"fencing-waits", "node-fencing-failed"})
 FULL = 100  # percent
-BY_USER = "UserRequest"  # the reason for redirected access
 
 
 def find_problems(state: State, thresholds: Thresholds | None = None) -> tuple[ObjectProblem, ...]:
@@ -224,8 +223,8 @@ def _node_problems(node: Node) -> Iterator[ObjectProblem]:
 def _volume_problems(disk: Disk, state: State, full: int) -> Iterator[ObjectProblem]:
     if disk.state is DiskState.FAILED and not _is_unused(disk, state):
         yield _problem(RuleCode.VOLUME_FAILED, disk, disk.information or say("incident-volume-failed"))
-    elif disk.state is DiskState.REDIRECTED and (nodes := _redirected_nodes(disk, state)):
-        yield _problem(RuleCode.VOLUME_REDIRECTED, disk, say("incident-volume-redirected", nodes=", ".join(nodes)))
+    elif redirected := redirect_summary(disk, state):
+        yield _problem(RuleCode.VOLUME_REDIRECTED, disk, redirected)
     if (space := disk.space) is None:
         return
     percent = space.used_mb * FULL // space.all_mb
@@ -238,17 +237,6 @@ def _is_unused(disk: Disk, state: State) -> bool:
     """Return whether the disk belongs to a role that a user stopped. Its state is then not checked any more."""
     role = state.find(Role, disk.role)
     return role is not None and role.state is RoleState.OFFLINE and not role.persistent_online
-
-
-def _redirected_nodes(disk: Disk, state: State) -> list[str]:
-    """Return the nodes that lost their own path to the volume. Users can turn on redirected access, too."""
-    return sorted(
-        access.node
-        for access in state.all(VolumeAccess)
-        if access.disk == disk.id
-        and access.state.endswith("redirected")
-        and access.reason not in (BY_USER, BECAUSE_OF_REFS)
-    )
 
 
 def _problem(rule: RuleCode, item: Item, summary: Message, level: IncidentLevel | None = None) -> ObjectProblem:

@@ -46,6 +46,14 @@ SENTENCES = Sentences(
         "incident-drain-stuck": lazy("The drain makes no progress: no role has left the node for a while."),
         "incident-volume-failed": lazy("No node can reach the volume."),
         "incident-volume-redirected": lazy("No direct path to this volume: %(nodes)s."),
+        "incident-redirected-file-filter": lazy(
+            "Windows redirects all access because of an incompatible file system filter driver."
+        ),
+        "incident-redirected-volume-filter": lazy(
+            "Windows redirects all access because of an incompatible volume filter driver."
+        ),
+        "incident-redirected-bitlocker": lazy("Windows redirects all access while BitLocker initializes the volume."),
+        "incident-redirected-no-reason": lazy("Windows redirects the access, and gives no reason."),
         "incident-replica-too-old": lazy("The replica is too old. A failover would lose all newer changes."),
         "incident-replication": lazy("Hyper-V reported critical replication health. The replica may be out of date."),
         "incident-volume-full": lazy("The volume is %(percent)s %% full."),

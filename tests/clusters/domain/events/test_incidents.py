@@ -188,7 +188,7 @@ def test_two_nodes_that_lose_a_volume_one_after_the_other_are_two_failures() -> 
     history = IncidentHistory(volume)
 
     def path(node: str, state: AccessState = AccessState.BLOCK_REDIRECTED) -> VolumeAccess:
-        return VolumeAccess(f"csv2@{node}", "CSV-02", "csv2", node, state)
+        return VolumeAccess(f"csv2@{node}", "CSV-02", "csv2", node, state, "NoDiskConnectivity")
 
     history.change(redirected, path("n3"))
     history.change(volume, path("n3", AccessState.DIRECT), minutes=0.5)
