@@ -11,6 +11,7 @@ from clusters.domain import codec
 from clusters.domain.forecast import Forecast
 from clusters.domain.values.registries import Registration
 from clusters.extending import Extension, on
+from clusters.incidents import margins
 from clusters.ledger import identities, snapshots
 from clusters.ledger.kinds import STORED_KINDS
 from clusters.ledger.past import states
@@ -27,7 +28,7 @@ from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.board import processors, tiles
 from clusters.presenters.dashboard.shares import OF_DISKS
 from clusters.presenters.details import places, roles
-from clusters.presenters.lists import margins, moves, role_counts
+from clusters.presenters.lists import moves, role_counts
 from clusters.presenters.lists.extras import EXTRAS
 from clusters.presenters.operations import details as operations
 from clusters.presenters.words import catalogue, impacts, of_actions, setting_limits

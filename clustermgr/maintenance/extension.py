@@ -10,7 +10,7 @@ from clustermgr.maintenance.domain.validation.run import Validation
 from clustermgr.maintenance.models import PatchingRun, PatchingSchedule, ValidationRun
 from clustermgr.maintenance.presenters.patching.answer import send_report
 from clustermgr.maintenance.presenters.patching.handover import patching_section
-from clustermgr.maintenance.presenters.patching.open_run import expected_back, open_patching
+from clustermgr.maintenance.presenters.patching.open_run import open_patching
 from clustermgr.maintenance.presenters.patching.planned_work import planned_patching
 from clustermgr.maintenance.presenters.validation.last_result import validation_fact
 from clustermgr.maintenance.services import audit, patching, retention, schedules
@@ -25,7 +25,6 @@ from clusters.models.run import RUN_MODELS, SCHEDULE_MODELS
 from clusters.operations.availability import UPDATING_REFUSALS
 from clusters.operations.retention import OLD_ROWS
 from clusters.operations.verdicts import NODES_IN_WORK
-from clusters.presenters.lists.planned_restarts import RESTARTS_OF_RUNS
 from clusters.presenters.lists.planned_work import PLANNERS
 from clusters.presenters.pages.cluster_facts import FURTHER_FACTS
 from clusters.presenters.pages.handover import FURTHER_SECTIONS
@@ -53,7 +52,6 @@ EXTENSION = Extension(
         LIVE_PAGES.register_unique(live.PAGES),
         REGIONS.register_unique(live.REGIONS),
         PATCHING_LINKS.register(open_patching),
-        RESTARTS_OF_RUNS.register(expected_back),
         FURTHER_FACTS.register(validation_fact),
         PLANNERS.register(planned_patching),
         FURTHER_SECTIONS.register(patching_section, at=0),  # before the silenced alerts

@@ -13,17 +13,21 @@ from itertools import chain
 from django.db import transaction
 from django.db.models import Q
 
-from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
-from clusters.domain.incidents.incident import Identity, Incident, ObjectProblem
+from clusters.domain.incidents.circumstances import Circumstances
+from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, follow_step, open_problems
+from clusters.domain.incidents.incident import Identity, Incident
 from clusters.domain.incidents.node_evidence import Absence
 from clusters.domain.incidents.problems import Thresholds
-from clusters.domain.incidents.rules import is_node_failure
+from clusters.domain.incidents.rules import RuleCode, is_node_failure
+from clusters.domain.items import Resource
 from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.incidents import history, records, restarts
 from clusters.incidents.absences import Absences, mark_incidents
 from clusters.incidents.history import KINDS, Moment
+from clusters.incidents.past_work import StoredRecords
 from clusters.incidents.reported import REPORTERS, Reports
+from clusters.incidents.timers import MARGIN_PAUSE, Timers
 from clusters.incidents.unobserved import with_unobserved_failures
 from clusters.ledger import identities, ledger, snapshots
 from clusters.ledger.changes_since import SOURCE, changes_since
@@ -32,11 +36,10 @@ from clusters.ledger.snapshots import Snapshot
 from clusters.models import Incident as Row
 from clusters.models import Ledger
 
-RELEVANT = frozenset({*KINDS, "operation", "event", SOURCE})
+RELEVANT = frozenset({*KINDS, Resource.kind, "operation", "event", SOURCE})
 """The kinds of changes that matter for incidents, besides those of `REPORTERS`."""
 SAVE_POSITION = timedelta(minutes=1)  # after a crash, the changes since then are evaluated again
 CHECK_SOON = timedelta(seconds=10)
-CHECK_PLANS = timedelta(minutes=1)
 CHECK_LATER = timedelta(hours=1)
 
 
@@ -53,7 +56,7 @@ class Evaluator:
         self._pause = CHECK_SOON  # until the next evaluation if nothing changes
         self._saved_at: datetime | None = None  # wall time when the position was stored
         self._reports = Reports(cluster_id)
-        self._starting = frozenset[str]()  # the roles with an open start in the last step
+        self._timers = Timers(cluster_id)
         # Open incidents, and those that may continue.
         self._known: dict[Identity, Incident] = {}
         self._absences = Absences(cluster_id)
@@ -74,15 +77,20 @@ class Evaluator:
             return None
         changed = RELEVANT.union(REPORTERS)
         if self._seq is None:
-            self._load(snapshot)
+            self._load(snapshot, thresholds, now)
         elif not self._must_check(thresholds, now):
             changed = changed.intersection(changes_since(self.cluster_id, self._seq))
+        if self._state is not None:
+            self._timers.note_guests(self._state, snapshot.state)
+        if "operation" in changed:
+            self._timers.note_operations()
         incidents: Sequence[Incident] = ()
-        if changed:
+        if changed or self._timers.recheck:
             self._reports.read(changed, snapshot, now)
-            problems = tuple(self._reports.problems(snapshot, thresholds, now))
-            incidents = self._follow(snapshot, problems, thresholds, now)
-            self._checked_at, self._pause = now, self._next_pause(snapshot)
+            incidents = self._follow(snapshot, thresholds, now)
+            if any(incident.rule == RuleCode.ROLE_FAILED for incident in incidents):
+                self._reports.note_failed_role()
+            self._checked_at, self._pause = now, self._next_pause(snapshot, now)
         self._state = snapshot.state
         self._seq = snapshot.seq
         self._thresholds = thresholds
@@ -92,17 +100,24 @@ class Evaluator:
             self._save_position(now)
         return None
 
-    def _next_pause(self, snapshot: Snapshot) -> timedelta:
+    def _next_pause(self, snapshot: Snapshot, now: datetime) -> timedelta:
+        """Return the wall time until a problem may be due."""
         if self._reports.may_change(snapshot):
             return CHECK_SOON
-        return CHECK_PLANS if self._reports.plans else CHECK_LATER
+        ends = [CHECK_LATER]
+        if self._timers.is_margin_old or self._reports.lacks_data:
+            ends.append(MARGIN_PAUSE)
+        speed = snapshot.state.cluster.speed
+        if speed and (remaining := self._timers.next_end(self._reports.known_until(snapshot, now))):
+            ends.append(remaining / speed)
+        return max(min(ends), CHECK_SOON)
 
     def _must_check(self, thresholds: Thresholds, now: datetime) -> bool:
         """Return whether problems may have begun or ended without a change."""
         is_due = self._checked_at is None or pauses.is_over(self._pause, self._checked_at, now)
         return is_due or thresholds != self._thresholds
 
-    def _load(self, snapshot: Snapshot) -> None:
+    def _load(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> None:
         """Continue where the last process stopped."""
         assert snapshot.at
         rows = Row.objects.filter(cluster_id=self.cluster_id)
@@ -112,35 +127,39 @@ class Evaluator:
         evaluated = Ledger.objects.values_list("incidents_seq", flat=True).get(cluster_id=self.cluster_id)
         if evaluated is not None:
             self._seq, self._state = evaluated, history.state_at(self.cluster_id, evaluated, snapshot)
+            last = Moment(evaluated, snapshot.at, self._state)
+            stored = StoredRecords(self.cluster_id, snapshot).at(last)
+            margin = self._timers.margin(snapshot.state, now)
+            known = Circumstances(stored, open=open_problems(self._known.values()), margin=margin)
+            self._timers.load(last, known, thresholds)
 
-    def _follow(
-        self, snapshot: Snapshot, problems: tuple[ObjectProblem, ...], thresholds: Thresholds, now: datetime
-    ) -> Sequence[Incident]:
+    def _follow(self, snapshot: Snapshot, thresholds: Thresholds, now: datetime) -> Sequence[Incident]:
         """Continue the incidents change by change. Return those that are different now."""
         changed: dict[tuple[Identity, int], Incident] = {}
         successors = Counter[Identity]()
         roles = {incident.subject.id for incident in self._known.values() if incident.subject.kind == "role"}
         ends = identities.times_of_ends(self.cluster_id, roles) if roles else {}
-        overdue = self._reports.overdue(snapshot, now)
+        stored = StoredRecords(self.cluster_id, snapshot)
+        reported = tuple(self._reports.problems(snapshot, stored, thresholds, now))
+        margin = self._timers.margin(snapshot.state, now)
         for moment in self._moments(snapshot):
             for identity in self._of_deleted_roles(ends, moment.at):
                 del self._known[identity]
                 successors[identity] += 1
-            missing = self._absences.missing_from_quorum()
+            is_present = moment.state is snapshot.state
             step = ObservedStep(
                 self._state,
                 moment.state,
                 moment.at,
-                problems,
-                self._reports.patched,
-                missing,
-                starting=self._reports.starting,
-                starting_before=self._starting,
-                overdue=overdue,
+                reported,
+                self._absences.missing_from_quorum(),
+                waiting=self._timers.waiting,
+                recheck=self._timers.recheck if is_present else (),
+                margin=margin,
+                until=max(moment.at, self._reports.known_until(snapshot, now)) if is_present else None,
             )
-            self._starting = step.starting
-            latest = history.latest(self.cluster_id, moment)
-            for incident in continue_incidents(self._known.values(), step, thresholds, latest):
+            incidents, self._timers.waiting = follow_step(self._known.values(), step, thresholds, stored.at(moment))
+            for incident in incidents:
                 identity = incident.identity
                 former = self._known.get(incident.identity)
                 # A problem may end and return as a new incident between two evaluations.
@@ -148,6 +167,7 @@ class Evaluator:
                 self._known[identity] = changed[identity, successors[identity]] = incident
             self._changed_absences += self._absences.follow(self._state, moment, self._known.values(), now)
             self._state = moment.state
+        self._timers.recheck = set()
         self._known = {
             identity: incident
             for identity, incident in self._known.items()
@@ -171,7 +191,7 @@ class Evaluator:
             yield now
             return
         moments = history.moments(self.cluster_id, self._state, self._seq, snapshot)
-        first = next(moments, replace(now, state=self._state))
+        first = next(moments, now)
         failures = restarts.failures_after(self.cluster_id, self._seq, snapshot.seq)
         yield from with_unobserved_failures(
             self.cluster_id, self._seq, self._state, self._known, chain((first,), moments)

@@ -1,16 +1,15 @@
 """Reads from the history how a cluster changed: each state after a position, and why objects changed."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from functools import partial
 from itertools import groupby
 from typing import Any
 
 from django.db.models import Max, QuerySet
 
 from clusters.domain import codec, log
-from clusters.domain.incidents.evaluation import Latest
+from clusters.domain.incidents.circumstances import Last
 from clusters.domain.incidents.maintenance import STATE_FIELDS
 from clusters.domain.items import ClusterInfo, Disk, Interface, Item, Network, Node, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
@@ -65,26 +64,35 @@ def state_at(cluster_id: int, seq: int, now: Snapshot) -> State:
     keys = [Key(*row) for row in changed.order_by().values_list("kind", "key").distinct()]
     before = Change.objects.filter(cluster_id=cluster_id, seq__lte=seq)
     former: dict[Key, codec.Json] = {}
-    for kind, ids in _batches(keys):
+    for kind, ids in batches(keys):
         rows = Change.objects.filter(pk__in=_newest(before, kind, ids))
         former |= {Key(kind, key): after for key, after in rows.values_list("key", "after")}
     return now.state.with_changes((key, _item(former.get(key))) for key in keys)
 
 
-def latest(cluster_id: int, moment: Moment) -> Latest:
-    """Return the function that finds the last change of state of objects, up to that moment."""
-    return partial(_latest, cluster_id, moment)
-
-
-def _latest(cluster_id: int, moment: Moment, keys: Collection[Key]) -> Mapping[Key, log.Transition]:
-    before = Transition.objects.filter(cluster_id=cluster_id, what__in=STATE_FIELDS, seq__lte=moment.seq)
-    if moment.since:
-        before = before.filter(at__gte=moment.since)
+def latest(changes: QuerySet[Transition], keys: Collection[Key]) -> Last:
+    """Return the last change of state of each object among these."""
+    of_states = changes.filter(what__in=STATE_FIELDS)
     return {
         Key(row.kind, row.key): _transition(row)
-        for kind, ids in _batches(keys)
-        for row in Transition.objects.filter(pk__in=_newest(before, kind, ids))
+        for kind, ids in batches(keys)
+        for row in Transition.objects.filter(pk__in=_newest(of_states, kind, ids))
     }
+
+
+def unchanged_since(cluster_id: int, seq: int, keys: Collection[Key]) -> dict[Key, datetime]:
+    """Return when each of these objects last changed, up to that number."""
+    changes = Change.objects.filter(cluster_id=cluster_id, seq__lte=seq)
+    return {
+        Key(kind, key): at
+        for kind, ids in batches(keys)
+        for key, at in Change.objects.filter(pk__in=_newest(changes, kind, ids)).values_list("key", "at")
+    }
+
+
+def last_change(cluster_id: int, seq: int) -> datetime | None:
+    """Return when anything last changed that matters for incidents, up to that number."""
+    return next((at for _seq, at in _last_change(cluster_id, 0, seq)), None)
 
 
 def _newest(rows: QuerySet[Any], kind: str, ids: Sequence[str]) -> QuerySet[Any]:
@@ -106,7 +114,7 @@ def _transition(row: Transition) -> log.Transition:
     return log.Transition(row.at, key, row.what, row.before, row.after, cause, evidence, str(row.operation_id or ""))
 
 
-def _batches(keys: Collection[Key]) -> Iterator[tuple[str, Sequence[str]]]:
+def batches(keys: Collection[Key]) -> Iterator[tuple[str, Sequence[str]]]:
     """Return the ids by kind, in groups for one statement."""
     for kind in sorted({key.kind for key in keys}):
         ids = sorted(key.id for key in keys if key.kind == kind)

@@ -272,3 +272,8 @@ class UnconnectedClone(Named):
 
 
 ITEMS = (VirtualMachine, GuestService, StoredFile, UnclusteredMachine, HostOffer, UnconnectedClone)
+
+
+def has_lost_heartbeat(machine: object) -> bool:
+    """Return whether the guest has stopped responding. Without any contact, it may just lack integration services."""
+    return isinstance(machine, VirtualMachine) and machine.heartbeat is Heartbeat.LOST

@@ -3,7 +3,7 @@
 from clusters.domain import codec
 from clusters.domain.actions import definition
 from clusters.domain.editing import disk_changes, weakening
-from clusters.domain.incidents import interruptions
+from clusters.domain.incidents import degraded_roles, interruptions, modes
 from clusters.domain.placement import apart, data_losses, other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import loses, margin, of_commands, relevance, votes
@@ -12,10 +12,10 @@ from vms.domain import hosted_machines, versions
 from vms.domain.actions import changed_needs, machine_losses, writes
 from vms.domain.actions.interruptions import is_saved, stopped_by_drain
 from vms.domain.commands import COMMANDS, SetMachine
-from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine
+from vms.domain.items import ITEMS, GuestService, StoredFile, UnconnectedClone, VirtualMachine, has_lost_heartbeat
 from vms.domain.needs import current_data, live, machines
 from vms.domain.replicas import guards
-from vms.domain.volumes import needed_volumes, unread_running_machines, users_of, volumes_of_role
+from vms.domain.volumes import holds_machines, needed_volumes, unread_running_machines, users_of, volumes_of_role
 
 WITHOUT_EFFECT = (
     "heartbeat migration migration_progress migration_round migration_left_mb blackout_ms migration_failure started_at "
@@ -27,6 +27,8 @@ RULES = (
     features.COMMAND_RULES.register(versions.RULES),
     definition.GUARDS.register(guards.refusal),
     interruptions.VOLUMES.register(volumes_of_role),
+    modes.HOLDS_MACHINES.register(holds_machines),
+    degraded_roles.HAS_LOST_HEARTBEAT.register({VirtualMachine.kind: has_lost_heartbeat}),
     role_needs.NEEDED_VOLUMES.register(needed_volumes),
     role_needs.UNREAD_VOLUMES.register(unread_running_machines),
     role_needs.MOVES_LIVE.register(machine_losses.moves_live),

@@ -57,6 +57,11 @@ def machines_on(state: State, volume: str) -> tuple[VirtualMachine, ...]:
     return tuple(sorted(machines, key=lambda machine: machine.name))
 
 
+def holds_machines(state: State, volume: str) -> bool:
+    """Return whether a machine has a disk on the volume. Those of a machine may be unknown while it is offline."""
+    return any(not machine.is_hardware_known or volume in volumes_of(machine) for machine in state.all(VirtualMachine))
+
+
 def users_of(state: State, volume: str) -> tuple[Item, ...]:
     """Return the roles, and the machines outside the cluster, that may have any file on a volume."""
     machines = sorted(state.all(VirtualMachine), key=lambda machine: machine.name)

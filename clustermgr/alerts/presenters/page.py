@@ -82,7 +82,31 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
     RuleCode.NODE_TO_BE_FENCED: (lazy("Node will be fenced"), lazy("Pacemaker is going to turn a node off.")),
     RuleCode.OUT_OF_SERVICE: (
         lazy("Still out of service"),
-        lazy("A node or the cluster stays stopped or paused for longer than planned work takes."),
+        lazy("Something stays stopped, paused or in maintenance mode for longer than planned work takes."),
+    ),
+    RuleCode.NO_FAILOVER: (
+        lazy("Cannot lose a node"),
+        lazy("For an hour, roles could not have failed over, or fencing has been off."),
+    ),
+    RuleCode.CORE_RESOURCE: (
+        lazy("Core resource failed"),
+        lazy("The name or IP address of the cluster has failed, or a fencing device."),
+    ),
+    RuleCode.ROLE_DEGRADED: (
+        lazy("Role degraded"),
+        lazy("A role hangs, is stuck, is banned from a node, or has failed three times in 24 hours."),
+    ),
+    RuleCode.VOLUME_UNREACHABLE: (
+        lazy("Node cannot reach a volume"),
+        lazy("A node that is in service has no access to a shared volume."),
+    ),
+    RuleCode.STORAGE_NETWORK: (
+        lazy("Storage network interrupted"),
+        lazy("Nodes are not connected to a network without cluster use, such as that of iSCSI."),
+    ),
+    RuleCode.STATE_UNKNOWN: (
+        lazy("State unknown"),
+        lazy("The cluster responds, but does not tell the state of some objects."),
     ),
     RuleCode.HYPERVISOR_DOWN: (
         lazy("libvirt does not respond"),

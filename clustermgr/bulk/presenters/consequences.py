@@ -30,11 +30,12 @@ from clusters.domain.values.impact import Impact
 from clusters.domain.verdicts.margin import Margin, margin
 from clusters.domain.verdicts.of_commands import STOPS
 from clusters.domain.verdicts.verdict import VerdictAnswer
+from clusters.incidents.margins import margin_now
 from clusters.operations import approvals
 from clusters.operations.verdicts import verdict_now
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.impacts import present_impact
-from clusters.presenters.lists.margins import margin_now, margin_words
+from clusters.presenters.lists.margins import margin_words
 from clusters.presenters.words.verdicts import MARKS
 
 MAX_EFFECTS = 8

@@ -28,8 +28,8 @@ from clustermgr.bulk.presenters.routes import Route, taken_routes
 from clustermgr.bulk.services import edits
 from clusters.access import permissions
 from clusters.access.permissions import User
+from clusters.incidents.margins import margin_now
 from clusters.presenters.forecasts.present_verdicts import state_with_age
-from clusters.presenters.lists.margins import margin_now
 from clusters.presenters.words.states import StateMark
 
 STAGES: dict[Stage, tuple[str, str, Promise]] = {

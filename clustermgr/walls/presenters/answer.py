@@ -77,6 +77,8 @@ def _disabled_text(count: int) -> str:
 
 def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:
     first = findings[0]
+    if first.harm is Harm.PLANNED and all(summarize(cluster).is_shut_down for cluster in clusters):
+        return summarize(clusters[0]).headline
     by_cluster = {cluster.pk: summarize(cluster).unknown_roles for cluster in clusters}
     unknown = sum(by_cluster.values())
     if first.harm is Harm.CRITICAL and not by_cluster.get(first.cluster):

@@ -24,9 +24,10 @@ from clusters.models import Cluster
 from clusters.presenters.board.names import short_labels
 from clusters.presenters.board.tiles import LOOK_OF, Tiles, tiles_by_node
 from clusters.presenters.current_state import cached_until_change, snapshot_of, state_of
-from clusters.presenters.lists.causes import down_roles, open_causes, restarting
+from clusters.presenters.lists.causes import open_causes, restarting
 from clusters.presenters.lists.node_order import nodes_in_order
-from clusters.presenters.lists.summary import node_mark, shown_roles, summarize
+from clusters.presenters.lists.problems import down_roles
+from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.states import StateMark, node_word
 
@@ -126,11 +127,11 @@ def role_names(cluster: Cluster, settings: WallSettings) -> Mapping[str, str]:
 @cached_until_change
 def _marks(cluster: Cluster) -> dict[str, StateMark]:
     """Return the state of each node, in the order of the map. Acknowledging changes no colour."""
-    planned = summarize(cluster).restarting_nodes
+    summary = summarize(cluster)
     without_path = {node for cause in open_causes(cluster) for node in cause.nodes}
     marks = {}
     for node in nodes_in_order(state_of(cluster)):
-        mark = node_mark(node, False, node.id in planned)
+        mark = summary.unseen_mark(node)
         if node.id in without_path and mark.tone == "calm":
             mark = StateMark("warn", "warn", _("Path lost"))
         elif node_word(node) == "drained":

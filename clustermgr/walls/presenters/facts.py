@@ -12,10 +12,10 @@ from clustermgr.walls.presenters.outages import last_outage
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.values.role_statuses import UNKNOWN
+from clusters.incidents.margins import margin_now
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes, restarting
-from clusters.presenters.lists.margins import margin_now
 from clusters.presenters.lists.summary import summarize
 
 MAX_PIPS = 20

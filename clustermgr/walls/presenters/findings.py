@@ -44,7 +44,6 @@ class Finding:
     progress: Progress | None = None
     progress_label: str = ""
     is_node_down: bool = False
-    is_verdict: bool = False  # it only says how many nodes can fail
 
     @property
     def harm(self) -> Harm:

@@ -19,8 +19,8 @@ from clusters.domain.verdicts.totals import volumes_by_fullness
 from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.lists.causes import down_roles
 from clusters.presenters.lists.down import down_or_unknown
+from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.cluster_counts import nodes_up
 from clusters.presenters.words.counts import count_text
@@ -102,13 +102,15 @@ def _caption(summary: ClusterSummary) -> tuple[str, str]:
     """Return the nodes that are not at work and the verdict, with their look."""
     margin = summary.quorum.margin
     verdict = margin.short if margin else summary.quorum.sentence
+    if summary.is_shut_down:
+        return summary.mark.word, summary.mark.tone
     if summary.contact.old or summary.never_responded:
         return verdict, "unknown"
     up = [] if all(node_word(node) == "up" for node in summary.nodes) else [nodes_up(summary)]
     severity = CRITICAL if summary.down_roles else max(summary.quorum.severity, summary.worst_severity["node"])
     # A narrow caption keeps its first part.
     parts = (verdict, *up) if summary.quorum.severity else (*up, verdict)
-    return ". ".join(parts), TONES[max(severity, bool(summary.restarting_nodes))]
+    return ". ".join(parts), TONES[severity]
 
 
 def _short(summary: ClusterSummary, harm: Harm) -> str:

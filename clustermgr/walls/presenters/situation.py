@@ -30,9 +30,7 @@ def situation_of(clusters: Sequence[Cluster], settings: WallSettings) -> Situati
 
 @cached_until_change
 def of_cluster(cluster: Cluster, settings: WallSettings) -> Situation:
-    summary, work = summarize(cluster), planned_work(cluster, settings)
-    # A node that is out for planned work is no spare node. The caption of the cluster still has that verdict.
-    wrong = [one for one in problems(cluster, settings) if not (work and one.is_verdict and one.harm is Harm.WARNING)]
-    findings = sorted((*wrong, *work), key=lambda finding: finding.rank)
+    summary = summarize(cluster)
+    findings = sorted((*problems(cluster, settings), *planned_work(cluster, settings)), key=lambda one: one.rank)
     unlisted = summary.issues_by_harm - Counter(issue.rank.harm for issue in summary.issues)
     return Situation(tuple(findings), Counter(finding.harm for finding in findings) + unlisted)

@@ -1,8 +1,7 @@
-"""The planned work in one cluster: its patching run, and nodes that are drained, paused or restarted."""
+"""The planned work in one cluster: its patching run, and what the core has found to be out of service."""
 
 from bisect import bisect_left
 from collections.abc import Iterator
-from datetime import datetime
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
@@ -13,17 +12,17 @@ from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.presenters.patching.open_run import open_run
 from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.settings import WallSettings
-from clusters.domain.commands import PatchNode, PauseNode, ShutDownNode, StopNode
 from clusters.domain.incidents.harm import Harm, rank
 from clusters.domain.items import Node
-from clusters.domain.operations import OPEN
-from clusters.domain.states import DrainState, NodeState
+from clusters.domain.keys import Key
+from clusters.domain.states import DrainState
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.models import Cluster, Operation, Transition
+from clusters.models import Cluster
 from clusters.presenters.board.names import WallNames
 from clusters.presenters.board.tiles import tiles_by_node
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.clocks import wall_time
+from clusters.presenters.lists.present_work import Work
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words.states import ROLE
 
@@ -40,18 +39,17 @@ IN_STEP = {
 }
 """By stage: the place in `STEPS`, and the sentence."""
 MOVING = frozenset(status for status, (shape, _tone, _word) in ROLE.items() if shape == "moving")
-ON_NODES = (PauseNode.name, StopNode.name, ShutDownNode.name, PatchNode.name)
 
 
 @cached_until_change
 def planned_work(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
     """Return the work. A cluster that does not respond has none, because nobody knows how far it is."""
     summary = summarize(cluster)
-    if summary.contact.old:
+    if summary.contact.old and not summary.is_shut_down:
         return ()
-    in_run = steps_of_nodes(cluster).keys() if settings.shows_moves else ()
-    away = (node for node in summary.nodes if node.id not in in_run and _is_in_work(node, summary.restarting_nodes))
-    return (*(_of_node(cluster, node, settings) for node in away), *_of_run(cluster, settings))
+    in_run = {Key(Node.kind, node) for node in steps_of_nodes(cluster)} if settings.shows_moves else set()
+    others = (work for work in summary.work if work.subject not in in_run)
+    return (*(_finding(cluster, work, settings) for work in others), *_of_run(cluster, settings))
 
 
 def steps_of_nodes(cluster: Cluster) -> dict[str, tuple[list[str], int]]:
@@ -64,53 +62,41 @@ def steps_of_nodes(cluster: Cluster) -> dict[str, tuple[list[str], int]]:
     return {work.node: (words, bisect_left(steps, IN_STEP[work.stage][0])) for work in run.in_work}
 
 
-def _is_in_work(node: Node, restarting: frozenset[str]) -> bool:
-    is_paused = node.paused or node.state is NodeState.PAUSED or node.drain is DrainState.DRAINING
-    return node.id in restarting or (node.state in IN_SERVICE and is_paused and node.drain is not DrainState.FAILED)
-
-
-def _of_node(cluster: Cluster, node: Node, settings: WallSettings) -> Finding:
+def _finding(cluster: Cluster, work: Work, settings: WallSettings) -> Finding:
     names = settings.names(cluster)
-    figures = {"node": names.of_object(Node.kind, node.id, node.name)}
-    roles = tiles_by_node(cluster.pk, state_of(cluster)).roles.get(node.id, {})
-    progress = None
-    if node.state is NodeState.DOWN:
-        title, detail = _("%(node)s is restarting") % figures, ""
-    elif node.drain is DrainState.DRAINING:
-        moving = sum(role.status in MOVING for role in roles.values())
-        title, detail = _("Draining %(node)s") % figures, moving_text(moving) if moving else ""
-        progress = Progress(node.drain_done, moving, node.drain_total) if node.drain_total else None
-    else:
-        title = _("%(node)s is paused") % figures
-        text = ngettext("%(count)s role is on it.", "%(count)s roles are on it.", len(roles))
-        detail = text % {"count": len(roles)} if roles else _("No role is on it.")
-    since, who = _beginning(cluster, node)
+    item = state_of(cluster).get(work.subject)
+    detail, progress = _about_roles(cluster, item) if isinstance(item, Node) else ("", None)
+    if work.reason and not settings.masked:
+        detail = f"{work.reason.rstrip('.')}. {detail}".strip()
+    since = wall_time(cluster, work.since) if work.since else None
+    title = work.wording % {"name": names.of_subject(work.subject, work.name)}
     return Finding(
         cluster=cluster.pk,
         rank=rank(Harm.PLANNED, 0, 0, progress is None, since),
         title=title,
         detail=detail,
-        where=names.of_cluster,
+        where="" if work.subject.kind == "cluster" else names.of_cluster,
         since=since,
-        who=settings.account(who),
+        who=settings.account(work.who),
         progress=progress,
         progress_label=_("Moved"),
     )
 
 
+def _about_roles(cluster: Cluster, node: Node) -> tuple[str, Progress | None]:
+    if node.state not in IN_SERVICE:
+        return "", None
+    roles = tiles_by_node(cluster.pk, state_of(cluster)).roles.get(node.id, {})
+    if node.drain is DrainState.DRAINING:
+        moving = sum(role.status in MOVING for role in roles.values())
+        progress = Progress(node.drain_done, moving, node.drain_total) if node.drain_total else None
+        return moving_text(moving) if moving else "", progress
+    text = ngettext("%(count)s role is on it.", "%(count)s roles are on it.", len(roles))
+    return text % {"count": len(roles)} if roles else _("No role is on it."), None
+
+
 def moving_text(count: int) -> str:
     return ngettext("%(count)s role is moving.", "%(count)s roles are moving.", count) % {"count": count}
-
-
-def _beginning(cluster: Cluster, node: Node) -> tuple[datetime | None, str]:
-    """Return since when the node is in work, and who has requested that. It may have been done outside the console."""
-    operations = Operation.objects.filter(cluster=cluster, subject_kind=Node.kind, subject=node.id)
-    running = operations.filter(action__in=ON_NODES, status__in=list(OPEN))
-    if requested := running.values_list("requested_at", "requested_by_name").first():
-        return requested
-    pauses = Transition.objects.filter(cluster=cluster, kind=Node.kind, key=node.id, what="paused").order_by("-at")
-    at, who = pauses.values_list("at", "operation__requested_by_name").first() or (None, None)
-    return wall_time(cluster, at) if at else None, who or ""
 
 
 def _of_run(cluster: Cluster, settings: WallSettings) -> Iterator[Finding]:

@@ -43,6 +43,9 @@ ClusterState = Literal["ok", "warning", "critical", "unknown"]
 STATES: tuple[ClusterState, ...] = ("ok", "ok", "warning", "unknown", "critical")
 """By severity."""
 UNKNOWN = STATES.index("unknown")
+ClusterLevel = Literal["ok", "planned", "warning", "unknown", "critical"]
+LEVELS: tuple[ClusterLevel, ...] = ("ok", "planned", "warning", "unknown", "critical")
+"""By severity."""
 
 
 class QuorumData(Output):
@@ -78,6 +81,9 @@ class ClusterData(Age):
     ]
     version: str | None
     state: Annotated[ClusterState, Field(description="That of its worst object.")]
+    level: Annotated[
+        ClusterLevel, Field(description="That of its worst problem, as pages show it. Planned work is no problem.")
+    ]
     has_quorum: Annotated[
         bool | None, Field(description="Null while this is unknown, as when the cluster does not respond.")
     ]
@@ -152,6 +158,7 @@ def _describe(moment: LatestMoment, audience: Audience) -> ClusterData:
         "copy_of": _copy_of(cluster, audience),
         "version": summary.profile or None,
         "state": STATES[max(summary.severity_of_states, UNKNOWN if moment.stale else 0)],
+        "level": LEVELS[max(summary.severity, UNKNOWN if moment.stale and not summary.is_shut_down else 0)],
         "has_quorum": info.has_quorum if quorum else None,
         "quorum": quorum,
         "current_host": info.current_host or None,

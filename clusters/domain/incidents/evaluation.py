@@ -4,33 +4,45 @@ Each role that does not run belongs to one incident: that of the quorum, node or
 one of its own. The time for a step depends on the number of changed roles.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
-from clusters.domain.incidents import maintenance, outcomes, plans
+from clusters.domain.incidents import outcomes
+from clusters.domain.incidents.assessment import assess
+from clusters.domain.incidents.circumstances import Circumstances, Last, Latest, OpenProblem, Records, Transitions
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, Identity, Incident, IncidentOutcome, ObjectProblem
+from clusters.domain.incidents.incident import (
+    SETTLED,
+    AffectedRole,
+    Identity,
+    Incident,
+    IncidentOutcome,
+    ObjectProblem,
+    Standing,
+)
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
-from clusters.domain.incidents.patching import patching_explains
-from clusters.domain.incidents.problems import Thresholds, find_causes, is_healthy, partners, role_problems
-from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
+from clusters.domain.incidents.problems import Thresholds, is_healthy, partners
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING
 from clusters.domain.state import State
 from clusters.domain.values.role_statuses import RoleStatus
+from clusters.domain.verdicts.margin import Margin
 
 RETURNS_WITHIN = timedelta(hours=1)
 """A problem that returns within this time after its end opens the same incident again."""
 NOT_NEEDED_AFTER = timedelta(days=1)
 """A role that only an operator starts no longer keeps an incident open if nobody does so within this time."""
 
-Latest = Callable[[Collection[Key]], Mapping[Key, Transition]]
-"""Returns the last change of state of each object, if it is known."""
-
 ROLE_RULES = (RuleCode.ROLE_FAILED, RuleCode.RUNNING_TWICE, RuleCode.DRIFT, RuleCode.REPLICATION)
+"""The rules whose incidents follow the changes of their role."""
+
+Waiting = Mapping[Identity, ObjectProblem]
+"""The problems that are not due yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,50 +50,102 @@ class ObservedStep:
     """A change of a cluster. `before` is None if the former state is not known.
 
     `reported` are problems that the state does not contain: no response, failed operations, drains without progress.
-    `overdue` are those of the plans that have ended.
     """
 
     before: State | None
     after: State
     at: datetime  # cluster time
     reported: tuple[ObjectProblem, ...] = ()
-    patched: frozenset[str] = frozenset()  # the nodes that a patching run has taken out of service
     missing_since: Mapping[Key, datetime] = field(default_factory=dict)  # the nodes that the quorum has lacked
-    starting: frozenset[str] = frozenset()  # the roles whose start is an open operation
-    starting_before: frozenset[str] = frozenset()
-    overdue: tuple[ObjectProblem, ...] = ()
+    waiting: Waiting = field(default_factory=dict)  # after the previous step
+    recheck: Collection[str] = ()  # roles whose problems may have changed without them
+    margin: Margin | None = None
+    until: datetime | None = None  # the state is known to have lasted until then
+
+
+class StepResult(NamedTuple):
+    """`incidents` began, changed or ended in the step."""
+
+    incidents: tuple[Incident, ...]
+    waiting: Waiting
 
 
 def continue_incidents(
     known: Iterable[Incident], step: ObservedStep, thresholds: Thresholds, latest: Latest
 ) -> tuple[Incident, ...]:
-    """Return the incidents that began, changed or ended in this step.
+    """Return the changed incidents of a cluster that has no other records than its last changes."""
+    return follow_step(known, step, thresholds, Transitions(latest)).incidents
+
+
+def follow_step(known: Iterable[Incident], step: ObservedStep, thresholds: Thresholds, records: Records) -> StepResult:
+    """Assess the state, and continue an incident for each problem that is due.
 
     `known` are all open incidents, and those that ended within RETURNS_WITHIN.
     """
     before = {incident.identity: incident for incident in known}
-    evaluation = _Evaluation(before, step, latest)
-    meetings = (one.summary for one in before.values() if one.rule == RuleCode.ROLES_TOGETHER and one.is_open)
-    evaluation.update_causes((*find_causes(step.after, thresholds, next(meetings, NOTHING)), *step.reported))
+    changes = {change.id: change for change in role_changes(step.before, step.after)}
+    assessed = changes.keys() | _roles_to_check(before, step)
+    roles = filter(None, map(step.after.finder(Role), sorted(assessed)))
+    losing = {change.before.owner for change in changes.values() if change.before and change.is_interrupted}
+    open_now = open_problems(before.values())
+    circumstances = Circumstances(records, step.reported, open_now, step.waiting, losing, step.margin)
+    problems = assess(step.after, roles, circumstances, thresholds, step.until or step.at)
+    due = [problem for problem in problems if problem.standing is Standing.DUE]
+    for problem in due:
+        is_new = _follows_role(problem.identity) and problem.identity not in open_now
+        if is_new and problem.subject.id not in changes:  # its plan has ended
+            role = step.after.find(Role, problem.subject.id)
+            changes[problem.subject.id] = RoleChange(problem.subject.id, role, role)
+    evaluation = _Evaluation(before, step, list(changes.values()), due, records.latest)
+    evaluation.update_causes()
     evaluation.update_roles()
     evaluation.finish()
-    return tuple(incident for identity, incident in evaluation.incidents.items() if before.get(identity) != incident)
+    changed = tuple(incident for identity, incident in evaluation.incidents.items() if before.get(identity) != incident)
+    waiting = {key: one for key, one in step.waiting.items() if key[1].kind == Role.kind and key[1].id not in assessed}
+    waiting |= {problem.identity: problem for problem in problems if problem.standing is not Standing.DUE}
+    return StepResult(changed, waiting)
+
+
+def open_problems(incidents: Iterable[Incident]) -> dict[Identity, OpenProblem]:
+    """Return the causes that have not ended."""
+    present = (incident for incident in incidents if incident.is_open and incident.cause_ended_at is None)
+    return {incident.identity: OpenProblem(incident.highest_level, incident.summary) for incident in present}
+
+
+def _roles_to_check(incidents: Mapping[Identity, Incident], step: ObservedStep) -> set[str]:
+    """Return the roles whose time is over, and those with an incident that does not follow their changes."""
+    now = step.until or step.at
+    over = [identity for identity, problem in step.waiting.items() if problem.due_at and problem.due_at <= now]
+    lasting = [key for key, incident in incidents.items() if incident.is_open and not _follows_role(key)]
+    return {*step.recheck, *(subject.id for _rule, subject in (*over, *lasting) if subject.kind == Role.kind)}
+
+
+def _follows_role(identity: Identity) -> bool:
+    return identity[1].kind == Role.kind and identity[0] in ROLE_RULES
 
 
 class _Evaluation:
     """The incidents during one step."""
 
-    def __init__(self, known: Mapping[Identity, Incident], step: ObservedStep, latest: Latest) -> None:
+    def __init__(
+        self,
+        known: Mapping[Identity, Incident],
+        step: ObservedStep,
+        changes: Sequence[RoleChange],
+        due: Sequence[ObjectProblem],
+        latest: Latest,
+    ) -> None:
         self.incidents = dict(known)
         self._state = step.after
         self._at = step.at
-        self._patched = step.patched
         self._missing_since = step.missing_since
-        self._starting = step.starting
-        self._overdue = [problem for problem in step.overdue if plans.holds_in(problem, step.after)]
         self._latest = latest
+        self._causes = {problem.identity: problem for problem in due if not _follows_role(problem.identity)}
+        self._of_role: dict[str, dict[Identity, ObjectProblem]] = {}
+        for problem in due:
+            if _follows_role(problem.identity):
+                self._of_role.setdefault(problem.subject.id, {})[problem.identity] = problem
         # Roles that depend on others come last: they belong to the incident of those.
-        changes = _changes_to_follow(step)
         self._changes = sorted(changes, key=lambda change: change.after is not None and any(partners(change.after)))
         # By incident that this step changes: its roles.
         self._roles: dict[Identity, dict[str, AffectedRole]] = {}
@@ -96,23 +160,15 @@ class _Evaluation:
             if role.state not in SETTLED
         }
 
-    def update_causes(self, problems: Iterable[ObjectProblem]) -> None:
-        """Begin and continue the incidents of these problems, and note which causes are gone."""
-        by_identity = {problem.identity: problem for problem in problems}
-        by_identity |= {problem.identity: problem for problem in self._overdue if self._is_told(problem)}
-        causes = by_identity.values()
+    def update_causes(self) -> None:
+        """Begin and continue the incidents of the problems, and note which causes are gone."""
+        causes = self._causes.values()
         present = [problem.subject for problem in causes if self._begins(problem) or self._returns(problem)]
         last = self._latest(present) if present else {}
-        losing = {change.before.owner for change in self._changes if change.before and change.is_interrupted}
         for problem in causes:
-            self._record(problem, last, losing)
-        # Last, because an object that has really failed has its incident by now.
-        for problem in self._overdue:
-            if self._begins(problem) and not self._has_failed(problem.subject):
-                by_identity[problem.identity] = problem
-                self._record(problem, last, is_overdue=True)
+            self._record(problem, last)
         for identity in [*self.incidents]:
-            if identity not in by_identity and identity[1].kind != Role.kind:
+            if identity not in self._causes and not _follows_role(identity):
                 self._end_cause(identity)
 
     def update_roles(self) -> None:
@@ -154,10 +210,8 @@ class _Evaluation:
 
     # --- one problem ---
 
-    def _record(
-        self, problem: ObjectProblem, last: maintenance.Last, losing: Collection[str] = (), *, is_overdue: bool = False
-    ) -> None:
-        """Begin or continue the incident of a problem, unless maintenance explains it."""
+    def _record(self, problem: ObjectProblem, last: Last) -> None:
+        """Begin or continue the incident of a problem."""
         former = self.incidents.get(problem.identity)
         if self._begins(problem) or self._returns(problem):
             began_at = beginning(problem, last.get(problem.subject), self._state, self._at)
@@ -165,8 +219,6 @@ class _Evaluation:
                 began_at = min(began_at, self._missing_since.get(problem.subject, began_at))
             self._beginnings[problem.identity] = began_at
         if self._begins(problem):
-            if not is_overdue and self._is_planned(problem, last, losing):
-                return
             if former and former.is_open:
                 former = replace(former, began_at=began_at)
             elif former is None or _is_quorum_lost(problem, former) or _is_long_over(former, self._at):
@@ -176,26 +228,6 @@ class _Evaluation:
         assert former
         self.incidents[problem.identity] = continued(former, problem)
         self._roles_of(problem.identity)
-
-    def _is_planned(self, problem: ObjectProblem, last: maintenance.Last, losing: Collection[str]) -> bool:
-        return (
-            maintenance.explains(problem, self._state, last, losing)
-            or maintenance.is_about_to_start(problem, self._state, self._starting)
-            or patching_explains(problem, self._state, self._patched, losing)
-        )
-
-    def _is_told(self, overdue: ObjectProblem) -> bool:
-        """Return whether an open incident is about this end of a plan. That of a real failure keeps its own summary."""
-        if not self._is_open(overdue.identity):
-            return False
-        summary = self.incidents[overdue.identity].summary
-        return overdue.rule == RuleCode.OUT_OF_SERVICE or summary.code == overdue.summary.code
-
-    def _has_failed(self, subject: Key) -> bool:
-        """Return whether the node has an open incident for having left, or the cluster for its lost quorum."""
-        if subject != QUORUM[1]:
-            return self._is_open((family(RuleCode.NODE_DOWN), subject))
-        return self._is_open(QUORUM) and self.incidents[QUORUM].highest_level is IncidentLevel.CRITICAL
 
     def _begins(self, problem: ObjectProblem) -> bool:
         """Return whether the problem is new, or the loss of a quorum that was only at risk."""
@@ -224,9 +256,7 @@ class _Evaluation:
 
     def _is_involved(self, change: RoleChange) -> bool:
         """Return whether the cause of the role's last change matters."""
-        if change.id in self._incident_of or change.is_interrupted:
-            return True
-        return any(role_problems(change.after, self._state))
+        return change.id in self._incident_of or change.id in self._of_role or change.is_interrupted
 
     def _assign(self, change: RoleChange) -> None:
         """Add an interrupted role to the incident of the quorum, node, volume or other role that interrupted it."""
@@ -237,15 +267,15 @@ class _Evaluation:
                 self._add_role(identity, change)
                 return
 
-    def _update_own_incidents(self, change: RoleChange, last: maintenance.Last) -> None:
+    def _update_own_incidents(self, change: RoleChange, last: Last) -> None:
         """Begin, continue and end the incidents of the role itself."""
         own = (RuleCode.ROLE_FAILED.value, change.key)
-        problems = {problem.identity: problem for problem in role_problems(change.after, self._state)}
+        problems = self._of_role.get(change.id, {})
         present = frozenset(problems)
         if self._incident_of.get(change.id, own) != own:
             problems.pop(own, None)
         elif own not in problems and change.is_interrupted:
-            problems |= {problem.identity: problem for problem in restart_problems(change.after, last.get(change.key))}
+            problems = problems | {one.identity: one for one in restart_problems(change.after, last.get(change.key))}
         for problem in problems.values():
             self._record(problem, last)
         if own in problems and self._is_open(own) and not _runs_on(change):
@@ -280,15 +310,6 @@ class _Evaluation:
         if identity not in self._roles:
             self._roles[identity] = {role.id: role for role in self.incidents[identity].roles}
         return self._roles[identity]
-
-
-def _changes_to_follow(step: ObservedStep) -> list[RoleChange]:
-    """Return the changed roles, and those whose start has ended without a change."""
-    changes = {change.id: change for change in role_changes(step.before, step.after)}
-    for identity in sorted(step.starting_before - step.starting):
-        if role := step.after.find(Role, identity):
-            changes.setdefault(identity, RoleChange(identity, role, role))
-    return list(changes.values())
 
 
 def _runs_on(change: RoleChange) -> bool:

@@ -1,13 +1,15 @@
 """The order in which all pages list what is wrong: by harm. Time decides only among equals."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime
 from enum import IntEnum
 from typing import NamedTuple
 
 from clusters.domain.incidents.incident import NOT_SERVING, IncidentOutcome
+from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
 from clusters.domain.incidents.outcomes import outcome_of
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.incidents.unknowns import HIDES_ROLES
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
@@ -70,10 +72,16 @@ def is_unknown(role: Role) -> bool:
     return role.severity == UNKNOWN or outcome_of(role) is IncidentOutcome.UNKNOWN
 
 
-def harm_of(levels: Mapping[str, int], roles_down: int, interrupted: Iterable[Role]) -> Harm:
-    """Return the harm of one cause. `levels` are those of its incidents, by rule."""
+def harm_of(problems: Iterable[tuple[str, int, str]], roles_down: int, affected: Iterable[Role]) -> Harm:
+    """Return the harm of one cause. Each of its `problems` is a rule, a level and the code of a summary."""
     if roles_down:
         return Harm.ROLES_DOWN
-    if any(level >= IncidentLevel.CRITICAL for rule, level in levels.items() if rule != RuleCode.NO_RESPONSE):
-        return Harm.CRITICAL
-    return Harm.UNKNOWN if RuleCode.NO_RESPONSE in levels or any(map(is_unknown, interrupted)) else Harm.WARNING
+    harm = min((_own_harm(*problem) for problem in problems), default=Harm.WARNING)
+    return Harm.UNKNOWN if harm is Harm.WARNING and any(map(is_unknown, affected)) else harm
+
+
+def _own_harm(rule: str, level: int, summary: str) -> Harm:
+    """A cluster that does not respond may be running normally, unless its nodes say that their service has stopped."""
+    if summary in HIDES_ROLES or (rule == RuleCode.NO_RESPONSE and summary != QUORUM_IN_DOUBT):
+        return Harm.UNKNOWN
+    return Harm.CRITICAL if level >= IncidentLevel.CRITICAL else Harm.WARNING

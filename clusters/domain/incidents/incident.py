@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from clusters.domain.incidents.rules import IncidentLevel, family
+from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode, family
+from clusters.domain.items import Item, key_of
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 
@@ -68,9 +69,21 @@ class EarlierFailure:
         return max(self.ended_at - self.began_at, timedelta(0))
 
 
+class Standing(StrEnum):
+    """What a problem means now. Only one that is due opens an incident."""
+
+    DUE = "due"
+    EARLY = "early"  # pages show it at its level already
+    PLANNED = "planned"  # pages show it as planned work
+    USUAL = "usual"  # pages do not show it: it is normal for a while
+
+
 @dataclass(frozen=True, slots=True)
 class ObjectProblem:
-    """A problem of one object. `summary` says what is wrong."""
+    """A problem of one object. `summary` says what is wrong.
+
+    One that is not due becomes so when it has lasted for `wait`. Without that, its reporter decides when.
+    """
 
     rule: str
     subject: Key
@@ -78,10 +91,24 @@ class ObjectProblem:
     level: IncidentLevel
     summary: Message
     since: datetime | None = None  # cluster time, if known
+    standing: Standing = Standing.DUE
+    wait: timedelta | None = None
+    restarts_on_progress: bool = False  # the time counts again whenever the summary changes
+    operation: str = ""  # the number of the console's operation that explains it
 
     @property
     def identity(self) -> Identity:
         return family(self.rule), self.subject
+
+    @property
+    def due_at(self) -> datetime | None:
+        """For planned work, this is the end of its plan."""
+        return None if self.since is None or self.wait is None else self.since + self.wait
+
+
+def problem_of(rule: RuleCode, item: Item, summary: Message, level: IncidentLevel | None = None) -> ObjectProblem:
+    """Return a problem that is due. Without a level, it has that of its rule."""
+    return ObjectProblem(rule.value, key_of(item), item.name, level or RULES[rule].level, summary)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,46 +1,60 @@
-"""Finds the problems that are normal for a while after a node has started, and open an incident only if they last."""
+"""Finds the problems of nodes and clusters that open an incident only if they last."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from datetime import datetime, timedelta
+from dataclasses import replace
+from datetime import timedelta
 
-from clusters.domain.incidents.incident import Identity, ObjectProblem
-from clusters.domain.incidents.rules import RULES, RuleCode
-from clusters.domain.items import Node, key_of
-from clusters.domain.messages import Message
+from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
+from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.items import Disk, Item, Node, Role, VolumeAccess, key_of
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import hypervisors
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.pools.mirrors import CopyState, mirrors_of
 from clusters.domain.state import State
-from clusters.domain.states import NodeState
+from clusters.domain.states import AccessState, DiskState, DrainState, NodeState
+from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.traits import Trait
+from clusters.domain.verdicts import recovery
+from clusters.domain.verdicts.margin import Margin
+from clusters.domain.verdicts.verdict import Limit
 
-OPENS_AFTER: Mapping[str, timedelta] = {
-    RuleCode.HYPERVISOR_DOWN: timedelta(minutes=1),
-    RuleCode.MIRROR_DEGRADED: timedelta(minutes=15),
+OPENS_AFTER: Mapping[str, tuple[timedelta, Standing]] = {
+    RuleCode.HYPERVISOR_DOWN: (timedelta(minutes=1), Standing.USUAL),
+    RuleCode.VOLUME_UNREACHABLE: (timedelta(minutes=2), Standing.USUAL),
+    RuleCode.MIRROR_DEGRADED: (timedelta(minutes=15), Standing.USUAL),
+    RuleCode.NO_FAILOVER: (timedelta(hours=1), Standing.EARLY),
 }
+"""By rule: the time, and the standing until then. The first three are usual after a node has started."""
+WITHOUT_FENCING = frozenset({"fencing-disabled", "no-fencing-device"})
+NO_FAILOVER = "incident-no-failover"
 
 
-class LastingProblems:
-    """Remembers since when each problem is seen. A new process counts again, but open incidents stay open."""
-
-    def __init__(self) -> None:
-        self._since: dict[Identity, datetime] = {}
-
-    @property
-    def is_counting(self) -> bool:
-        return bool(self._since)
-
-    def observe(self, state: State, now: datetime) -> list[ObjectProblem]:
-        """Return the problems of the state that have lasted long enough."""
-        present = [*_hypervisor_problems(state), *_mirror_problems(state)] if state.cluster.has_quorum else []
-        self._since = {problem.identity: min(self._since.get(problem.identity, now), now) for problem in present}
-        return [problem for problem in present if now - self._since[problem.identity] >= OPENS_AFTER[problem.rule]]
+def lasting_problems(state: State, margin: Margin | None) -> Iterator[ObjectProblem]:
+    """Yield these problems of a cluster that has quorum."""
+    yield from _hypervisor_problems(state)
+    yield from _mirror_problems(state)
+    yield from _access_problems(state)
+    if summary := _without_fencing(state) or _without_margin(state, margin):
+        yield _problem(RuleCode.NO_FAILOVER, state.cluster, summary)
 
 
-def is_lasting_problem_over(rule: str, node: Node, state: State) -> bool:
-    """Return whether the node is certainly free of that problem. A paused node does not show its mirrors."""
+def is_lasting_problem_over(rule: str, item: Item, state: State) -> bool:
+    """Return whether the object is certainly free of that problem. A paused node does not show its mirrors."""
+    if not isinstance(item, Node):
+        return has_all_nodes(state) and not recovery.starts_refusal(state)
     if rule == RuleCode.HYPERVISOR_DOWN:
-        return node.state in IN_SERVICE and not hypervisors.remark_of(node)
-    return _is_active(node) and all(problem.subject != key_of(node) for problem in _mirror_problems(state))
+        return item.state in IN_SERVICE and not hypervisors.remark_of(item)
+    if rule == RuleCode.VOLUME_UNREACHABLE:
+        return is_at_work(item)
+    return is_at_work(item) and all(problem.subject != key_of(item) for problem in _mirror_problems(state))
+
+
+def has_all_nodes(state: State) -> bool:
+    """Return whether all nodes are at work. Otherwise a small margin belongs to the problem of a node."""
+    return bool(state.cluster.has_quorum) and all(map(is_at_work, state.nodes()))
 
 
 def _hypervisor_problems(state: State) -> Iterator[ObjectProblem]:
@@ -52,7 +66,7 @@ def _hypervisor_problems(state: State) -> Iterator[ObjectProblem]:
 def _mirror_problems(state: State) -> Iterator[ObjectProblem]:
     """A node that is paused or away explains a missing copy, and a missing contact."""
     nodes = {node.id: node for node in state.nodes()}
-    are_all_active = all(map(_is_active, nodes.values()))
+    are_all_active = all(map(is_at_work, nodes.values()))
     for mirror in mirrors_of(state):
         for copy in mirror.copies:
             if copy.state is CopyState.BEHIND or (are_all_active and copy.state is CopyState.DISCONNECTED):
@@ -61,9 +75,55 @@ def _mirror_problems(state: State) -> Iterator[ObjectProblem]:
                 yield _problem(RuleCode.MIRROR_DEGRADED, nodes[copy.node], mirror.only_copy(copy.node))
 
 
-def _is_active(node: Node) -> bool:
-    return node.state is NodeState.UP and not node.paused
+def _access_problems(state: State) -> Iterator[ObjectProblem]:
+    """Yield the nodes that cannot reach a volume which works on others."""
+    volumes = defaultdict[str, list[Disk]](list)
+    for access in state.all(VolumeAccess):
+        if access.state is AccessState.UNAVAILABLE:
+            disk = state.find(Disk, access.disk)
+            if disk and disk.state in (DiskState.ONLINE, DiskState.REDIRECTED):
+                volumes[access.node].append(disk)
+    for node in hosts_among(state.nodes()) if volumes else ():
+        expected = [disk for disk in volumes[node.id] if is_at_work(node) and not _is_placed_by_rules(disk, state)]
+        if expected:
+            summary = say("incident-volume-unreachable", volumes=listed(expected))
+            yield _problem(RuleCode.VOLUME_UNREACHABLE, node, summary)
 
 
-def _problem(rule: RuleCode, node: Node, summary: Message) -> ObjectProblem:
-    return ObjectProblem(rule.value, key_of(node), node.name, RULES[rule].level, summary)
+def _is_placed_by_rules(disk: Disk, state: State) -> bool:
+    """Constraints can keep a clone from some nodes. If it lacks an instance elsewhere, its role says so."""
+    if Trait.PLACES_CONTINUOUSLY not in state.cluster.traits:
+        return False
+    clones = (role for role in state.all(Role) if not role.is_workload)
+    mounts = (resource for role in clones for resource in state.resources_of(role.id))
+    return any(resource.name.partition(":")[0] == disk.id for resource in mounts)
+
+
+def _without_fencing(state: State) -> Message:
+    if state.cluster.hint.code in WITHOUT_FENCING:
+        return state.cluster.hint
+    refusals = (recovery.unfenceable_refusal(node) for node in state.nodes() if node.state in IN_SERVICE)
+    return next(filter(None, refusals), NOTHING)
+
+
+def _without_margin(state: State, margin: Margin | None) -> Message:
+    """The votes have their own rule, and a maintenance mode its own plan. One node never had a spare."""
+    if margin is None or margin.nodes or not margin.failing or not margin.verdict.reasons:
+        return NOTHING
+    if len(hosts_among(state.nodes())) < 2 or not has_all_nodes(state) or recovery.starts_refusal(state):
+        return NOTHING
+    unmanaged, _blocked = recovery.unmanaged_and_blocked_roles(state)
+    for reason in margin.verdict.reasons:
+        is_unmanaged = bool(reason.roles) and unmanaged.issuperset(reason.roles)
+        if reason.limit is not Limit.QUORUM and not is_unmanaged:
+            return say(NO_FAILOVER, node=margin.failing[0], why=to_parameter([reason.message]))
+    return NOTHING
+
+
+def is_at_work(node: Node) -> bool:
+    return node.state is NodeState.UP and not node.paused and node.drain is not DrainState.DRAINING
+
+
+def _problem(rule: RuleCode, item: Item, summary: Message) -> ObjectProblem:
+    wait, standing = OPENS_AFTER[rule]
+    return replace(problem_of(rule, item, summary), standing=standing, wait=wait)

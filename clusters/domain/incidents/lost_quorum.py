@@ -8,6 +8,7 @@ from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 
 SERVICE_STOPPED = "windows-cluster-service-stopped"
+QUORUM_IN_DOUBT = "incident-quorum-in-doubt"
 WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "waits-for-all-nodes", "no-quorum-demotes", "no-quorum-fences"})
 """What all nodes of a Pacemaker cluster say then. Those that do not respond are unknown."""
 
@@ -22,6 +23,10 @@ def may_lack_quorum(incident: Incident, state: State) -> bool:
     """Return whether no node returns the cluster, and some report a stopped service. The others may have quorum."""
     if incident.rule != RuleCode.NO_RESPONSE or not incident.is_open:
         return False
+    return has_stopped_services(state)
+
+
+def has_stopped_services(state: State) -> bool:
     return any(node.information.code == SERVICE_STOPPED for node in state.nodes())
 
 

@@ -1,18 +1,20 @@
-"""Decides which problems maintenance explains. They open no incident."""
+"""Decides which failures planned work explains. `plans` says for how long."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from clusters.domain import quorum
+from clusters.domain.bookings import may_run
 from clusters.domain.commands import FenceNode
+from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import Node, Role, key_of
-from clusters.domain.keys import Key
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
+from clusters.domain.items import Network, Node, Role, key_of
 from clusters.domain.log import Cause, Transition
 from clusters.domain.state import State
-from clusters.domain.states import NodeState, RoleState
-from clusters.domain.values.role_statuses import WAITING_STATUSES
+from clusters.domain.states import NetworkUse, NodeState, RoleState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.verdicts.emptied_nodes import keeps_only_offline_roles
 
 STOPPED_IN_ORDER = "node-left"  # the message of a node whose cluster service was stopped
 NOT_RETURNED = "patching-node-not-returned"
@@ -22,38 +24,59 @@ HELD = frozenset({"resource-unmanaged", "why-stopped-by-administrator", "why-all
 STATE_FIELDS = frozenset({"state", "status", "has_quorum"})
 """The fields of objects that show their state."""
 
-Last = Mapping[Key, Transition]
-"""The last change of state of each object, if it is known."""
+
+def unexplained(problems: Sequence[ObjectProblem], state: State, known: Circumstances) -> list[ObjectProblem]:
+    """Return the problems that no planned work has caused. Nothing excuses one whose incident is open already."""
+    away = _nodes_in_work(state, known) if problems else set()
+    return [
+        problem for problem in problems if problem.identity in known.open or not _explains(problem, state, known, away)
+    ]
 
 
-def explains(problem: ObjectProblem, state: State, last: Last, losing: Collection[str] = ()) -> bool:
-    """Return whether a user caused the problem on purpose. `losing` are the nodes that just lost running roles."""
-    item = state.get(problem.subject)
-    change = last.get(problem.subject)
-    if problem.summary.code == NOT_RETURNED:
+def _explains(problem: ObjectProblem, state: State, known: Circumstances, away: Collection[str]) -> bool:
+    match problem.rule:
+        case RuleCode.NODE_DOWN | RuleCode.NODE_ISOLATED:
+            return problem.subject.id in away and problem.summary.code != NOT_RETURNED
+        case RuleCode.QUORUM:
+            is_at_risk = problem.level is IncidentLevel.WARNING
+            return is_at_risk and bool(away) and margin_with(away, state) > state.cluster.survives
+        case RuleCode.ROLES_TOGETHER:  # until they have failed back
+            return bool(known.records.patched)
+        case RuleCode.DRAIN_STUCK:
+            drained = state.find(Node, problem.subject.id)
+            return bool(drained and drained.id in known.records.patched and keeps_only_offline_roles(state, drained))
+        case RuleCode.NETWORK_FAILED | RuleCode.STORAGE_NETWORK:
+            return bool(away) and _may_be_direct_link(problem, state)
+    return False
+
+
+def _nodes_in_work(state: State, known: Circumstances) -> set[str]:
+    """Return the nodes that are away on purpose, or on their way back from that."""
+    nodes = [node for node in state.nodes() if node.state not in IN_SERVICE or node.paused]
+    nodes = [node for node in nodes if (family(RuleCode.NODE_DOWN), key_of(node)) not in known.open]
+    if not nodes or not state.cluster.has_quorum:
+        return set()
+    last = known.records.latest([key_of(node) for node in nodes if node.state is NodeState.DOWN])
+    return {
+        node.id
+        for node in nodes
+        if node.state is NodeState.JOINING
+        or _is_in_maintenance(node, last.get(key_of(node)), known.losing)
+        or _is_patched(node, state, known)
+    }
+
+
+def _is_patched(node: Node, state: State, known: Circumstances) -> bool:
+    """While a node of Pacemaker restarts, it passes through states that look neither paused nor stopped in order."""
+    if node.id not in known.records.patched or node.id in known.losing:
         return False
-    if isinstance(item, Node):
-        return problem.rule == RuleCode.NODE_DOWN and _is_in_maintenance(item, change, losing)
-    if isinstance(item, Role):
-        is_stopped = item.state is RoleState.OFFLINE and item.status not in WAITING_STATUSES and is_planned(change)
-        return is_stopped and problem.rule != RuleCode.REPLICATION  # a replica is off while it receives changes
-    if problem.rule != RuleCode.QUORUM:
-        return False
-    if not state.cluster.has_quorum:
-        return is_planned(change)
-    away = {node.id for node in state.nodes() if _is_in_maintenance(node, last.get(key_of(node)), losing)}
-    return bool(away) and margin_with(away, state) > state.cluster.survives
+    return not any(map(may_run, state.roles_on(node.id)))
 
 
-def is_about_to_start(problem: ObjectProblem, state: State, starting: Collection[str]) -> bool:
-    """Return whether a role is only off because its requested start has not begun.
-
-    Pacemaker first ends its running actions. If the start fails, the problem is judged again.
-    """
-    role = state.get(problem.subject)
-    if not isinstance(role, Role) or problem.rule != RuleCode.ROLE_FAILED or role.id not in starting:
-        return False
-    return role.state is RoleState.OFFLINE and role.status not in WAITING_STATUSES
+def _may_be_direct_link(problem: ObjectProblem, state: State) -> bool:
+    """Two nodes are often cabled to each other, so the link of one goes down with the other."""
+    network = state.find(Network, problem.subject.id)
+    return len(state.all(Node)) == 2 and network is not None and network.use is not NetworkUse.CLUSTER_AND_CLIENT
 
 
 def is_planned(last: Transition | None) -> bool:

@@ -4,11 +4,13 @@ A node that has lost all its networks is a problem of that node, because the oth
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
+from datetime import timedelta
 
-from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
-from clusters.domain.items import Interface, Network, Node, key_of
-from clusters.domain.messages import Message, say
+from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.items import Interface, Network, Node
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
 from clusters.domain.states import NetworkState, NetworkUse, NodeState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -16,31 +18,60 @@ from clusters.domain.values.node_states import IN_SERVICE
 FAILED = frozenset({NetworkState.DOWN, NetworkState.FAILED})
 NOT_CONNECTED = FAILED | {NetworkState.UNREACHABLE}
 """The states of adapters that reach no other node."""
+IMPAIRED_AFTER = timedelta(minutes=1)
 
 
 def network_problems(state: State) -> Iterator[ObjectProblem]:
-    """Return the problems of the networks that the cluster uses."""
-    networks = [network for network in state.all(Network) if network.use is not NetworkUse.NONE]
-    for network in networks:
-        others = {other.id for other in networks if other is not network and other.state not in FAILED}
-        if network.state in FAILED:
-            if others:
-                yield _problem(network, say("incident-network-down"), IncidentLevel.WARNING)
-            elif _is_certain(network, state):
-                yield _problem(network, say("incident-network-only"), IncidentLevel.CRITICAL)
-        elif nodes := _cut_nodes(network, others, state):
-            yield _problem(network, say("incident-network-nodes", nodes=", ".join(nodes)), IncidentLevel.WARNING)
-        elif network.state is NetworkState.PARTITIONED and _connects_all(others, state):
-            yield _problem(network, say("incident-network-partitioned"), IncidentLevel.WARNING)
+    """Return the problems of all networks. Those without cluster use, such as that of iSCSI, have their own rule."""
+    used = [network for network in state.all(Network) if network.use is not NetworkUse.NONE]
+    for network in state.all(Network):
+        others = {other.id for other in used if other is not network and other.state not in FAILED}
+        if network.use is not NetworkUse.NONE:
+            yield from _of_cluster_network(network, others, state)
+        elif summary := _without_cluster_use(network, others, state):
+            yield problem_of(RuleCode.STORAGE_NETWORK, network, summary)
 
 
-def is_network_healthy(network: Network) -> bool:
-    """Return whether the network certainly works."""
-    return network.state is NetworkState.UP or network.use is NetworkUse.NONE
+def _of_cluster_network(network: Network, others: set[str], state: State) -> Iterator[ObjectProblem]:
+    if network.state in FAILED and others:
+        yield _problem(network, say("incident-network-down"), IncidentLevel.WARNING)
+    elif network.state in FAILED and _is_certain(network, state):
+        yield _problem(network, say("incident-network-only"), IncidentLevel.CRITICAL)
+    elif nodes := _cut_nodes(network, others, state):
+        yield _problem(network, say("incident-network-nodes", nodes=", ".join(nodes)), IncidentLevel.WARNING)
+    elif network.state is NetworkState.PARTITIONED and _connects_all(others, state):
+        yield _problem(network, say("incident-network-partitioned"), IncidentLevel.WARNING)
+    elif _is_impaired(network, state):
+        # The cluster notices a failed network before it removes the nodes that this has cut off.
+        problem = _problem(network, say("incident-network-impaired"), IncidentLevel.WARNING)
+        yield replace(problem, standing=Standing.EARLY, wait=IMPAIRED_AFTER)
+
+
+def _without_cluster_use(network: Network, others: set[str], state: State) -> Message:
+    if network.state in FAILED:
+        return say("incident-storage-network-down")
+    if nodes := _cut_nodes(network, others, state):
+        return say("incident-storage-network-nodes", nodes=", ".join(nodes))
+    if network.state is NetworkState.PARTITIONED and _is_impaired(network, state):
+        return say("incident-network-impaired")
+    return NOTHING
+
+
+def is_network_healthy(rule: str, network: Network) -> bool:
+    """Return whether the network certainly works, or now belongs to the other rule."""
+    has_other_use = (network.use is NetworkUse.NONE) != (rule == RuleCode.STORAGE_NETWORK)
+    return network.state is NetworkState.UP or has_other_use
 
 
 def _problem(network: Network, summary: Message, level: IncidentLevel) -> ObjectProblem:
-    return ObjectProblem(RULES[RuleCode.NETWORK_FAILED].code.value, key_of(network), network.name, level, summary)
+    return problem_of(RuleCode.NETWORK_FAILED, network, summary, level)
+
+
+def _is_impaired(network: Network, state: State) -> bool:
+    """Return whether the network does not work, although no node is away that would explain that."""
+    if network.state in (NetworkState.UP, NetworkState.UNKNOWN):
+        return False
+    return all(node.state in IN_SERVICE for node in state.all(Node))
 
 
 def _is_certain(network: Network, state: State) -> bool:

@@ -1,121 +1,181 @@
-"""How long planned work excuses a node or a cluster that is out of service, and which problem it is afterwards."""
+"""Nodes, clusters and roles that are stopped on purpose: how long that is planned, and which problem it is then."""
 
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from clusters.domain.commands import CLUSTER
-from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.problems import lost_quorum
-from clusters.domain.incidents.rules import RULES, RuleCode
-from clusters.domain.items import Item, Node, key_of
+from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, Past
+from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
+from clusters.domain.incidents.maintenance import is_planned
+from clusters.domain.incidents.problems import is_down, is_failed, lost_quorum
+from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
+from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
+from clusters.domain.log import Transition
 from clusters.domain.messages import Message, say, to_parameter
 from clusters.domain.state import State
-from clusters.domain.states import NodeState
+from clusters.domain.states import DrainState, NodeState, RoleState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import WAITING_STATUSES
 
 REQUESTED = timedelta(hours=24)
-"""For a stop that was requested in the console."""
+"""For work that was requested in the console."""
 FROM_OUTSIDE = timedelta(minutes=30)
 """For any other, such as the restart of a drained node by its updates."""
 PAUSE = timedelta(days=7)
 JOINING = timedelta(minutes=10)
 """For a node that is missing after the cluster has started."""
-LEFT_PAUSED = "incident-left-paused"
+ROLE_STOPPED = timedelta(minutes=30)
+"""For a role that should run, but is off because of other work."""
 SAME_MOMENT = timedelta(minutes=1)
 """The effects of one event are observed within this time, in any order."""
 
-
-@dataclass(frozen=True, slots=True)
-class Departure:
-    """When a node or the cluster went out of service. `is_requested`: an operation of the console did that."""
-
-    at: datetime
-    is_requested: bool = False
-
-
-@dataclass(frozen=True, slots=True)
-class Failure:
-    """The last operation of an object, which has failed or whose result is unknown."""
-
-    at: datetime
-    action: str
-    reason: Message
+CLUSTER_OFF = "incident-cluster-left-off"
+NODE_OFF = "incident-node-left-off"
+NODE_PAUSED = "incident-left-paused"
+NODE_JOINING = "incident-node-joining"
+NOT_JOINED = "incident-node-not-joined"
+DOWN_AFTER_FAILURE = "incident-down-after-failure"
+NODE_MAINTENANCE = "node-maintenance"
 
 
-@dataclass(frozen=True, slots=True)
-class Past:
-    """What the history says about the objects that are out of service. Times are in cluster time.
-
-    `departures` has each node that is down, and the last stop of the cluster. `formed_at` is when the cluster got its
-    quorum after that stop. `pauses` has each paused node, by id.
-    """
-
-    departures: Mapping[Key, Departure] = field(default_factory=dict)
-    formed_at: datetime | None = None
-    pauses: Mapping[str, datetime] = field(default_factory=dict)
-    failures: Mapping[Key, Failure] = field(default_factory=dict)
+def planned(item: Item, summary: Message, departure: Departure | None, limit: timedelta | None = None) -> ObjectProblem:
+    """Return that the object is out of service. Without a departure, the time counts from when this is first seen."""
+    operation = departure.operation if departure else ""
+    return replace(
+        problem_of(RuleCode.OUT_OF_SERVICE, item, summary),
+        standing=Standing.PLANNED,
+        since=departure.at if departure else None,
+        wait=limit or (REQUESTED if operation else FROM_OUTSIDE),
+        operation=operation,
+    )
 
 
-@dataclass(frozen=True, slots=True)
-class Plan:
-    """An object may be out of service `until` then. After that, it has this problem."""
-
-    until: datetime
-    problem: ObjectProblem
+def departure_of(change: Transition | None) -> Departure | None:
+    return Departure(change.at, change.operation) if change else None
 
 
-def plans(state: State, past: Past, patched: Collection[str] = ()) -> Iterator[Plan]:
-    """Yield a plan for each object that is out of service. One that has failed has its incident long before."""
-    if state.cluster.has_quorum is False and CLUSTER in past.departures:
-        yield _of_stopped_cluster(state, past.departures[CLUSTER], past)
-    if not state.cluster.has_quorum:
-        return
-    for node in state.nodes():
-        if node.state is NodeState.DOWN and (departure := past.departures.get(key_of(node))):
-            yield _of_node_that_is_down(node, departure, past, is_patched=node.id in patched)
-        elif node.paused and (since := past.pauses.get(node.id)):
-            yield _limited(node, since, PAUSE, say("incident-left-paused", days=PAUSE.days))
+def of_stopped_cluster(state: State, known: Circumstances, now: datetime) -> ObjectProblem | None:
+    """Return the problem of a cluster that the console has shut down. Any other stop is a lost quorum."""
+    incident = known.open.get((RuleCode.QUORUM.value, CLUSTER))
+    if state.cluster.has_quorum or (incident and incident.level is IncidentLevel.CRITICAL):
+        return None
+    stop = _stop_of_cluster(state, known, now)
+    if stop is None or not stop.operation:
+        return None
+    failure = known.records.failures([CLUSTER]).get(CLUSTER)
+    if failure and _follows(failure, stop):
+        return lost_quorum(state) if state.cluster.has_quorum is False else None
+    return planned(state.cluster, say(CLUSTER_OFF), stop)
 
 
-def holds_in(problem: ObjectProblem, state: State) -> bool:
-    """Return whether the object of a plan's problem is out of service in this state, which may be an earlier one."""
-    item = state.get(problem.subject)
-    if not isinstance(item, Node):
-        return state.cluster.has_quorum is False
-    return item.state is NodeState.DOWN or (item.paused and problem.summary.code == LEFT_PAUSED)
-
-
-def _of_stopped_cluster(state: State, stop: Departure, past: Past) -> Plan:
-    if failure := _failure_since(stop, CLUSTER, past):
-        return Plan(failure.at, lost_quorum(state))
-    limit = REQUESTED if stop.is_requested else FROM_OUTSIDE
-    return _limited(state.cluster, stop.at, limit, say("incident-cluster-left-off"))
-
-
-def _of_node_that_is_down(node: Node, departure: Departure, past: Past, *, is_patched: bool) -> Plan:
-    """A patching run reports itself that its node has not returned."""
-    failure = _failure_since(departure, key_of(node), past)
-    if failure and not is_patched:
-        why = to_parameter([failure.reason or say("outcome-unknown")])
-        return Plan(failure.at, _node_down(node, say("incident-down-after-failure", action=failure.action, why=why)))
+def _stop_of_cluster(state: State, known: Circumstances, now: datetime) -> Departure | None:
+    """While the servers are off, the quorum is unknown. The state may be earlier than the records."""
+    past = known.records.past
     stop = past.departures.get(CLUSTER)
-    if stop and past.formed_at and departure.at <= min(stop.at + SAME_MOMENT, past.formed_at):
-        return Plan(past.formed_at + JOINING, _node_down(node, say("incident-node-not-joined")))
-    limit = REQUESTED if departure.is_requested or is_patched else FROM_OUTSIDE
-    return _limited(node, departure.at, limit, say("incident-node-left-off"))
+    if stop and stop.at <= now and (past.formed_at is None or now < past.formed_at):
+        return stop
+    if state.cluster.has_quorum is False:
+        return departure_of(known.records.latest([CLUSTER]).get(CLUSTER))
+    return None
 
 
-def _failure_since(departure: Departure, subject: Key, past: Past) -> Failure | None:
-    failure = past.failures.get(subject)
-    return failure if failure and failure.at >= departure.at - SAME_MOMENT else None
+def of_nodes(
+    state: State, known: Circumstances, failures: Sequence[ObjectProblem], now: datetime
+) -> Iterator[ObjectProblem]:
+    """Yield a problem for each node that is not at work. `failures` are the problems that no plan explains."""
+    failed = {problem.subject for problem in failures if is_node_failure(problem.rule)}
+    for node in state.nodes():
+        if key_of(node) in failed or _has_failed(node, known):
+            continue
+        if node.state is NodeState.JOINING:
+            change = known.records.latest([key_of(node)]).get(key_of(node))
+            yield planned(node, say(NODE_JOINING), departure_of(change), FROM_OUTSIDE)
+        elif node.state in (NodeState.DOWN, NodeState.ISOLATED):
+            yield _of_node_that_is_down(node, known, now)
+        elif is_in_maintenance_mode(node):
+            request = known.records.mode_requests([key_of(node)]).get(key_of(node))
+            yield planned(node, say(NODE_MAINTENANCE, node=node.id), request)
+        elif node.paused or node.state is NodeState.PAUSED or node.drain is DrainState.DRAINING:
+            yield planned(node, say(NODE_PAUSED, days=PAUSE.days), known.records.past.pauses.get(node.id), PAUSE)
 
 
-def _node_down(node: Node, summary: Message) -> ObjectProblem:
-    rule = RULES[RuleCode.NODE_DOWN]
-    return ObjectProblem(rule.code.value, key_of(node), node.name, rule.level, summary)
+def is_in_maintenance_mode(node: Node) -> bool:
+    return any(note.code == NODE_MAINTENANCE for note in (node.information, *node.remarks))
 
 
-def _limited(item: Item, since: datetime, limit: timedelta, summary: Message) -> Plan:
-    rule = RULES[RuleCode.OUT_OF_SERVICE]
-    return Plan(since + limit, ObjectProblem(rule.code.value, key_of(item), item.name, rule.level, summary, since))
+def _has_failed(node: Node, known: Circumstances) -> bool:
+    """Return whether the node is still away after a failure."""
+    return node.state not in IN_SERVICE and (family(RuleCode.NODE_DOWN), key_of(node)) in known.open
+
+
+def with_failed_plan(problem: ObjectProblem, known: Circumstances) -> ObjectProblem:
+    """Return the problem of a node with the summary of its incident, if that says how its plan has ended."""
+    incident = known.open.get(problem.identity)
+    if incident and problem.rule == RuleCode.NODE_DOWN and incident.summary.code in (NOT_JOINED, DOWN_AFTER_FAILURE):
+        return replace(problem, summary=incident.summary)
+    return problem
+
+
+def _of_node_that_is_down(node: Node, known: Circumstances, now: datetime) -> ObjectProblem:
+    """A patching run reports itself that its node has not returned."""
+    records, key = known.records, key_of(node)
+    departure = records.past.departures.get(key)
+    if departure is None or departure.at > now:  # the state is earlier than the records
+        departure = departure_of(records.latest([key]).get(key))
+    is_patched = node.id in records.patched
+    failure = records.failures([key]).get(key)
+    if departure and failure and _follows(failure, departure) and failure.at <= now + SAME_MOMENT and not is_patched:
+        why = to_parameter([failure.reason or say("outcome-unknown")])
+        return problem_of(RuleCode.NODE_DOWN, node, say(DOWN_AFTER_FAILURE, action=failure.action, why=why))
+    if departure and _left_with_cluster(departure, records.past):
+        missing = problem_of(RuleCode.NODE_DOWN, node, say(NOT_JOINED))
+        return replace(missing, standing=Standing.PLANNED, since=records.past.formed_at, wait=JOINING)
+    return planned(node, say(NODE_OFF), departure, REQUESTED if is_patched else None)
+
+
+def _left_with_cluster(departure: Departure, past: Past) -> bool:
+    stop = past.departures.get(CLUSTER)
+    return bool(stop and past.formed_at and departure.at <= min(stop.at + SAME_MOMENT, past.formed_at))
+
+
+def _follows(failure: Failure, departure: Departure) -> bool:
+    return failure.at >= departure.at - SAME_MOMENT
+
+
+def of_stopped_roles(
+    state: State, roles: Sequence[Role], failures: Sequence[ObjectProblem], known: Circumstances
+) -> Iterator[ObjectProblem]:
+    """Yield the `failures` of these roles, as planned where a user's work keeps the role off.
+
+    That includes the roles that wait for others: those have a problem of their own, or are off on purpose.
+    """
+    off = {key_of(role): role for role in roles if role.state is RoleState.OFFLINE and is_down(role)}
+    new = {key: role for key, role in off.items() if (RuleCode.ROLE_FAILED.value, key) not in known.open}
+    explained = _explained_stops(new, known)
+    for problem in failures:
+        if problem.rule != RuleCode.ROLE_FAILED or problem.subject not in explained:
+            yield problem
+    for key, role in off.items():
+        if key in explained or not is_failed(role):
+            problem = problem_of(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
+            yield replace(problem, standing=Standing.PLANNED, wait=ROLE_STOPPED, operation=explained.get(key, ""))
+
+
+def _explained_stops(off: dict[Key, Role], known: Circumstances) -> dict[Key, str]:
+    """Return the operation, or "", for each role that a user has stopped or is about to start.
+
+    Before a start, Pacemaker ends its running actions. An operation that fails explains nothing.
+    """
+    stopped = [key for key, role in off.items() if role.status not in WAITING_STATUSES]
+    if not stopped:
+        return {}
+    last = known.records.latest(stopped)
+    by_user = [key for key in stopped if is_planned(last.get(key))]
+    failures = known.records.failures(by_user)
+    explained = {key: "" for key in stopped if key.id in known.records.starting}
+    for key in by_user:
+        if key not in failures or not _follows(failures[key], Departure(last[key].at)):
+            explained[key] = last[key].operation
+    return explained

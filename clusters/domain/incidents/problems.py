@@ -5,7 +5,7 @@ An object without a problem may still be unhealthy, because its state is unknown
 
 from collections.abc import Iterator, Mapping
 
-from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.incident import ObjectProblem, problem_of
 from clusters.domain.incidents.lasting import OPENS_AFTER, is_lasting_problem_over
 from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.networks import is_network_healthy, network_problems
@@ -13,7 +13,7 @@ from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, po
 from clusters.domain.incidents.redirects import redirect_summary
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
-from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Role, Witness, key_of
+from clusters.domain.items import Disk, Item, Network, Node, Resource, Role, Witness
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement.apart import lasting_meetings
 from clusters.domain.placement.data_losses import LOSES_DATA
@@ -26,6 +26,7 @@ from clusters.domain.states import (
     DiskUse,
     DrainState,
     NodeState,
+    ResourceState,
     RoleState,
     WitnessKind,
     WitnessState,
@@ -92,22 +93,22 @@ def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
         summary = say(
             "incident-running-twice" if role.status == RoleStatus.RUNNING_TWICE else "incident-running-outside"
         )
-        yield _problem(RuleCode.RUNNING_TWICE, role, summary)
+        yield problem_of(RuleCode.RUNNING_TWICE, role, summary)
     elif role.status == RoleStatus.MOVE_BLOCKED:
         summary = say("incident-migration-failed", node=role.owner)
-        yield _problem(RuleCode.ROLE_FAILED, role, summary, IncidentLevel.WARNING)
+        yield problem_of(RuleCode.ROLE_FAILED, role, summary, IncidentLevel.WARNING)
     elif is_failed(role):
-        yield _problem(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
+        yield problem_of(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
     elif role.status == RoleStatus.APPLICATION_CRITICAL:
-        yield _problem(RuleCode.ROLE_FAILED, role, say("incident-application-failed"), IncidentLevel.WARNING)
+        yield problem_of(RuleCode.ROLE_FAILED, role, say("incident-application-failed"), IncidentLevel.WARNING)
     if any(LOSES_DATA in dict(change.params) for change in role.drift):
-        yield _problem(RuleCode.DRIFT, role, say("incident-drift-loses-data"))
+        yield problem_of(RuleCode.DRIFT, role, say("incident-drift-loses-data"))
     elif role.drift:
-        yield _problem(RuleCode.DRIFT, role, say("incident-drift", count=len(role.drift)))
+        yield problem_of(RuleCode.DRIFT, role, say("incident-drift", count=len(role.drift)))
     if role.replication_health is ReplicationHealth.CRITICAL:
-        yield _problem(RuleCode.REPLICATION, role, say("incident-replication"))
+        yield problem_of(RuleCode.REPLICATION, role, say("incident-replication"))
     elif has_old_copy(role):
-        yield _problem(RuleCode.REPLICATION, role, say("incident-replica-too-old"), IncidentLevel.WARNING)
+        yield problem_of(RuleCode.REPLICATION, role, say("incident-replica-too-old"), IncidentLevel.WARNING)
 
 
 def is_failed(role: Role) -> bool:
@@ -141,17 +142,25 @@ def is_healthy(rule: str, item: Item | None, state: State) -> bool:
         return bool(state.cluster.has_quorum) and is_pool_problem_over(rule, item, state)
     if item is None or rule in REPORTED:
         return True
-    if isinstance(item, ClusterInfo):
-        return item.has_quorum is True
+    if rule == RuleCode.STATE_UNKNOWN:
+        return state.cluster.has_quorum is not None
     if not state.cluster.has_quorum:
         return False
+    if rule in OPENS_AFTER:
+        return is_lasting_problem_over(rule, item, state)
+    return _is_known_to_work(rule, item)
+
+
+def _is_known_to_work(rule: str, item: Item) -> bool:
     match item:
         case Node():
-            return is_lasting_problem_over(rule, item, state) if rule in OPENS_AFTER else item.state in IN_SERVICE
+            return item.state in IN_SERVICE
+        case Resource():
+            return item.state in (ResourceState.ONLINE, ResourceState.OFFLINE)
         case Witness():
             return item.type is WitnessKind.NONE or item.state is WitnessState.ONLINE
         case Network():
-            return is_network_healthy(item)
+            return is_network_healthy(rule, item)
         case Disk():
             may_be_full = rule == RuleCode.VOLUME_FULL and None in (item.used_mb, item.capacity_mb)
             return item.state is not DiskState.UNKNOWN and not may_be_full
@@ -164,6 +173,8 @@ def is_healthy(rule: str, item: Item | None, state: State) -> bool:
 def _is_role_healthy(rule: str, role: Role) -> bool:
     if rule == RuleCode.REPLICATION:
         return role.replication_health not in UNHEALTHY
+    if rule in (RuleCode.ROLE_DEGRADED, RuleCode.OUT_OF_SERVICE):
+        return role.state is not RoleState.UNKNOWN
     return rule == RuleCode.DRIFT or role.state is RoleState.ONLINE or not starts_by_itself(role) or is_held(role)
 
 
@@ -175,7 +186,7 @@ def threshold(rule: RuleCode, thresholds: Thresholds) -> int:
 def lost_quorum(state: State) -> ObjectProblem:
     cluster = state.cluster
     summary = say("incident-no-quorum", present=cluster.votes_present, votes=cluster.votes)
-    return _problem(RuleCode.QUORUM, cluster, summary)
+    return problem_of(RuleCode.QUORUM, cluster, summary)
 
 
 def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
@@ -185,59 +196,57 @@ def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
     if cluster.has_quorum is False:
         yield lost_quorum(state)
     elif cluster.is_frozen:
-        yield _problem(RuleCode.QUORUM, cluster, say("incident-frozen", present=present, votes=votes))
+        yield problem_of(RuleCode.QUORUM, cluster, say("incident-frozen", present=present, votes=votes))
+    elif cluster.has_quorum and cluster.forced:
+        yield problem_of(RuleCode.QUORUM, cluster, say("incident-forced-quorum"))
     elif cluster.has_quorum and cluster.survives < wanted and len(state.all(Node)) > 1:
         summary = say("incident-small-margin" if cluster.survives > 0 else "incident-no-margin", count=cluster.survives)
-        yield _problem(RuleCode.QUORUM, cluster, summary, IncidentLevel.WARNING)
+        yield problem_of(RuleCode.QUORUM, cluster, summary, IncidentLevel.WARNING)
 
 
 def _placement_problems(state: State, open_meeting: Message) -> Iterator[ObjectProblem]:
     for node in state.nodes():
         if node.state in IN_SERVICE and node.memory_mb and (node.memory_used_mb or 0) > node.memory_mb:
             summary = say("node-is-overfilled", needed_mb=node.memory_used_mb, memory_mb=node.memory_mb)
-            yield _problem(RuleCode.NODE_OVERFILLED, node, summary)
+            yield problem_of(RuleCode.NODE_OVERFILLED, node, summary)
     if meeting := next(lasting_meetings(state, open_meeting), None):
-        yield _problem(RuleCode.ROLES_TOGETHER, state.cluster, meeting.summary)
+        yield problem_of(RuleCode.ROLES_TOGETHER, state.cluster, meeting.summary)
 
 
 def _witness_problems(witness: Witness | None) -> Iterator[ObjectProblem]:
     down = (WitnessState.OFFLINE, WitnessState.FAILED)
     if witness and witness.type is not WitnessKind.NONE and witness.state in down:
-        yield _problem(RuleCode.WITNESS, witness, say("incident-witness"))
+        yield problem_of(RuleCode.WITNESS, witness, say("incident-witness"))
 
 
 def _node_problems(node: Node) -> Iterator[ObjectProblem]:
     if node.state is NodeState.DOWN:
-        yield _problem(RuleCode.NODE_DOWN, node, node.information or say("incident-node-down"))
+        yield problem_of(RuleCode.NODE_DOWN, node, node.information or say("incident-node-down"))
     elif node.state is NodeState.ISOLATED:
-        yield _problem(RuleCode.NODE_ISOLATED, node, node.information or say("incident-node-isolated"))
+        yield problem_of(RuleCode.NODE_ISOLATED, node, node.information or say("incident-node-isolated"))
     elif node.state is NodeState.QUARANTINED:
-        yield _problem(RuleCode.NODE_QUARANTINED, node, node.information or say("incident-node-quarantined"))
+        yield problem_of(RuleCode.NODE_QUARANTINED, node, node.information or say("incident-node-quarantined"))
     elif node.state is NodeState.UNKNOWN and node.information.code in UNCLEAN:
         delays = (remark for remark in node.remarks if remark.code in FENCING_DELAYS)
-        yield _problem(RuleCode.NODE_TO_BE_FENCED, node, next(delays, node.information))
+        yield problem_of(RuleCode.NODE_TO_BE_FENCED, node, next(delays, node.information))
     if node.drain is DrainState.FAILED and node.state not in LOST:
-        yield _problem(RuleCode.DRAIN_STUCK, node, node.information or say("incident-drain-failed"))
+        yield problem_of(RuleCode.DRAIN_STUCK, node, node.information or say("incident-drain-failed"))
 
 
 def _volume_problems(disk: Disk, state: State, full: int) -> Iterator[ObjectProblem]:
     if disk.state is DiskState.FAILED and not _is_unused(disk, state):
-        yield _problem(RuleCode.VOLUME_FAILED, disk, disk.information or say("incident-volume-failed"))
+        yield problem_of(RuleCode.VOLUME_FAILED, disk, disk.information or say("incident-volume-failed"))
     elif redirected := redirect_summary(disk, state):
-        yield _problem(RuleCode.VOLUME_REDIRECTED, disk, redirected)
+        yield problem_of(RuleCode.VOLUME_REDIRECTED, disk, redirected)
     if (space := disk.space) is None:
         return
     percent = space.used_mb * FULL // space.all_mb
     if percent >= full:
         level = IncidentLevel.CRITICAL if percent >= (full + FULL) / 2 else IncidentLevel.WARNING
-        yield _problem(RuleCode.VOLUME_FULL, disk, say("incident-volume-full", percent=percent), level)
+        yield problem_of(RuleCode.VOLUME_FULL, disk, say("incident-volume-full", percent=percent), level)
 
 
 def _is_unused(disk: Disk, state: State) -> bool:
     """Return whether the disk belongs to a role that a user stopped. Its state is then not checked any more."""
     role = state.find(Role, disk.role)
     return role is not None and role.state is RoleState.OFFLINE and not role.persistent_online
-
-
-def _problem(rule: RuleCode, item: Item, summary: Message, level: IncidentLevel | None = None) -> ObjectProblem:
-    return ObjectProblem(rule.value, key_of(item), item.name, level or RULES[rule].level, summary)

@@ -19,16 +19,20 @@ class RuleCode(StrEnum):
     NODE_QUARANTINED = "node-quarantined"
     NODE_TO_BE_FENCED = "node-to-be-fenced"
     OUT_OF_SERVICE = "out-of-service"
+    NO_FAILOVER = "no-failover"
+    CORE_RESOURCE = "core-resource"
     HYPERVISOR_DOWN = "hypervisor-down"
     NODE_OVERFILLED = "node-overfilled"
     ROLES_TOGETHER = "roles-together"
     ROLE_FAILED = "role-failed"
+    ROLE_DEGRADED = "role-degraded"
     RUNNING_TWICE = "running-twice"
     REPLICATION = "replication"
     TEST_FORGOTTEN = "test-forgotten"
     DRAIN_STUCK = "drain-stuck"
     VOLUME_FAILED = "volume-failed"
     VOLUME_REDIRECTED = "volume-redirected"
+    VOLUME_UNREACHABLE = "volume-unreachable"
     VOLUME_FULL = "volume-full"
     MIRROR_DEGRADED = "mirror-degraded"
     POOL_FAILED = "pool-failed"
@@ -37,9 +41,11 @@ class RuleCode(StrEnum):
     DRIVE_FAILED = "drive-failed"
     STORAGE_MAINTENANCE = "storage-maintenance"
     NETWORK_FAILED = "network-failed"
+    STORAGE_NETWORK = "storage-network"
     NO_RESPONSE = "no-response"
     LOGON_REFUSED = "logon-refused"
     DATA_MISSING = "data-missing"
+    STATE_UNKNOWN = "state-unknown"
     DRIFT = "drift"
     OPERATION_FAILED = "operation-failed"
     PATCHING_WAITS = "patching-waits"
@@ -78,10 +84,14 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NODE_TO_BE_FENCED, _C),
         # `plans` has the times after which planned work becomes this problem.
         Rule(RuleCode.OUT_OF_SERVICE, _W),
+        Rule(RuleCode.NO_FAILOVER, _W),
+        # The cluster restarts a failed name or address, and both are offline while their group moves.
+        Rule(RuleCode.CORE_RESOURCE, _W, only_after_min=5),
         Rule(RuleCode.HYPERVISOR_DOWN, _C),
         Rule(RuleCode.NODE_OVERFILLED, _W, only_after_min=2),
         Rule(RuleCode.ROLES_TOGETHER, _W, only_after_min=30),
         Rule(RuleCode.ROLE_FAILED, _C, only_after_min=2),
+        Rule(RuleCode.ROLE_DEGRADED, _W),
         Rule(RuleCode.RUNNING_TWICE, _C),
         Rule(RuleCode.REPLICATION, _C, only_after_min=5),
         Rule(RuleCode.TEST_FORGOTTEN, _W, only_after_min=15),
@@ -89,6 +99,7 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.DRAIN_STUCK, _W, only_after_min=15),
         Rule(RuleCode.VOLUME_FAILED, _C),
         Rule(RuleCode.VOLUME_REDIRECTED, _W, only_after_min=10),
+        Rule(RuleCode.VOLUME_UNREACHABLE, _W, only_after_min=5),
         # In percent. Half of the rest is the threshold for a critical level: 80 and 90 %.
         Rule(RuleCode.VOLUME_FULL, _C, only_after_min=15, threshold=80),
         Rule(RuleCode.MIRROR_DEGRADED, _W),
@@ -100,10 +111,12 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.STORAGE_MAINTENANCE, _W, only_after_min=15),
         # Critical if it is the only network between the nodes.
         Rule(RuleCode.NETWORK_FAILED, _C, only_after_min=2),
+        Rule(RuleCode.STORAGE_NETWORK, _W, only_after_min=2),
         Rule(RuleCode.NO_RESPONSE, _C, only_after_min=2),
         # A node refuses logons for a while after each restart.
         Rule(RuleCode.LOGON_REFUSED, _W, only_after_min=5),
         Rule(RuleCode.DATA_MISSING, _W, only_after_min=5),
+        Rule(RuleCode.STATE_UNKNOWN, _W, only_after_min=10),
         Rule(RuleCode.DRIFT, _W, only_after_min=60, alerts=False),
         Rule(RuleCode.OPERATION_FAILED, _W),
         # Whoever installs the updates needs some minutes until the run can continue.
@@ -116,17 +129,17 @@ RULES: dict[str, Rule] = {
 }
 """All rules by code, in the order of pages."""
 
-STATE_RULES = frozenset(RuleCode) - {
-    RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
-    RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
-    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.TEST_FORGOTTEN,
-    RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
-    RuleCode.POOL_AT_RISK, RuleCode.NODE_OVERFILLED, RuleCode.ROLES_TOGETHER, RuleCode.PATCHING_LEFT_OFF,
-    RuleCode.HYPERVISOR_DOWN, RuleCode.MIRROR_DEGRADED, RuleCode.OUT_OF_SERVICE,
-}  # fmt: skip
+STATE_RULES = frozenset({
+    RuleCode.QUORUM, RuleCode.WITNESS, RuleCode.NODE_DOWN, RuleCode.NODE_ISOLATED, RuleCode.NODE_QUARANTINED,
+    RuleCode.NODE_TO_BE_FENCED, RuleCode.ROLE_FAILED, RuleCode.RUNNING_TWICE, RuleCode.VOLUME_FAILED,
+    RuleCode.VOLUME_REDIRECTED,
+})  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 
-NO_FAILURES = (RuleCode.DRIFT, RuleCode.REPLICATION, RuleCode.OUT_OF_SERVICE)
+NO_FAILURES = (
+    RuleCode.DRIFT, RuleCode.REPLICATION, RuleCode.OUT_OF_SERVICE, RuleCode.NO_FAILOVER, RuleCode.ROLE_DEGRADED,
+    RuleCode.STATE_UNKNOWN, RuleCode.VOLUME_UNREACHABLE,
+)  # fmt: skip
 """Rules that do not say that their object has failed."""
 
 _NODE_RULES = frozenset({
@@ -136,6 +149,9 @@ _NODE_RULES = frozenset({
 
 OF_QUORUM = (RuleCode.QUORUM, RuleCode.NO_RESPONSE)
 """Rules under which a lost quorum appears. Windows usually stops responding with it."""
+
+OF_CONTACT = frozenset({RuleCode.NO_RESPONSE, RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING})
+"""Rules about the console's connection to the cluster."""
 
 
 def is_node_failure(rule: str) -> bool:

@@ -22,6 +22,7 @@ from clusters.presenters.board.machines import MachineTile, present_machines
 from clusters.presenters.board.notes import card_notes
 from clusters.presenters.board.tiles import Tiles
 from clusters.presenters.lists.facts import Note
+from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.states import StateMark
@@ -67,6 +68,8 @@ def present_card(board: BoardFacts, node: Node) -> NodeCard:
     card = _without_roles(
         board.cluster.slug, board.look, node, board.labels[node.id], roles, load, source, get_language()
     )
+    if excused := excused_nodes(board.cluster).get(node.id):
+        card = replace(card, mark=excused)
     if board.look is not Look.PATTERNS:
         failure = board.failures.nodes.get(node.id)
         since = failure.began_at if failure and node.state is NodeState.DOWN else None

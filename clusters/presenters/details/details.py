@@ -21,6 +21,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.details.availability import availability, availability_of
 from clusters.presenters.details.return_offer import ReturnOffer, is_away, return_offer
 from clusters.presenters.lists import listing
+from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.protections import ProtectionLine, protection_line
 from clusters.presenters.words import states, values
 from clusters.presenters.words.actions import operation_label
@@ -170,7 +171,7 @@ def mark(subject: TabSubject) -> StateMark | None:
         case "role":
             return states.role_mark(subject.item)
         case "node":
-            return states.node_mark(subject.item)
+            return excused_nodes(subject.cluster).get(subject.id) or states.node_mark(subject.item)
         case "disk" | "network" | "resource" as kind:
             tables = {"disk": states.DISK, "network": states.NETWORK, "resource": states.RESOURCE}
             return states.mark(tables[kind], subject.item.state)

@@ -14,7 +14,7 @@ from clusters.domain.placement.capacity import Capacity
 from clusters.domain.placement.host_memory import doubtful_mb
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.resilience import has_direct_storage
-from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState, NodeState
+from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState
 from clusters.presenters.actions.links import properties_url
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
 from clusters.presenters.details.draining import Draining, draining, why_it_stayed
@@ -35,6 +35,7 @@ from clusters.presenters.incidents.notes import incident_notes, move_back_notes
 from clusters.presenters.lists.columns.disks import disk_space
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow
+from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.pools import drives
 from clusters.presenters.words import states, values
@@ -96,7 +97,8 @@ def _node_notes(subject: TabSubject, node: Node, is_explained: bool) -> tuple[No
     notes += move_back_notes(subject.cluster, node.id)
     text = sentence(node.information, subject.names)
     if text and not is_explained and states.node_severity(node) >= 2:
-        notes.append(Note(states.node_mark(node).word, text, "crit" if node.state == NodeState.DOWN else "warn"))
+        mark = excused_nodes(subject.cluster).get(node.id) or states.node_mark(node)
+        notes.append(Note(mark.word, text, "warn" if mark.tone == "unk" else mark.tone))
     info = subject.state.find(ClusterInfo, "self")
     if info and info.hint:
         notes.append(Note(_("Note"), sentence(info.hint, subject.names)))

@@ -19,7 +19,28 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NODE_TO_BE_FENCED: (lazy("Check the fencing device"), lazy("Roles start elsewhere only after fencing.")),
     RuleCode.OUT_OF_SERVICE: (
         lazy("Put it back into service"),
-        lazy("Start or resume it when the work is done. If the work takes longer, acknowledge this incident."),
+        lazy("Do that when the work is done. If the work takes longer, acknowledge this incident."),
+    ),
+    RuleCode.NO_FAILOVER: (
+        lazy("Make sure that roles can fail over"),
+        lazy("Otherwise the failure of one node keeps roles down, or starts them twice."),
+    ),
+    RuleCode.CORE_RESOURCE: (
+        lazy("Read the events of the resource"),
+        lazy("If a cluster name cannot log on, repair its computer object in Active Directory."),
+    ),
+    RuleCode.ROLE_DEGRADED: (lazy("Check the role"), lazy("Look at its last events, and at the guest if it has one.")),
+    RuleCode.VOLUME_UNREACHABLE: (
+        lazy("Check the storage paths and the mounts of the node"),
+        lazy("Until then, these roles cannot fail over to it."),
+    ),
+    RuleCode.STORAGE_NETWORK: (
+        lazy("Check the cables, the switch and the network adapters"),
+        lazy("The cluster does not use this network itself, but iSCSI or SMB storage may."),
+    ),
+    RuleCode.STATE_UNKNOWN: (
+        lazy("Check these objects on a node"),
+        lazy("The console cannot notice problems in data that it lacks."),
     ),
     RuleCode.RUNNING_TWICE: (
         lazy("Turn off all but one of the machines"),

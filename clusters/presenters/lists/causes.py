@@ -1,7 +1,4 @@
-"""What is wrong in a cluster: the causes of its open incidents, ordered by harm, each with its roles that are down.
-
-Every page that lists problems or counts roles that are down takes them from here.
-"""
+"""What is wrong in a cluster: the causes of its open incidents, ordered by harm, each with its roles that are down."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -10,23 +7,21 @@ from datetime import datetime
 from django.db.models import QuerySet
 
 from clusters.domain.incidents.causes import by_cause, lost_paths
-from clusters.domain.incidents.harm import Rank, harm_of, is_still_down, is_unknown, rank, rank_of_lost_quorum
+from clusters.domain.incidents.harm import Rank, harm_of, is_still_down, rank, rank_of_lost_quorum
 from clusters.domain.incidents.incident import SETTLED, IncidentOutcome
 from clusters.domain.incidents.outcomes import is_running, outcome_of
-from clusters.domain.incidents.problems import is_down
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.placement.recovery import by_priority
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
+from clusters.incidents.margins import margin_now
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
 from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, state_of
-from clusters.presenters.lists.margins import margin_now
 from clusters.presenters.lists.preempted import preempted_roles
-from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.past_records import open_incidents
 
 
@@ -81,26 +76,6 @@ def open_causes(cluster: Cluster) -> tuple[CommonCause, ...]:
     return tuple(sorted(causes, key=lambda cause: (cause.rank, cause.number)))
 
 
-@cached_until_change
-def down_roles(cluster: Cluster) -> tuple[Role, ...]:
-    """Return the roles that should serve and do not, the most important first.
-
-    A role can be down a moment before its incident is stored, so the state counts too.
-    """
-    of_causes = (role for cause in open_causes(cluster) for role in cause.down)
-    by_state = filter(is_down, role_counts(cluster).with_issues.values())
-    return tuple(by_priority({role.id: role for role in (*of_causes, *by_state) if role.is_workload}.values()))
-
-
-def count_unknown_roles(cluster: Cluster, is_old: bool) -> int:
-    """Return how many roles are not known to run, nor counted as down. In an old state, that is all that should run."""
-    unknown = {role.id for role in role_counts(cluster).with_issues.values() if is_unknown(role) and role.is_workload}
-    if is_old:
-        roles = state_of(cluster).all(Role)
-        unknown.update(role.id for role in roles if role.persistent_online and role.is_workload)
-    return len(unknown.difference(role.id for role in down_roles(cluster)))
-
-
 def restarting(down: Iterable[Role]) -> int:
     """Return how many of these roles are starting."""
     return sum(outcome_of(role) is IncidentOutcome.STARTING and role.persistent_online for role in down)
@@ -146,7 +121,8 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     nodes = lost_paths(first.rule, summary_of(first))
     began_at = min(row.began_at for row in incidents) if nodes else first.began_at
     is_acknowledged = all(row.acknowledged_at for row in incidents)
-    harm = harm_of({row.rule: row.level for row in incidents}, len(down), interrupted)
+    problems = ((row.rule, row.level, row.summary.get("code", "")) for row in incidents)
+    harm = harm_of(problems, len(down), interrupted)
     place = rank(harm, len(down), spare, is_acknowledged, began_at)
     if first.rule == RuleCode.QUORUM and first.level == IncidentLevel.CRITICAL and not state.cluster.has_quorum:
         place = rank_of_lost_quorum(state, is_acknowledged, began_at)

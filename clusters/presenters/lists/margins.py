@@ -9,15 +9,12 @@ from clusters.domain.items import Role
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
-from clusters.domain.verdicts.margin import Margin, margin
-from clusters.domain.verdicts.relevance import may_change_margin
+from clusters.domain.verdicts.margin import Margin
 from clusters.domain.verdicts.verdict import Limit, Reason
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence, with_remedy
 from clusters.presenters.words.verdicts import LIMITS
-
-_known: dict[int, tuple[State, Margin]] = {}
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,21 +32,6 @@ class MarginWords:
     limit: str
     is_in_turn: bool
     lacks_memory: bool  # for the failure of a single node
-
-
-def margin_now(cluster_id: int | None, state: State) -> Margin:
-    """Return the margin. With an id, it is kept until a change can affect it."""
-    if cluster_id is None:
-        return margin(state)
-    known = _known.get(cluster_id)
-    found = known[1] if known and not may_change_margin(known[0], state) else margin(state)
-    _known[cluster_id] = state, found
-    return found
-
-
-def forget(cluster_id: int) -> None:
-    """Forget a cluster that was removed."""
-    _known.pop(cluster_id, None)
 
 
 def margin_words(found: Margin, state: State) -> MarginWords:

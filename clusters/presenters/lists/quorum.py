@@ -8,7 +8,8 @@ from django.utils.translation import ngettext
 from clusters.domain.items import ClusterInfo, Witness
 from clusters.domain.state import State
 from clusters.domain.states import WitnessState
-from clusters.presenters.lists.margins import MarginWords, margin_now, margin_words
+from clusters.incidents.margins import margin_now
+from clusters.presenters.lists.margins import MarginWords, margin_words
 from clusters.presenters.words import values
 
 

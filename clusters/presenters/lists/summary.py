@@ -1,35 +1,31 @@
 """The summary of a cluster for the status strip, the tree and the start page."""
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from clusters.contract.backend import DATA_MISSING, STILL_READING
 from clusters.contract.member_checks import ENDPOINT_SOURCE
 from clusters.domain.incidents.harm import SEVERITIES, Harm
-from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED
-from clusters.domain.incidents.pools import pool_problems
-from clusters.domain.incidents.problems import is_down
-from clusters.domain.incidents.rules import IncidentLevel, RuleCode
+from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
-from clusters.domain.pools.items import StoragePool
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL, UNKNOWN
 from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
-from clusters.models.query_internals import rows
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
-from clusters.presenters.lists.causes import count_unknown_roles, down_roles, open_causes
-from clusters.presenters.lists.doubts import with_doubt
+from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.down import down_sentence, headline
-from clusters.presenters.lists.issues import Issue, find_issues, severity
-from clusters.presenters.lists.planned_restarts import restarting_nodes
+from clusters.presenters.lists.issues import Issue, find_issues
+from clusters.presenters.lists.present_work import Work, excused_nodes, planned_problems, present_work
+from clusters.presenters.lists.problems import count_unknown_roles, down_roles, is_shut_down, sources_of
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts
-from clusters.presenters.past_records import sources_then
+from clusters.presenters.lists.state_severities import severities_by_kind
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -60,7 +56,7 @@ class ContactSummary:
 
 @dataclass(frozen=True, slots=True)
 class ClusterSummary:
-    """The figures of one cluster. `severity` is that of its worst issue.
+    """The figures of one cluster. `severity` is that of its worst issue, or else of planned work.
 
     `severity_of_states` does not ask why an object is in its state, as the API always has.
     """
@@ -85,7 +81,10 @@ class ClusterSummary:
     contact: ContactSummary
     issues: tuple[Issue, ...]  # the worst ones
     issues_by_harm: Counter[Harm]  # of all issues
-    restarting_nodes: frozenset[str]
+    work: tuple[Work, ...]
+    work_count: int
+    excused_nodes: Mapping[str, StateMark]
+    is_shut_down: bool
     are_issues_seen: bool
     hint: str
     is_copy: bool = False
@@ -107,9 +106,11 @@ class ClusterSummary:
     @property
     def headline(self) -> str:
         harm = self.issues[0].rank.harm if self.issues else None
-        if harm is None and self.restarting_nodes:
+        if harm is None and self.is_shut_down:
+            return self.mark.word
+        if harm is None and self.work:
             harm = Harm.PLANNED
-        down = {node.id for node in self.nodes if node.state is NodeState.DOWN} - self.restarting_nodes
+        down = [node for node in self.nodes if node.state is NodeState.DOWN and node.id not in self.excused_nodes]
         leads = bool(self.issues) and self.issues[0].kind == Node.kind
         return headline(harm, self.down_roles, self.unknown_roles, len(down) if leads else 0)
 
@@ -120,13 +121,19 @@ class ClusterSummary:
     @property
     def seen_nodes(self) -> frozenset[str]:
         """The ids of the nodes whose issues users have acknowledged."""
-        of_nodes = [issue for issue in self.issues if issue.kind == "node"]
-        unseen = {issue.id for issue in of_nodes if not issue.seen_by}
-        return frozenset(issue.id for issue in of_nodes) - unseen
+        seen, unseen = set[str](), set[str]()
+        for issue in self.issues:
+            nodes = (issue.problem.subject.id,) if issue.kind == Node.kind else issue.nodes
+            (seen if issue.seen_by else unseen).update(nodes)
+        return frozenset(seen - unseen)
 
     def node_mark(self, node: Node) -> StateMark:
         """Return the mark of a node. It has no colour if users have acknowledged what is wrong."""
-        return node_mark(node, node.id in self.seen_nodes, node.id in self.restarting_nodes)
+        mark = self.unseen_mark(node)
+        return replace(mark, tone="calm") if node.id in self.seen_nodes else mark
+
+    def unseen_mark(self, node: Node) -> StateMark:
+        return self.excused_nodes.get(node.id) or states.node_mark(node)
 
     @property
     def simulated(self) -> bool:
@@ -142,20 +149,9 @@ class ClusterSummary:
         return f"({text})" if text and self.contact.old else text
 
 
-def node_mark(node: Node, is_seen: bool, is_restarting: bool) -> StateMark:
-    mark = StateMark("busy", "work", gettext("Restarting")) if is_restarting else states.node_mark(node)
-    return replace(mark, tone="calm") if is_seen else mark
-
-
 def shown_roles(state: State) -> tuple[Role, ...]:
     """Return the roles without the internal groups of the cluster."""
     return tuple(role for role in state.all(Role) if role.type not in INTERNAL_ROLES)
-
-
-def _severity_of_pools(state: State) -> int:
-    of_resources = (severity(states.RESOURCE, pool.state) for pool in state.all(StoragePool))
-    of_health = (CRITICAL if one.level is IncidentLevel.CRITICAL else NEEDS_ATTENTION for one in pool_problems(state))
-    return max((*of_resources, *of_health), default=0)
 
 
 @cached_until_change
@@ -166,41 +162,44 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     contact = contact_of(cluster)
     roles = role_counts(cluster)
     quorum = with_margin(quorum_words(info, witness, contact.old, contact.without_quorum), cache_id(cluster), state)
-    down, planned = down_roles(cluster), restarting_nodes(cluster)
-    nodes = [node for node in state.nodes() if node.id not in planned]
-    worst_severity = {
-        "role": CRITICAL if down else roles.worst,
-        "disk": max((severity(states.DISK, disk.state) for disk in state.all(Disk)), default=0),
-        "pool": _severity_of_pools(state),
-        "network": max((severity(states.NETWORK, network.state) for network in state.all(Network)), default=0),
-        "node": max(map(states.node_severity, nodes), default=0),
-        "quorum": max(quorum.severity, quorum.witness_severity),
-    }
-    issues = find_issues(cluster, state, quorum, contact.failure if contact.old else "", roles)
+    of_states = severities_by_kind(state, roles, quorum)
     of_contact = UNKNOWN if info is None or contact.failing_since else 0
-    unknown = count_unknown_roles(cluster, contact.old)
-    is_unknown = info is None or info.has_quorum is None or contact.old or unknown > 0
-    lacks_data = contact.failing_since is not None and not contact.old
-    issues = with_doubt(issues, cluster, is_unknown=is_unknown, lacks_data=lacks_data)
-    worst = SEVERITIES[issues.worst[0].rank.harm] if issues.worst else min(max(worst_severity.values()), CHANGING)
+    issues, work, excused = find_issues(cluster), present_work(cluster), excused_nodes(cluster)
+    down, unknown = down_roles(cluster), count_unknown_roles(cluster, contact.old)
+    worst = SEVERITIES[issues.worst[0].rank.harm] if issues.worst else CHANGING * bool(work)
+    is_off = is_shut_down(cluster)
     is_silent = contact.old and not contact.without_quorum
-    # Nodes that report their stopped service are the ones that still have power.
-    nodes_down = [one for one in nodes if one.state is NodeState.DOWN and one.information.code != SERVICE_STOPPED]
-    of_roles = CRITICAL if any(map(is_down, roles.with_issues.values())) else roles.worst
-    of_states = {**worst_severity, "role": of_roles, "node": CRITICAL if planned else worst_severity["node"]}
+    nodes_down = [node for node in state.nodes() if node.state is NodeState.DOWN and node.id not in excused]
+    node_tones = ((excused.get(node.id) or states.node_mark(node)).tone for node in state.nodes())
+    badges = of_states | {"node": max(map(states.severity_of_tone, node_tones), default=0)}
+    badges["role"] = CRITICAL if down else roles.worst
     return ClusterSummary(
         slug=cluster.slug, name=cluster.name, backend=cluster.backend, description=_translated(cluster.description),
         profile=(info.profile if info else "") or cluster.profile, severity=worst,
-        worst_severity=_badges(cluster, worst_severity, worst),
-        severity_of_states=max(of_contact, *of_states.values()),
-        mark=states.mark(states.CLUSTER, worst), info=info, quorum=quorum, nodes=state.nodes(), roles=roles.total,
-        statuses=dict(roles.statuses), roles_on=roles.owners,
+        worst_severity=_badges(cluster, badges, worst), severity_of_states=max(of_contact, *of_states.values()),
+        mark=_mark(worst, is_shut_down=is_off), info=info, quorum=_at_most(quorum, worst), nodes=state.nodes(),
+        roles=roles.total, statuses=dict(roles.statuses), roles_on=roles.owners,
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
-        issues_by_harm=issues.by_harm, restarting_nodes=planned, are_issues_seen=issues.are_seen,
+        issues_by_harm=issues.by_harm, are_issues_seen=issues.are_seen, work=work,
+        work_count=len(planned_problems(cluster)) if work else 0, excused_nodes=excused, is_shut_down=is_off,
         hint=sentence(info.hint, names_of(state)) if info else "", is_copy=cluster.is_copy,
         down=down_sentence(down, 0 if is_silent else unknown, open_causes(cluster), nodes_down),
         down_roles=len(down), unknown_roles=unknown, last_margin=_last_margin(cluster, state) if is_silent else "",
     )  # fmt: skip
+
+
+def _mark(severity: int, *, is_shut_down: bool) -> StateMark:
+    mark = states.mark(states.CLUSTER, severity)
+    return replace(mark, word=pgettext("state", "Shut down")) if is_shut_down and severity == CHANGING else mark
+
+
+def _at_most(quorum: QuorumWords, severity: int) -> QuorumWords:
+    """Return the words without a colour that the cluster does not have: a small margin can belong to planned work."""
+    if severity >= NEEDS_ATTENTION:
+        return quorum
+    margin = quorum.margin and replace(quorum.margin, severity=min(quorum.margin.severity, severity))
+    of_witness = min(quorum.witness_severity, severity)
+    return replace(quorum, severity=min(quorum.severity, severity), witness_severity=of_witness, margin=margin)
 
 
 def _badges(cluster: Cluster, of_states: dict[str, int], worst: int) -> dict[str, int]:
@@ -235,7 +234,7 @@ def contact_of(cluster: Cluster) -> ContactSummary:
     at, wall = (snapshot.at, snapshot.read_at) if snapshot.read_at else (None, None)
     moment = moment_of(cluster)
     at, wall = (moment.end, moment.wall) if moment else (at, wall)
-    sources = sources_then(cluster, moment) if moment else rows(Source, "cluster", cluster.pk)
+    sources = sources_of(cluster)
     has_responded = any(source.seen_at for source in sources)
     # An old endpoint is no failure: it answers, and the page Connection names it.
     failing = [source for source in sources if source.failing_since and source.name != ENDPOINT_SOURCE]

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from django.utils.translation import gettext as _
 
 from clusters.models import Cluster
-from clusters.presenters.lists.causes import down_roles
 from clusters.presenters.lists.down import MAX_NAMES
+from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.quorum import QuorumWords
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.page_urls import page_url
@@ -52,5 +52,5 @@ def present_answer(cluster: Cluster) -> Answer:
         margin_detail="" if is_explained else summary.margin_detail,
         lines=lines[:MAX_OPEN_LINES],
         folded=lines[MAX_OPEN_LINES:],
-        unlisted=summary.issue_count - len(lines),
+        unlisted=summary.issue_count + summary.work_count - len(lines),
     )

@@ -1,4 +1,4 @@
-"""One line for each issue of a cluster, on its overview and on the start page."""
+"""One line for each issue of a cluster and for its planned work, on its overview and on the start page."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -9,24 +9,20 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.harm import SEVERITIES
-from clusters.incidents.records import without_roles
+from clusters.domain.incidents.rules import OF_CONTACT
 from clusters.models import Cluster
-from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.causes import open_causes
-from clusters.presenters.lists.doubts import DOUBT
-from clusters.presenters.lists.down import failure_title
-from clusters.presenters.lists.issues import Issue
+from clusters.presenters.lists.issues import MAX_ISSUES, Issue
+from clusters.presenters.lists.present_work import Work
 from clusters.presenters.lists.summary import ClusterSummary, summarize
-from clusters.presenters.page_urls import page_url
-from clusters.presenters.pages.issue_times import issue_times
 from clusters.presenters.words import states
-from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.states import StateMark
 
 
 @dataclass(frozen=True, slots=True)
 class AttentionLine:
-    """Something that needs a person. The word of the `mark` is its title, and `href` leads to its object."""
+    """A problem, or planned work. The word of the `mark` is its title, and `href` leads to its object."""
 
     mark: StateMark
     href: str
@@ -36,12 +32,15 @@ class AttentionLine:
     seen_by: str
     cause: int | None  # the number of its first incident
     incident_href: str
+    until: datetime | None = None  # the end of a plan, by the same clock
 
 
 @cached_until_change
 def attention_lines(cluster: Cluster) -> tuple[AttentionLine, ...]:
-    """Return what needs attention, the worst first."""
-    return tuple(_line(cluster, issue) for issue in summarize(cluster).issues)
+    """Return what needs attention, the worst first, and then the planned work."""
+    summary = summarize(cluster)
+    work = summary.work[:MAX_ISSUES]
+    return (*(_line(summary, issue) for issue in summary.issues), *(_work_line(summary, one) for one in work))
 
 
 @cached_until_change
@@ -53,38 +52,36 @@ def situation_stamp(cluster: Cluster) -> int:
     return crc32(repr((causes, nodes)).encode())
 
 
-def _line(cluster: Cluster, issue: Issue) -> AttentionLine:
-    summary, cause = summarize(cluster), issue.cause
+def _line(summary: ClusterSummary, issue: Issue) -> AttentionLine:
+    cause = issue.cause
     look = states.mark(states.CLUSTER, SEVERITIES[issue.rank.harm])
-    title, text = _title(summary, issue, names_of(state_of(cluster))), _text(summary, issue)
-    is_about_contact = issue.kind == DOUBT or (issue.kind == "cluster" and summary.contact.old)
-    if is_about_contact:
-        since = summary.contact.failing_since
-    else:
-        since = cause.began_at if cause else issue.since or issue_times(cluster).get((issue.kind, issue.id))
+    title, text = issue.title, _text(summary, issue)
+    is_about_contact = issue.problem.rule in OF_CONTACT and summary.contact.failing_since is not None
+    if not is_about_contact and not (issue.kind == "cluster" and summary.contact.without_quorum):
         title, text = summary.mark_if_old(title), summary.mark_if_old(text)
-    is_verdict = issue.kind == "cluster" and summary.quorum.margin is not None
     return AttentionLine(
         mark=StateMark(look.shape, "calm" if issue.seen_by else look.tone, title),
-        href=page_url("capacity", cluster.slug) if is_verdict else issue.href,
+        href=issue.href,
         text=text,
-        since=since,
+        since=summary.contact.failing_since if is_about_contact else issue.since,
         clock="wall" if is_about_contact else "both",
         seen_by=issue.seen_by,
         cause=cause.number if cause else None,
-        incident_href=reverse("incident", args=[cluster.slug, cause.number]) if cause else "",
+        incident_href=reverse("incident", args=[summary.slug, cause.number]) if cause else "",
     )
 
 
-def _title(summary: ClusterSummary, issue: Issue, names: Names) -> str:
-    if issue.cause and not issue.cause.nodes:
-        return failure_title(without_roles(issue.cause.rows[0]), names)
-    if issue.kind in (DOUBT, "witness"):
-        return issue.name
-    if issue.kind != "cluster":
-        return f"{issue.name}: {issue.mark.word}"
-    margin = summary.quorum.margin
-    return silence_title(summary, summary.name) or (margin.short if margin else summary.quorum.sentence)
+def _work_line(summary: ClusterSummary, work: Work) -> AttentionLine:
+    if not work.who:
+        text = ""
+    elif work.reason:
+        text = _("By %(name)s: %(reason)s") % {"name": work.who, "reason": work.reason}
+    else:
+        text = _("By %(name)s") % {"name": work.who}
+    title = work.title if summary.is_shut_down else summary.mark_if_old(work.title)
+    return AttentionLine(
+        StateMark("maint", "work", title), work.href, text, work.since, "both", "", None, "", work.until
+    )
 
 
 def silence_title(summary: ClusterSummary, name: str) -> str:
@@ -94,7 +91,8 @@ def silence_title(summary: ClusterSummary, name: str) -> str:
         return _("%(name)s has not been read yet") % {"name": name}
     if contact.is_reading:
         return _("%(name)s is still being read") % {"name": name}
-    return _("%(name)s does not respond") % {"name": name} if contact.old and not contact.without_quorum else ""
+    is_silent = contact.old and not contact.without_quorum and not summary.is_shut_down
+    return _("%(name)s does not respond") % {"name": name} if is_silent else ""
 
 
 def _text(summary: ClusterSummary, issue: Issue) -> str:
@@ -106,4 +104,4 @@ def _text(summary: ClusterSummary, issue: Issue) -> str:
             cause.affected,
         )
         return text % {"running": cause.running, "count": cause.affected}
-    return issue.text.removeprefix(f"{summary.quorum.sentence}.").strip()
+    return issue.text

@@ -87,7 +87,7 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
         missing=_("not reported") if is_read else _("unknown"),
         down=down_or_unknown(summary.down_roles, summary.unknown_roles),
         worst=_worst(cluster),
-        more=max(summary.issue_count - 1, 0),
+        more=max((summary.issue_count or summary.work_count) - 1, 0),
         hint=_hint(summary),
         patching=patching_link(cluster),
     )
@@ -119,5 +119,6 @@ def _worst(cluster: Cluster) -> AttentionLine | None:
     """The page compares clusters, so it has the clock of the console only."""
     line = next(iter(attention_lines(cluster)), None)
     if line and line.since and line.clock != "wall":
-        return replace(line, since=wall_time(cluster, line.since), clock="wall")
+        until = wall_time(cluster, line.until) if line.until else None
+        return replace(line, since=wall_time(cluster, line.since), until=until, clock="wall")
     return line

@@ -19,9 +19,9 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.answer import IncidentAnswer, named
 from clusters.presenters.incidents.shift import Shift, present_shift
 from clusters.presenters.incidents.step_list import StepList
-from clusters.presenters.lists.causes import down_roles
 from clusters.presenters.lists.down import down_or_unknown
-from clusters.presenters.lists.summary import node_mark, shown_roles, summarize
+from clusters.presenters.lists.problems import down_roles
+from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.pages.all_clusters import cluster_rank, needs_attention
 from clusters.presenters.words import states
@@ -102,6 +102,8 @@ def _answer(worst_first: list[Cluster]) -> IncidentAnswer:
     shape = worst.mark.shape if worst.issues else ""
     if troubled := [cluster.name for cluster in worst_first if needs_attention(cluster)]:
         text = _("Needs attention: %(names)s") % {"names": named(troubled)}
+    elif planned := [summary.name for summary in summaries if summary.work]:
+        text = _("Planned work: %(names)s") % {"names": named(planned)}
     elif len(summaries) > 1:
         text = _("All %(count)s clusters are normal.") % {"count": len(summaries)}
     else:
@@ -178,9 +180,7 @@ def _nodes(cluster: Cluster) -> Iterator[HandoverLine]:
         if node.state is not NodeState.UP or node.paused or node.drain is not DrainState.NONE:
             text = summary.mark_if_old(sentence(node.information, names))
             href = reverse("node", args=[cluster.slug, node.id])
-            yield HandoverLine(
-                node.name, href, cluster.name, node_mark(node, False, node.id in summary.restarting_nodes), text
-            )
+            yield HandoverLine(node.name, href, cluster.name, summary.unseen_mark(node), text)
 
 
 def _operation(cluster: Cluster, operation: Operation) -> HandoverLine:

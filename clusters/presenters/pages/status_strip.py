@@ -3,24 +3,25 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.utils.translation import gettext as _
-
 from clusters.contract.backend import QUIET_INTERVAL_SECONDS
+from clusters.domain.incidents.lasting import WITHOUT_FENCING
+from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
+from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
 from clusters.domain.items import Node
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
-from clusters.presenters.lists.doubts import DOUBT
 from clusters.presenters.lists.facts import StateLink
-from clusters.presenters.lists.issues import INCIDENT, Issue
-from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
-from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, node_mark, summarize
+from clusters.presenters.lists.issues import Issue
+from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, summarize
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.patching_link import patching_link
 from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
 
 LONG_INTERVAL_SECONDS = 2
+IN_OTHER_PARTS = frozenset({*OF_CONTACT, RuleCode.QUORUM, RuleCode.WITNESS, RuleCode.NO_FAILOVER})
+"""The rules whose problems the strip shows after its headline."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,13 +59,14 @@ class Strip:
 def present_strip(cluster: Cluster) -> Strip:
     summary = summarize(cluster)
     capacity, capacity_tone = _capacity(summary)
-    worst = next(iter(summary.issues), None)
+    headline, headline_href = _headline(summary)
+    in_work = {work.subject.id for work in summary.work if work.subject.kind == Node.kind}
     return Strip(
         slug=cluster.slug,
         href=page_url("cluster", cluster.slug),
         mark=summary.page_mark,
-        headline=_headline(summary, worst),
-        headline_href=worst.href if worst else page_url("cluster", cluster.slug),
+        headline=headline,
+        headline_href=headline_href or page_url("cluster", cluster.slug),
         quorum=summary.quorum.sentence,
         quorum_tone=states.TONES[summary.quorum.severity],
         witness=summary.quorum.witness if summary.quorum.witness_severity else "",
@@ -74,7 +76,7 @@ def present_strip(cluster: Cluster) -> Strip:
         drains=tuple(
             StateLink(_drain(node, summary), page_url("node", cluster.slug, node.id))
             for node in summary.nodes
-            if node.paused or node.drain != DrainState.NONE or node.id in summary.restarting_nodes
+            if node.paused or node.drain != DrainState.NONE or node.id in in_work
         )[:3],
         patching=patching_link(cluster),
         failing_since=summary.contact.failing_since,
@@ -99,21 +101,27 @@ def _long_interval(contact: ContactSummary) -> float | None:
     return seconds if seconds >= LONG_INTERVAL_SECONDS and not is_quiet_pace else None
 
 
-def _headline(summary: ClusterSummary, worst: Issue | None) -> str:
-    """Return what is down, or else the object that most needs attention, with its state."""
-    # In maintenance mode every role has a warning, so show the mode instead.
-    is_in_maintenance = summary.info is not None and summary.info.hint.code == "cluster-maintenance-mode"
-    if is_in_maintenance and (not worst or worst.severity <= NEEDS_ATTENTION):
-        return _("The cluster is in maintenance mode")
+def _headline(summary: ClusterSummary) -> tuple[str, str]:
+    """Return what is down, or else what most needs attention, or else the planned work; and its URL."""
+    worst = next(iter(summary.issues), None)
+    href = worst.href if worst else ""
     if summary.down:
-        return summary.down if summary.contact.without_quorum else summary.mark_if_old(summary.down)
-    if worst is None or worst.kind in ("cluster", "witness", DOUBT):
-        return ""
-    return worst.name if worst.kind == INCIDENT else f"{worst.name}: {worst.mark.word}"
+        return summary.down if summary.contact.without_quorum else summary.mark_if_old(summary.down), href
+    if worst:
+        return "" if _is_in_other_part(worst) else worst.title, href
+    # Nodes have a part of their own, and the mark says that the cluster is shut down.
+    work = (one for one in summary.work if one.subject.kind != Node.kind and not summary.is_shut_down)
+    return next(((one.title, one.href) for one in work), ("", ""))
+
+
+def _is_in_other_part(issue: Issue) -> bool:
+    if issue.problem.summary.code in (QUORUM_IN_DOUBT, *WITHOUT_FENCING):
+        return False
+    return issue.problem.rule in IN_OTHER_PARTS
 
 
 def _drain(node: Node, summary: ClusterSummary) -> StateMark:
-    mark = node_mark(node, False, node.id in summary.restarting_nodes)
+    mark = summary.unseen_mark(node)
     text = summary.mark_if_old(f"{node.name} {mark.word.lower()}")
     return StateMark(mark.shape, "calm" if summary.contact.old else mark.tone, text)
 

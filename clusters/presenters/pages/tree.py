@@ -232,11 +232,14 @@ def _nodes(summary: ClusterSummary, opened: str = "") -> tuple[TreeItem, ...]:
     shown = {opened, *(node.id for node in worst)}
     nodes = (node for node in summary.nodes if node.id in shown)
     language = get_language()
-    return tuple(_node_item(summary.slug, node, summary.roles_on[node.id], language) for node in nodes)
+    return tuple(
+        _node_item(summary.slug, node, summary.roles_on[node.id], summary.excused_nodes.get(node.id), language)
+        for node in nodes
+    )
 
 
 @lru_cache(maxsize=MAX_CACHED_NODES)
-def _node_item(slug: str, node: Node, roles: int, _language: str | None) -> TreeItem:
+def _node_item(slug: str, node: Node, roles: int, excused: StateMark | None, _language: str | None) -> TreeItem:
     # Cached, because each update of the tree has every node, and few of them have changed.
     return TreeItem(
         dom_id=dom_id(Key("node", node.id), f"tree-{slug}"),
@@ -246,7 +249,7 @@ def _node_item(slug: str, node: Node, roles: int, _language: str | None) -> Tree
         href=page_url("node", slug, node.id),
         count=str(roles),
         count_label=counts.count_text("roles", roles),
-        badge=_node_badge(node),
+        badge=excused or _node_badge(node),
     )
 
 

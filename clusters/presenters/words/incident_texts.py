@@ -32,6 +32,41 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NODE_QUARANTINED: (lazy("%(name)s is in quarantine"), lazy("%(name)s was in quarantine")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("%(name)s will be fenced"), lazy("%(name)s had to be fenced")),
     RuleCode.OUT_OF_SERVICE: (lazy("%(name)s is still out of service"), lazy("%(name)s was out of service")),
+    "incident-forced-quorum": (lazy("%(name)s runs with a forced quorum"), lazy("%(name)s ran with a forced quorum")),
+    RuleCode.NO_FAILOVER: (lazy("%(name)s cannot lose a node"), lazy("%(name)s could not lose a node")),
+    **dict.fromkeys(
+        ("fencing-disabled", "no-fencing-device", "node-not-fenceable"),
+        (lazy("Fencing does not protect %(name)s"), lazy("Fencing did not protect %(name)s")),
+    ),
+    RuleCode.CORE_RESOURCE: (
+        lazy("The core resource %(name)s has failed"),
+        lazy("The core resource %(name)s had failed"),
+    ),
+    RuleCode.ROLE_DEGRADED: (lazy("%(name)s needs attention"), lazy("%(name)s needed attention")),
+    "incident-heartbeat-lost": (
+        lazy("The guest of %(name)s does not respond"),
+        lazy("The guest of %(name)s did not respond"),
+    ),
+    "incident-role-stuck": (lazy("%(name)s is stuck"), lazy("%(name)s was stuck")),
+    "incident-role-restarts": (lazy("%(name)s keeps failing"), lazy("%(name)s kept failing")),
+    "incident-application-failed": (
+        lazy("A service in %(name)s has failed"),
+        lazy("A service in %(name)s had failed"),
+    ),
+    RuleCode.VOLUME_UNREACHABLE: (
+        lazy("%(name)s cannot reach a shared volume"),
+        lazy("%(name)s could not reach a shared volume"),
+    ),
+    RuleCode.STATE_UNKNOWN: (
+        lazy("The state of %(name)s is not fully known"),
+        lazy("The state of %(name)s was not fully known"),
+    ),
+    "incident-quorum-in-doubt": (
+        lazy("The quorum of %(name)s may be lost"),
+        lazy("The quorum of %(name)s may have been lost"),
+    ),
+    "incident-not-read": (lazy("%(name)s has not been read yet"),) * 2,
+    "windows-still-reading": (lazy("%(name)s is still being read"), lazy("%(name)s did not respond")),
     "incident-migration-failed": (lazy("The live migration of %(name)s failed"),) * 2,
     RuleCode.HYPERVISOR_DOWN: (
         lazy("libvirt does not respond on %(name)s"),
@@ -83,9 +118,9 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Disks of %(name)s are in storage maintenance mode"),
         lazy("Disks of %(name)s were in storage maintenance mode"),
     ),
-    RuleCode.NETWORK_FAILED: (
-        lazy("The network %(name)s is interrupted"),
-        lazy("The network %(name)s was interrupted"),
+    **dict.fromkeys(
+        (RuleCode.NETWORK_FAILED, RuleCode.STORAGE_NETWORK),
+        (lazy("The network %(name)s is interrupted"), lazy("The network %(name)s was interrupted")),
     ),
     RuleCode.NO_RESPONSE: (lazy("%(name)s does not respond"), lazy("%(name)s did not respond")),
     RuleCode.DATA_MISSING: (lazy("Data of %(name)s is missing"), lazy("Data of %(name)s was missing")),
@@ -148,8 +183,11 @@ def incident_title(incident: Incident, names: Names | None = None) -> str:
     if incident.rule == RuleCode.ROLES_TOGETHER and names is not None and "roles" in params:
         text = gettext("%(roles)s shared %(node)s") if is_past else gettext("%(roles)s share %(node)s")
         return text % {"roles": params["roles"], "node": names.get(params["node"], params["node"])}
-    # A patching run repeats the message of its node, but has the name of the cluster.
-    is_exact = incident.summary.code in TITLES and incident.rule != RuleCode.PATCHING_WAITS
+    # A patching run repeats the message of its node, and a role that of the cluster.
+    is_repeated = incident.rule == RuleCode.PATCHING_WAITS or (
+        incident.rule == RuleCode.ROLE_FAILED and incident.summary.code == "no-fencing-device"
+    )
+    is_exact = incident.summary.code in TITLES and not is_repeated
     key = incident.summary.code if is_exact else incident.rule
     if is_past and incident.rule == RuleCode.QUORUM and incident.highest_level is IncidentLevel.CRITICAL:
         # After a loss, the quorum was at risk until more nodes returned.
@@ -159,6 +197,15 @@ def incident_title(incident: Incident, names: Names | None = None) -> str:
         "name": incident.name,
         "action": operation(params.get("action", "")),
     }
+
+
+def paths_title(nodes: Iterable[str], volumes: int, names: Names) -> str:
+    """Return one title for the volumes to which these nodes have lost their path."""
+    shown = ", ".join(names.get(node, node) for node in nodes)
+    text = ngettext(
+        "%(nodes)s: no direct path to %(count)s volume", "%(nodes)s: no direct path to %(count)s volumes", volumes
+    )
+    return text % {"nodes": shown, "count": volumes}
 
 
 def cause_text(incident: Incident, names: Names) -> str:

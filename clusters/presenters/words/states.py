@@ -140,7 +140,7 @@ LEVEL: dict[int, Entry] = {
 
 CLUSTER: dict[int, Entry] = {
     0: ("running", "calm", lazy("Normal")),
-    1: ("running", "calm", lazy("Normal")),
+    1: ("maint", "work", lazy("Planned work")),
     2: ("warn", "warn", lazy("Warning")),
     3: ("unknown", "unk", lazy("Unknown")),
     4: ("crit", "crit", lazy("Critical")),
@@ -189,5 +189,8 @@ def node_mark(node: Node | models.Node) -> StateMark:
 
 def node_severity(node: Node | models.Node) -> int:
     """Return how bad the state of a node is: 0 (normal) to 4 (critical)."""
-    tone = NODE.get(node_word(node), NODE["unknown"])[1]
+    return severity_of_tone(NODE.get(node_word(node), NODE["unknown"])[1])
+
+
+def severity_of_tone(tone: str) -> int:
     return TONES.index(tone) if tone in TONES else 1

@@ -13,7 +13,7 @@ from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.details import details
-from clusters.presenters.lists.causes import count_unknown_roles
+from clusters.presenters.lists.problems import count_unknown_roles
 from tests.support import sample_cluster
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import VirtualMachine

@@ -13,7 +13,7 @@ from clusters.domain.messages import say
 from clusters.domain.states import RoleState, RoleType
 from clusters.models import Wall
 from clusters.operations import services
-from clusters.presenters.lists import causes
+from clusters.presenters.lists import causes, problems
 from tests.support import sample_cluster, sample_incident
 
 
@@ -50,12 +50,12 @@ def test_a_cause_counts_only_the_workloads_that_it_still_keeps_down():
     fail(cluster, 5, starting="STARTING", running="STARTING", core="FAILED", failed="RESTARTED", warned="RESTARTED")
     (cause,) = causes.open_causes(cluster)
     assert ([one.id for one in cause.down], cause.restarted, cause.running) == (["starting"], 2, 1)
-    assert {one.id for one in causes.down_roles(cluster)} == {"starting", "failed"}
+    assert {one.id for one in problems.down_roles(cluster)} == {"starting", "failed"}
 
 
 def test_old_data_makes_every_role_unknown_that_should_run():
     cluster = stored("one")
-    assert [causes.count_unknown_roles(cluster, is_old) for is_old in (False, True)] == [1, 4]
+    assert [problems.count_unknown_roles(cluster, is_old) for is_old in (False, True)] == [1, 4]
 
 
 def test_only_roles_that_should_run_count_as_restarting():

@@ -31,7 +31,7 @@ def test_planned_work_does_not_hide_a_forced_quorum(cluster):
     info = next(item for item in sample_cluster.items() if isinstance(item, ClusterInfo))
     sample_cluster.store(cluster, instead=(replace(info, forced=True),))
     assert "Draining" in titles()
-    assert "Forced quorum" in titles()
+    assert "runs with a forced quorum" in titles()
 
 
 @pytest.mark.parametrize(("other", "is_known"), [(IncidentOutcome.RESTARTED, True), (IncidentOutcome.UNKNOWN, False)])

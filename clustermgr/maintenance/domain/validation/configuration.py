@@ -12,9 +12,9 @@ from clustermgr.maintenance.domain.validation.definition import (
     unknown,
     warning,
 )
-from clustermgr.maintenance.domain.validation.subnets import spare_addresses
 from clusters.domain.items import Role
 from clusters.domain.messages import say, to_parameter
+from clusters.domain.placement.subnets import spare_addresses
 from clusters.domain.state import State
 from clusters.domain.states import ResourceState, RoleType
 from clusters.domain.text.name_lists import listed

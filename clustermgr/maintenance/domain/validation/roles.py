@@ -13,7 +13,6 @@ from clustermgr.maintenance.domain.validation.definition import (
     unknown,
     warning,
 )
-from clustermgr.maintenance.domain.validation.subnets import spare_addresses
 from clusters.domain.affinity import (
     OF_SITES,
     TOGETHER,
@@ -27,8 +26,9 @@ from clusters.domain.bookings import Bookings
 from clusters.domain.items import Role
 from clusters.domain.messages import say, to_parameter
 from clusters.domain.placement.capacity import without_memory
+from clusters.domain.placement.subnets import has_only_spare_addresses_offline
 from clusters.domain.state import State
-from clusters.domain.states import INTERNAL_ROLES, ResourceState, RoleState
+from clusters.domain.states import INTERNAL_ROLES, RoleState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_owners
 from clusters.domain.verdicts.margin import single_failures
@@ -42,15 +42,11 @@ def all_working(state: State, at: datetime) -> Findings:
     roles = _roles(state)
     if found := [role for role in roles if role.state is RoleState.FAILED]:
         yield failed(say("found-roles-failed", roles=listed(found), count=len(found)), found)
-    if found := [role for role in roles if role.state is RoleState.PARTIAL and not _only_spares_offline(state, role)]:
+    partial = (role for role in roles if role.state is RoleState.PARTIAL)
+    if found := [role for role in partial if not has_only_spare_addresses_offline(state, role.id)]:
         yield warning(say("found-roles-partial", roles=listed(found), count=len(found)), found)
     if found := [role for role in roles if role.state is RoleState.UNKNOWN]:
         yield unknown(say("found-roles-unknown", roles=listed(found)), found)
-
-
-def _only_spares_offline(state: State, role: Role) -> bool:
-    down = [resource for resource in state.resources_of(role.id) if resource.state is not ResourceState.ONLINE]
-    return bool(down) and down == spare_addresses(state, role.id)
 
 
 def enough_possible_owners(state: State, at: datetime) -> Findings:

@@ -3,11 +3,9 @@
 from collections import defaultdict
 
 from clustermgr.maintenance.domain.validation.definition import on_real_windows
-from clusters.domain.items import Interface, Network, Node, Resource
+from clusters.domain.items import Interface, Network, Node
 from clusters.domain.state import State
-from clusters.domain.states import NetworkState, NetworkUse, ResourceState
-
-ADDRESSES = frozenset({"ip-address", "ipv6 address", "ipv6 tunnel address"})
+from clusters.domain.states import NetworkState, NetworkUse
 
 
 def cluster_networks_of(state: State) -> defaultdict[str, set[str]]:
@@ -42,11 +40,3 @@ def migrating_through_routers(state: State) -> set[str]:
     adapters = (adapter for adapter in state.all(Interface) if adapter.state is NetworkState.UP)
     others = len(state.nodes()) - 1
     return {adapter.node for adapter in adapters if len(chosen.get(adapter.network, ())) == others}
-
-
-def spare_addresses(state: State, role: str) -> list[Resource]:
-    """Return the addresses that are offline while another one is online. Each subnet has its own."""
-    addresses = [resource for resource in state.resources_of(role) if resource.type.casefold() in ADDRESSES]
-    if not on_real_windows(state) or all(address.state is not ResourceState.ONLINE for address in addresses):
-        return []
-    return [address for address in addresses if address.state is ResourceState.OFFLINE]

@@ -5,7 +5,6 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clustermgr.maintenance.domain.patching.run import Run
-from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services.patching import run_of
 from clusters.models import Cluster
@@ -13,8 +12,6 @@ from clusters.models.query_internals import Prepared
 from clusters.presenters.current_state import cached_until_change, moment_of
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.words.states import StateMark
-
-RESTARTED = (PatchingStage.PATCHING, PatchingStage.RESTARTING, PatchingStage.FAILED)
 
 _open_runs = Prepared(lambda cluster: PatchingRun.objects.filter(cluster=cluster, ended_at=None)[:1])
 
@@ -24,13 +21,6 @@ def open_run(cluster: Cluster) -> tuple[PatchingRun, Run] | None:
     """Return the run that is open now. How far a run was at an earlier moment is not stored."""
     rows = () if moment_of(cluster) else _open_runs(cluster.pk)
     return next(((row, run_of(row)) for row in rows), None)
-
-
-def expected_back(cluster: Cluster) -> dict[str, bool]:
-    """Return for the nodes that the run restarts, or has given up, whether it still expects them back."""
-    found = open_run(cluster)
-    works = [work for work in found[1].nodes if work.stage in RESTARTED] if found else []
-    return {work.node: work.stage is not PatchingStage.FAILED and not work.needs_person for work in works}
 
 
 @cached_until_change

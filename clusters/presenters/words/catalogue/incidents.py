@@ -5,6 +5,7 @@ from django.utils.translation import ngettext_lazy
 
 from clusters.presenters.words.catalogue.refusals import operation
 from clusters.presenters.words.sentences import Sentences
+from clusters.presenters.words.states import ROLE, mark
 
 SENTENCES = Sentences(
     {
@@ -83,6 +84,39 @@ SENTENCES = Sentences(
         "incident-node-left-off": lazy("The node was taken out of service, and has not returned."),
         "incident-cluster-left-off": lazy("The cluster was shut down, and has not been started again."),
         "incident-left-paused": lazy("The node has been paused for more than %(days)s days, and takes no roles."),
+        "incident-node-joining": lazy("The node has begun to join the cluster, and has not finished."),
+        "incident-forced-quorum": lazy(
+            "Only this part of the cluster is running. Nodes that start elsewhere must not form a second cluster."
+        ),
+        "incident-quorum-in-doubt": lazy(
+            "The Cluster service is stopped on the nodes that respond. The others may still run roles."
+        ),
+        "incident-not-read": lazy("The console has not read the cluster yet."),
+        "incident-quorum-unknown": lazy("The cluster does not say whether it has quorum."),
+        "incident-state-unknown": lazy("The cluster does not say whether these are running: %(names)s."),
+        "incident-parts-unknown": lazy("The cluster does not report the state of these objects: %(names)s."),
+        "incident-margin-unknown": lazy("The console cannot tell whether the cluster can lose a node. %(why)s"),
+        "incident-no-failover": lazy("If %(node)s fails: %(why)s"),
+        "incident-core-failed": lazy(
+            "Roles keep running, but Kerberos, DNS registration and live migrations may fail without it."
+        ),
+        "incident-core-other-failed": lazy("The cluster itself uses this resource."),
+        "incident-core-offline": lazy("The core resource was taken offline, and has not been brought online again."),
+        "incident-volume-offline": lazy("The volume is offline, so its virtual machines cannot run."),
+        "incident-volume-maintenance": lazy("The disk is in maintenance mode, so the cluster does not monitor it."),
+        "incident-redirected-by-user": lazy("Redirected access was turned on, and has not been turned off again."),
+        "incident-volume-unreachable": lazy("Roles that need these volumes cannot run on the node: %(volumes)s."),
+        "incident-role-partial": lazy("Some resources of the role are offline."),
+        "incident-role-locked": lazy("The role is locked, so it cannot be moved."),
+        "incident-role-stuck": lazy("The role has made no progress for 15 minutes: %(status)s."),
+        "incident-heartbeat-lost": lazy("The virtual machine runs, but has sent no heartbeat for 10 minutes."),
+        "incident-role-restarts": lazy("The role has failed %(count)s times in the last 24 hours."),
+        "incident-replication-warns": lazy("Hyper-V warns about the health of the replication."),
+        "incident-network-impaired": lazy("Not all nodes reach each other on this network."),
+        "incident-storage-network-down": lazy("No node is connected to the network. Storage may depend on it."),
+        "incident-storage-network-nodes": lazy(
+            "These nodes are not connected to the network: %(nodes)s. Their storage may depend on it."
+        ),
         "incident-operation-failed": ngettext_lazy(
             "%(count)s operation failed, or its result is unknown: %(action)s.",
             "%(count)s operations failed, or their results are unknown: %(action)s.",
@@ -90,5 +124,9 @@ SENTENCES = Sentences(
         ),
         "incident-operation-failed-because": lazy("%(why)s"),
     },
-    {("incident-operation-failed", "action"): operation, ("incident-down-after-failure", "action"): operation},
+    {
+        ("incident-operation-failed", "action"): operation,
+        ("incident-down-after-failure", "action"): operation,
+        ("incident-role-stuck", "status"): lambda status: mark(ROLE, status).word,
+    },
 )

@@ -15,7 +15,6 @@ from clusters.contract.ssh.errors import TimedOut
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import InjectFault, MoveRole, PauseNode, StopRole
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.incidents.lasting import LastingProblems
 from clusters.domain.incidents.problems import is_healthy
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
@@ -25,6 +24,7 @@ from clusters.domain.verdicts.margin import margin
 from clusters.domain.verdicts.outage import drain, failure
 from tests.backends.pacemaker.machines.file_cluster import AGENT, CONFIG, FileCluster, domain
 from tests.backends.pacemaker.pacemaker_programs import build_cib, dummy, meta, needs_pacemaker, pairs
+from tests.support.assessments import Assessments
 from vms.domain.commands import LiveMigrate
 
 pytestmark = [needs_pacemaker, pytest.mark.slow]
@@ -124,9 +124,9 @@ async def test_a_machine_is_not_stopped_without_its_libvirt(hosts):
 
 async def test_the_incident_opens_after_a_minute_and_ends_with_an_answer(hosts):
     down, healthy = await hosts.state_with(node2=CRASHED), await hosts.state_with()
-    problems = LastingProblems()
-    assert not problems.observe(down, AT)
-    (problem,) = problems.observe(down, AT + timedelta(minutes=1))
+    problems = Assessments()
+    assert not problems.due(down, AT)
+    (problem,) = problems.due(down, AT + timedelta(minutes=1))
     assert (problem.rule, problem.name) == ("hypervisor-down", "node2")
     assert [is_healthy(problem.rule, state.find(Node, "2"), state) for state in (down, healthy)] == [False, True]
 

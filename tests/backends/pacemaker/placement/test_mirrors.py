@@ -10,7 +10,6 @@ from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.commands import Failback, PauseNode, ResumeNode, StopNode
-from clusters.domain.incidents.lasting import LastingProblems
 from clusters.domain.incidents.problems import is_healthy
 from clusters.domain.items import Node, Role
 from clusters.domain.verdicts.can_run import can_run
@@ -28,6 +27,7 @@ from tests.backends.pacemaker.pacemaker_programs import (
     read_view,
     run_program,
 )
+from tests.support.assessments import Assessments
 
 pytestmark = needs_pacemaker
 
@@ -103,10 +103,10 @@ def test_a_run_does_not_take_both_copies_at_once(tmp_path):
 
 def test_only_a_lasting_state_is_an_incident(tmp_path):
     behind, current = (cluster_state(mirrored(tmp_path, score), tmp_path) for score in (10, 10000))
-    problems = LastingProblems()
+    problems = Assessments()
     for minute, state in ((0, behind), (10, current), (11, behind), (25, behind)):
-        assert not problems.observe(state, AT + timedelta(minutes=minute))
-    (problem,) = problems.observe(behind, AT + timedelta(minutes=26))
+        assert not problems.due(state, AT + timedelta(minutes=minute))
+    (problem,) = problems.due(behind, AT + timedelta(minutes=26))
     assert (problem.rule, problem.name) == ("mirror-degraded", "node2")
     assert [is_healthy(problem.rule, state.find(Node, "2"), state) for state in (behind, current)] == [False, True]
 

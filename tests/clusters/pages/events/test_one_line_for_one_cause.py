@@ -65,7 +65,7 @@ def lose_path(cluster: Cluster, **more: object) -> None:
 def test_machines_that_failed_with_their_node_are_one_line(cluster: Cluster) -> None:
     lose_node(cluster)
     (issue,) = issues(cluster)
-    assert (issue.name, issue.mark.word) == ("AMS-HV05", "Down")
+    assert issue.title == "AMS-HV05 failed"
     assert issue.text.endswith("4 roles are affected.")
     assert summarize(cluster).issue_count == 1
 
@@ -80,9 +80,9 @@ def test_machines_that_still_do_not_run_after_the_return_of_their_node_are_one_l
 def test_a_lost_path_is_one_line_with_the_node_that_lost_it(cluster: Cluster, alice: Client) -> None:
     lose_path(cluster)
     (issue,) = issues(cluster)
-    assert (issue.name, issue.href) == ("AMS-HV01", "/clusters/ams/nodes/ams-hv01")
-    assert issue.text == "No direct path to 4 volumes: CSV-01, CSV-02, CSV-03, CSV-04."
-    assert "No direct path to 4 volumes" in alice.get("/").content.decode()
+    assert (issue.title, issue.href) == ("AMS-HV01: no direct path to 4 volumes", "/clusters/ams/nodes/ams-hv01")
+    assert issue.text == "CSV-01, CSV-02, CSV-03, CSV-04."
+    assert "no direct path to 4 volumes" in alice.get("/").content.decode()
 
 
 def test_a_lost_path_colours_a_node_with_an_acknowledged_incident(cluster: Cluster) -> None:
@@ -152,7 +152,7 @@ def test_the_strip_names_the_cause_of_its_level_also_after_an_acknowledgement(cl
     add(cluster, "volume-failed", "csv-01", say("incident-volume-failed"), acknowledged=True)
     Incident.objects.update(acknowledged_by_name="alice")
     strip = present_strip(cluster)
-    assert (strip.mark.word, strip.headline) == ("Critical", "CSV-01: Failed")
+    assert (strip.mark.word, strip.headline) == ("Critical", "The volume CSV-01 has failed")
 
 
 def test_a_lost_path_is_one_mark_in_the_time_bar(cluster: Cluster) -> None:

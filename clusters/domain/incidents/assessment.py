@@ -1,0 +1,93 @@
+"""The one list of a cluster's problems. Pages, walls, incidents and alerts show it, and search no state themselves."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from clusters.domain.commands import CLUSTER
+from clusters.domain.incidents import lasting, maintenance, modes, plans
+from clusters.domain.incidents.circumstances import Circumstances
+from clusters.domain.incidents.core_resources import core_problems
+from clusters.domain.incidents.degraded_roles import degradation
+from clusters.domain.incidents.incident import Identity, ObjectProblem, Standing
+from clusters.domain.incidents.problems import Thresholds, find_causes, role_problems
+from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
+from clusters.domain.incidents.trials import is_test_role
+from clusters.domain.incidents.unknowns import unknown_problems
+from clusters.domain.items import Role
+from clusters.domain.messages import NOTHING
+from clusters.domain.state import State
+from clusters.domain.states import INTERNAL_ROLES
+from clusters.domain.times import pauses
+
+MEETING: Identity = (RuleCode.ROLES_TOGETHER.value, CLUSTER)
+
+
+def assess(
+    state: State, roles: Iterable[Role], known: Circumstances, thresholds: Thresholds, now: datetime
+) -> tuple[ObjectProblem, ...]:
+    """Return the problems of the cluster and of these roles at a cluster time, each with its level and its standing.
+
+    Callers pass only the roles that can have a problem, because a cluster can have thousands. The consequences of
+    planned work are left out. Of several problems with the same identity, the last one counts.
+    """
+    stop = plans.of_stopped_cluster(state, known, now)
+    meeting = known.open[MEETING].summary if MEETING in known.open else NOTHING
+    if stop is None:
+        causes = [plans.with_failed_plan(problem, known) for problem in find_causes(state, thresholds, meeting)]
+        failures = maintenance.unexplained((*causes, *known.reported), state, known)
+        found = [*_conditions(state, known, failures, now), *_of_roles(state, roles, known), *failures]
+    else:
+        may_be_off = stop.rule == RuleCode.OUT_OF_SERVICE  # the servers of a cluster that was shut down
+        found = [stop, *(problem for problem in known.reported if not (may_be_off and problem.rule in OF_CONTACT))]
+    by_identity = {problem.identity: problem for problem in found}
+    return tuple(_judged(problem, known, now) for problem in by_identity.values())
+
+
+def _conditions(
+    state: State, known: Circumstances, failures: Sequence[ObjectProblem], now: datetime
+) -> Iterator[ObjectProblem]:
+    """Yield the plans, and the problems that have to last."""
+    margin = known.margin if lasting.has_all_nodes(state) else None
+    if all(problem.rule != RuleCode.NO_RESPONSE for problem in failures):
+        yield from unknown_problems(state, margin)
+    if state.cluster.has_quorum:
+        yield from lasting.lasting_problems(state, margin)
+        yield from plans.of_nodes(state, known, failures, now)
+        yield from modes.of_cluster_and_volumes(state, known.records)
+        yield from core_problems(state, known.records)
+
+
+def _of_roles(state: State, roles: Iterable[Role], known: Circumstances) -> Iterator[ObjectProblem]:
+    if not state.cluster.has_quorum:
+        return
+    own = [role for role in roles if role.type not in INTERNAL_ROLES and not is_test_role(role)]
+    failures = [problem for role in own for problem in role_problems(role, state)]
+    yield from filter(None, (degradation(role, state) for role in own))
+    yield from modes.of_roles(state, own, known.records)
+    yield from plans.of_stopped_roles(state, own, failures, known)
+
+
+def _judged(problem: ObjectProblem, known: Circumstances, now: datetime) -> ObjectProblem:
+    """Return the problem with the time since which it is seen, and as due if its time is over."""
+    if problem.standing is Standing.DUE:
+        return problem
+    earlier = known.waiting.get(problem.identity)
+    if problem.since is None and problem.wait is not None:
+        is_same = earlier is not None and (earlier.summary == problem.summary or not problem.restarts_on_progress)
+        problem = replace(problem, since=earlier.since if earlier and is_same else now)
+    if _is_over(problem, now) or _continues_incident(problem, known):
+        return replace(problem, standing=Standing.DUE)
+    return problem
+
+
+def _is_over(problem: ObjectProblem, now: datetime) -> bool:
+    return problem.since is not None and problem.wait is not None and pauses.is_over(problem.wait, problem.since, now)
+
+
+def _continues_incident(problem: ObjectProblem, known: Circumstances) -> bool:
+    """An incident does not wait a second time. Other planned work on its object has its own time."""
+    incident = known.open.get(problem.identity)
+    if incident is None:
+        return False
+    return problem.rule != RuleCode.OUT_OF_SERVICE or incident.summary.code == problem.summary.code

@@ -1,0 +1,73 @@
+"""Finds the objects whose state a cluster does not tell, although it responds. That is never "nothing wrong"."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
+from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.items import Disk, Item, Network, Role, Witness
+from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.placement import hypervisors
+from clusters.domain.pools.items import StoragePool
+from clusters.domain.state import State
+from clusters.domain.states import (
+    INTERNAL_ROLES,
+    DiskState,
+    NetworkState,
+    NodeState,
+    ResourceState,
+    WitnessKind,
+    WitnessState,
+)
+from clusters.domain.text.name_lists import listed
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.domain.values.role_statuses import UNKNOWN, RoleStatus
+from clusters.domain.verdicts.margin import Margin
+from clusters.domain.verdicts.recovery import UNCLEAN
+
+OPENS_AFTER = timedelta(minutes=1)
+QUORUM_UNKNOWN = "incident-quorum-unknown"
+STATE_UNKNOWN = "incident-state-unknown"
+HIDES_ROLES = frozenset({QUORUM_UNKNOWN, STATE_UNKNOWN})
+"""The summaries which leave it open whether roles run."""
+
+
+def unknown_problems(state: State, margin: Margin | None) -> Iterator[ObjectProblem]:
+    """Yield at most one problem. Parts are also unknown for a moment while they move or a node starts."""
+    if state.cluster.has_quorum is None:
+        yield _problem(state, say(QUORUM_UNKNOWN), Standing.EARLY)
+    elif not state.cluster.has_quorum:
+        return
+    elif found := _nodes_and_roles(state):
+        yield _problem(state, say(STATE_UNKNOWN, names=listed(found)), Standing.EARLY)
+    elif found := _parts(state):
+        yield _problem(state, say("incident-parts-unknown", names=listed(found)), Standing.USUAL)
+    elif margin and margin.severity == UNKNOWN:
+        why = to_parameter([margin.missing[0].message])
+        yield _problem(state, say("incident-margin-unknown", why=why), Standing.USUAL)
+
+
+def _nodes_and_roles(state: State) -> Sequence[Item]:
+    """A node that has left, or whose hypervisor is down, explains its roles by a problem of its own."""
+    nodes = state.nodes()
+    unknown = [node for node in nodes if node.state is NodeState.UNKNOWN and node.information.code not in UNCLEAN]
+    away = {node.id for node in nodes if node.state not in IN_SERVICE or hypervisors.is_down(node)}
+    if away:
+        away.add("")  # roles that run on several nodes
+    roles = [role for role in state.all(Role) if role.severity == UNKNOWN or role.status == RoleStatus.UNMONITORED]
+    return [*unknown, *(role for role in roles if role.owner not in away and role.type not in INTERNAL_ROLES)]
+
+
+def _parts(state: State) -> Sequence[Item]:
+    witnesses = (witness for witness in state.all(Witness) if witness.type is not WitnessKind.NONE)
+    return [
+        *(disk for disk in state.all(Disk) if disk.state is DiskState.UNKNOWN),
+        *(pool for pool in state.all(StoragePool) if pool.state is ResourceState.UNKNOWN),
+        *(network for network in state.all(Network) if network.state is NetworkState.UNKNOWN),
+        *(witness for witness in witnesses if witness.state is WitnessState.UNKNOWN),
+    ]
+
+
+def _problem(state: State, summary: Message, standing: Standing) -> ObjectProblem:
+    return replace(problem_of(RuleCode.STATE_UNKNOWN, state.cluster, summary), standing=standing, wait=OPENS_AFTER)

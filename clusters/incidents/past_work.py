@@ -1,0 +1,159 @@
+"""Reads the planned work of a cluster from its history, so that no restart of the console resets a time limit."""
+
+from collections.abc import Collection, Iterator, Mapping
+from copy import copy
+from datetime import datetime
+from functools import cached_property
+from typing import Any
+
+from django.db.models import Max, Min, Q, QuerySet
+
+from clusters.domain import codec
+from clusters.domain.commands import CLUSTER, MaintainCluster, MaintainNode, ManageRole, StartRole
+from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past
+from clusters.domain.items import Node
+from clusters.domain.keys import Key
+from clusters.domain.messages import NOTHING, Message
+from clusters.domain.operations import OPEN, Status
+from clusters.domain.requests.operation_names import shown_name
+from clusters.domain.states import NodeState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.incidents import history
+from clusters.incidents.history import Moment
+from clusters.ledger.past.states import PastMoment
+from clusters.ledger.snapshots import Snapshot, cluster_time
+from clusters.models import Change, Operation, Transition
+from clusters.operations.verdicts import NODES_IN_WORK
+
+FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)
+MODE_IS_ON = {MaintainCluster.name: True, MaintainNode.name: True, ManageRole.name: False}
+"""By action: the value of `on` that begins a maintenance mode."""
+
+
+class StoredRecords:
+    """The `Records` of a snapshot, or of an `earlier` moment. Each part is read when it is first needed."""
+
+    def __init__(self, cluster_id: int, snapshot: Snapshot, earlier: PastMoment | None = None) -> None:
+        self._cluster_id = cluster_id
+        self._snapshot = snapshot
+        self._earlier = earlier
+        self._until = Q(seq__lte=earlier.last_seq, at__lt=earlier.end) if earlier else Q(seq__lte=snapshot.seq)
+        self._present = self
+
+    def at(self, moment: Moment) -> "StoredRecords":
+        """Return the records with the last changes of a moment that led to the snapshot."""
+        records = copy(self)
+        records._until = Q(seq__lte=moment.seq, at__gte=moment.since) if moment.since else Q(seq__lte=moment.seq)
+        return records
+
+    @property
+    def past(self) -> Past:
+        return self._present._past
+
+    @property
+    def patched(self) -> frozenset[str]:
+        return self._present._patched
+
+    @property
+    def starting(self) -> frozenset[str]:
+        return self._present._starting
+
+    def latest(self, keys: Collection[Key]) -> Last:
+        return history.latest(self._changes(), keys) if keys else {}
+
+    def failures(self, keys: Collection[Key]) -> Mapping[Key, Failure]:
+        if not keys:
+            return {}
+        ended = self._operations().filter(status__in=(*FAILURES, Status.SUCCEEDED))
+        if self._earlier:
+            ended = ended.filter(ended_at__lt=self._earlier.wall)
+        rows = (row for row in _last_operations(ended, keys) if row.status in FAILURES)
+        return {Key(row.subject_kind, row.subject): self._failure(row) for row in rows}
+
+    def mode_requests(self, keys: Collection[Key]) -> Mapping[Key, Departure]:
+        if not keys:
+            return {}
+        sent = self._operations().filter(action__in=MODE_IS_ON, status__in=(*OPEN, Status.SUCCEEDED))
+        return {
+            Key(row.subject_kind, row.subject): Departure(row.submitted_at, str(row.pk))
+            for row in _last_operations(sent, keys)
+            if row.submitted_at and (row.command.get("on") == MODE_IS_ON[row.action] or row.status in OPEN)
+        }
+
+    @cached_property
+    def _patched(self) -> frozenset[str]:
+        """How far a run was at an earlier moment is not stored."""
+        finders = () if self._earlier else NODES_IN_WORK
+        return frozenset(node for find in finders for node in find(self._cluster_id))
+
+    @cached_property
+    def _starting(self) -> frozenset[str]:
+        starts = self._operations().filter(status__in=OPEN, action=StartRole.name)
+        return frozenset(starts.values_list("subject", flat=True))
+
+    @cached_property
+    def _past(self) -> Past:
+        state, changes = self._snapshot.state, self._changes()
+        nodes = state.nodes() if state.cluster.has_quorum else ()
+        down = [node.id for node in nodes if node.state is NodeState.DOWN]
+        paused = [node.id for node in nodes if node.paused and node.id not in down]
+        of_nodes = changes.filter(kind=Node.kind)
+        pauses = _last_of_nodes(self._cluster_id, paused, of_nodes.filter(what="paused"))
+        if not down and state.cluster.has_quorum:
+            return Past(pauses=pauses)
+        left = _last_of_nodes(self._cluster_id, down, of_nodes.filter(what="state", before__in=list(IN_SERVICE)))
+        departures = {Key(Node.kind, node): departure for node, departure in left.items()}
+        stop, formed_at = _last_stop(changes.filter(kind=CLUSTER.kind, key=CLUSTER.id, what="has_quorum"))
+        if stop:
+            departures[CLUSTER] = stop
+        return Past(departures, formed_at, pauses)
+
+    def _changes(self) -> QuerySet[Transition]:
+        return Transition.objects.filter(self._until, cluster_id=self._cluster_id)
+
+    def _operations(self) -> QuerySet[Operation]:
+        operations = Operation.objects.filter(cluster_id=self._cluster_id)
+        return operations.filter(requested_at__lt=self._earlier.wall) if self._earlier else operations
+
+    def _failure(self, row: Operation) -> Failure:
+        reason = codec.decode_as(Message, row.message) if row.message else NOTHING
+        return Failure(cluster_time(self._snapshot, row.ended_at), shown_name(row.action, row.command), reason)
+
+
+def _last_operations(operations: QuerySet[Operation], keys: Collection[Key]) -> Iterator[Operation]:
+    for kind, ids in history.batches(keys):
+        of_objects = operations.filter(subject_kind=kind, subject__in=ids)
+        yield from Operation.objects.filter(pk__in=_newest(of_objects, "subject", "pk"))
+
+
+def _departure(row: Transition) -> Departure:
+    return Departure(row.at, str(row.operation_id or ""))
+
+
+def _last_of_nodes(cluster_id: int, nodes: Collection[str], changes: QuerySet[Transition]) -> Mapping[str, Departure]:
+    """Without such a change, the time counts from when the node was first seen."""
+    if not nodes:
+        return {}
+    rows = Transition.objects.filter(pk__in=_newest(changes.filter(key__in=nodes), "key", "id"))
+    found = {row.key: _departure(row) for row in rows}
+    if others := set(nodes).difference(found):
+        stored = Change.objects.filter(cluster_id=cluster_id, kind=Node.kind, key__in=others)
+        found |= {node: Departure(at) for node, at in stored.order_by().values_list("key").annotate(Min("at"))}
+    return found
+
+
+def _last_stop(of_quorum: QuerySet[Transition]) -> tuple[Departure | None, datetime | None]:
+    """Return the last stop of the cluster, and when it was formed again. Meanwhile, its quorum may be unknown."""
+    known = of_quorum.filter(after__in=("true", "false")).order_by("id")
+    latest = known.filter(after="false").last()
+    if latest is None:
+        return None, None
+    running = known.filter(after="true", id__lt=latest.pk).last()
+    stop = known.filter(id__gt=running.pk if running else 0).first() or latest
+    formed = known.filter(id__gt=latest.pk).first()
+    return _departure(stop), formed.at if formed else None
+
+
+def _newest(rows: QuerySet[Any], group: str, number: str) -> QuerySet[Any]:
+    newest: QuerySet[Any] = rows.order_by().values(group).annotate(last=Max(number))
+    return newest.values("last")

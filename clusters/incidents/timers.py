@@ -1,0 +1,95 @@
+"""Remembers the problems of one cluster that are not due yet, so that their time ends although nothing changes."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from clusters.domain.commands import CLUSTER
+from clusters.domain.incidents.assessment import assess
+from clusters.domain.incidents.circumstances import Circumstances
+from clusters.domain.incidents.degraded_roles import HAS_LOST_HEARTBEAT
+from clusters.domain.incidents.evaluation import Waiting
+from clusters.domain.incidents.incident import ObjectProblem, Standing
+from clusters.domain.incidents.lasting import has_all_nodes
+from clusters.domain.incidents.problems import Thresholds
+from clusters.domain.items import Role
+from clusters.domain.keys import Key
+from clusters.domain.observing.changes import between
+from clusters.domain.state import State
+from clusters.domain.times import pauses
+from clusters.domain.verdicts.margin import Margin
+from clusters.incidents import history
+from clusters.incidents.history import Moment
+from clusters.incidents.margins import margin_now
+
+MARGIN_PAUSE = timedelta(seconds=30)
+
+
+class Timers:
+    """`waiting` are those problems, and `recheck` the roles that the next step must assess although they are equal."""
+
+    def __init__(self, cluster_id: int) -> None:
+        self._cluster_id = cluster_id
+        self.waiting: Waiting = {}
+        self.recheck: set[str] = set()
+        self._margin: Margin | None = None
+        self._margin_at: datetime | None = None  # wall time
+        self.is_margin_old = False
+
+    def load(self, last: Moment, known: Circumstances, thresholds: Thresholds) -> None:
+        """Continue after the last state that another process has evaluated.
+
+        If the records do not say since when a problem exists, it has at least since its object last changed.
+        """
+        problems = assess(last.state, last.state.all(Role), known, thresholds, last.at)
+        self.recheck = {problem.subject.id for problem in problems if problem.subject.kind == Role.kind}
+        waiting = [problem for problem in problems if problem.standing is not Standing.DUE]
+        new = [problem for problem in waiting if problem.since == last.at]
+        self.waiting = {problem.identity: problem for problem in (*waiting, *self._backdated(new, last))}
+
+    def _backdated(self, problems: list[ObjectProblem], last: Moment) -> list[ObjectProblem]:
+        if not problems:
+            return []
+        # A role is off for another reason after the cluster has started.
+        keys = {problem: [CLUSTER, *_keys_of_role(problem.subject)] for problem in problems}
+        changed = history.unchanged_since(self._cluster_id, last.seq, {key for own in keys.values() for key in own})
+        of_cluster = history.last_change(self._cluster_id, last.seq) or last.at
+        found = []
+        for problem in problems:
+            own = [changed[key] for key in keys[problem] if key in changed]
+            since = max(own) if problem.subject.kind == Role.kind and own else of_cluster
+            found.append(replace(problem, since=since))
+        return found
+
+    def note_guests(self, before: State, after: State) -> None:
+        """Note the roles whose guests have lost their heartbeat, or have it again."""
+        for kind, has_lost in HAS_LOST_HEARTBEAT.items():
+            for change in between(before.kinds.get(kind, {}), after, kind):
+                if bool(change.before and has_lost(change.before)) != bool(change.after and has_lost(change.after)):
+                    self.recheck.add(change.key.id)
+
+    def note_operations(self) -> None:
+        """Note the roles whose plan may have ended with its operation."""
+        planned = (problem.subject for problem in self.waiting.values() if problem.standing is Standing.PLANNED)
+        self.recheck.update(subject.id for subject in planned if subject.kind == Role.kind)
+
+    def margin(self, state: State, now: datetime) -> Margin | None:
+        """Return the margin, or a recent one while the cluster changes often. `now` is wall time."""
+        self.is_margin_old = False
+        if not has_all_nodes(state):
+            self._margin_at = None
+        elif self._margin_at is None or pauses.is_over(MARGIN_PAUSE, self._margin_at, now):
+            self._margin, self._margin_at = margin_now(self._cluster_id, state), now
+        else:
+            self.is_margin_old = True
+        return self._margin
+
+    def next_end(self, at: datetime) -> timedelta | None:
+        """Return the cluster time from then until the next problem is due."""
+        ends = [problem.due_at for problem in self.waiting.values() if problem.due_at]
+        return min(ends) - at if ends else None
+
+
+def _keys_of_role(subject: Key) -> list[Key]:
+    if subject.kind != Role.kind:
+        return []
+    return [subject, *(Key(kind, subject.id) for kind in HAS_LOST_HEARTBEAT)]
