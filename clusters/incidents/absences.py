@@ -8,7 +8,7 @@ from functools import cache, partial
 from django.db.models import Max, Q, QuerySet
 
 from clusters.domain import codec
-from clusters.domain.incidents.failed_nodes import failed_nodes, with_signs
+from clusters.domain.incidents.failed_nodes import failed_nodes, was_stopped, with_signs
 from clusters.domain.incidents.failures import silence
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.lost_quorum import is_missing
@@ -89,6 +89,8 @@ class Absences:
         others = (other for other in moment.state.nodes() if other.id != node.id and not is_missing(other))
         peers = tuple(Peer(other.name, joins.get(other.id)) for other in others)
         absence = Absence(node.id, node.name, began_at, None, joins.get(node.id), unobserved_since, peers)
+        if was_stopped(former):
+            absence = replace(absence, stopped_at=began_at)
         values = {"seq": moment.seq, "observed": codec.encode(absence)}
         rows = NodeAbsence.objects
         return rows.get_or_create(cluster_id=self._cluster_id, node=node.id, began_at=began_at, defaults=values)[0]

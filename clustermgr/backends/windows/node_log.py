@@ -17,7 +17,8 @@ from clustermgr.backends.windows.remoting.causes import shortened
 from clustermgr.backends.windows.remoting.errors import CallRefused, Unexpected
 from clustermgr.backends.windows.remoting.session import Session, short_session
 from clustermgr.backends.windows.tables import Row, Tables, parse_tables
-from clusters.domain.incidents.node_logs import NOT_IN_ENDPOINT, NodeEvent, NodeEventKind, NodeLog
+from clusters.domain.incidents.node_logs import LONGEST_SHUTDOWN, NOT_IN_ENDPOINT, NodeEvent, NodeEventKind, NodeLog
+from clusters.domain.log import Level
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.values.legible import legible
 
@@ -35,30 +36,55 @@ KINDS = {
     7031: NodeEventKind.SERVICE_FAILURE,
     7034: NodeEventKind.SERVICE_FAILURE,
 }
-CLUSTER_KINDS = {1135: NodeEventKind.PEER_LOSS, 1177: NodeEventKind.QUORUM_LOSS}
+CLUSTER_KINDS = {
+    1000: NodeEventKind.SERVICE_FAILURE,  # a fatal error
+    1006: NodeEventKind.NETWORK_HALT,  # incomplete connectivity with other nodes
+    1073: NodeEventKind.SERVICE_FAILURE,  # a halt that prevents an inconsistency
+    1135: NodeEventKind.PEER_LOSS,
+    1177: NodeEventKind.QUORUM_LOSS,
+    1553: NodeEventKind.NETWORK_HALT,  # no network connectivity
+    1554: NodeEventKind.NETWORK_HALT,  # all network connectivity is lost
+    1556: NodeEventKind.SERVICE_FAILURE,  # an unexpected problem
+    4873: NodeEventKind.SERVICE_FAILURE,  # the cluster's virtual adapter has stopped
+    5377: NodeEventKind.SERVICE_FAILURE,  # an internal operation took too long
+    5396: NodeEventKind.SERVICE_FAILURE,  # other nodes have a forced quorum
+}
+"""From Microsoft's list "Failover Clustering system log events". Events 1146 and 1230 end only a host process of
+resources, 1574 concerns a service that is already ending, and 4870 leaves the recovery open."""
+ALSO_REFUSED_RESTORE = 1554  # as an error; the loss of the network is critical
+KEPT_IF_EARLIER = (NodeEventKind.BOOT, NodeEventKind.SHUTDOWN_REQUEST)
 
 
 async def read_node_log(address: Address, account: Account, since: datetime, lead: timedelta) -> NodeLog:
     """Return the log in the console's time. The node's clock is ahead of that by `lead`. Raises RemotingError."""
-    hours = min(max(math.ceil((clock.now() - since) / timedelta(hours=1)), 1), MAX_HOURS)
     async with short_session(address, account) as session:
         try:
-            events = await _cluster_events(session, hours)
-            shutdowns = await _shutdowns(session, hours)
+            events = await _cluster_events(session, _hours_since(since))
+            shutdowns = await _shutdowns(session, _hours_since(since - LONGEST_SHUTDOWN))
         except (KeyError, OverflowError, TypeError, ValueError) as error:
             raise Unexpected(say("windows-reply-unreadable", node=address.name, reason=shortened(error))) from error
     converted = [replace(event, at=event.at - lead) for event in (*events, *(shutdowns or ()))]
-    kept = [event for event in converted if event.at >= since or event.kind is NodeEventKind.BOOT]
+    kept = [event for event in converted if event.at >= since or event.kind in KEPT_IF_EARLIER]
     return NodeLog(
         tuple(sorted(kept, key=lambda event: event.at)), gap=NOT_IN_ENDPOINT if shutdowns is None else NOTHING
     )
+
+
+def _hours_since(since: datetime) -> int:
+    return min(max(math.ceil((clock.now() - since) / timedelta(hours=1)), 1), MAX_HOURS)
 
 
 async def _cluster_events(session: Session, hours: int) -> list[NodeEvent]:
     """Every endpoint shows these."""
     step = "Get-WsfcLog", {"Log": SYSTEM, "Hours": hours, "Max": MAX_RECORDS}
     records = parse_records(parse_tables(await session.call(step, limit_s=LIMIT_SECONDS), "log"))
-    return [_cluster_event(record) for record in records if record.code in CLUSTER_KINDS]
+    return [_cluster_event(record) for record in records if _is_evidence(record)]
+
+
+def _is_evidence(record: EventRecord) -> bool:
+    if record.code == ALSO_REFUSED_RESTORE:
+        return record.level is Level.CRITICAL
+    return record.code in CLUSTER_KINDS
 
 
 def _cluster_event(record: EventRecord) -> NodeEvent:

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
+from clusters.domain.incidents.maintenance import STOPPED_IN_ORDER
 from clusters.domain.incidents.node_evidence import Absence
 from clusters.domain.incidents.rules import is_node_failure
 from clusters.domain.items import Node
@@ -15,6 +16,7 @@ from clusters.domain.values.node_states import IN_SERVICE
 
 CUT_OFF = "node-unreachable-for-nodes"
 CONDEMNED = "node-unclean-online"
+ONLY_COROSYNC = "cluster-service-stopped"
 
 
 def failed_nodes(incidents: Iterable[Incident], state: State) -> dict[str, Incident]:
@@ -36,7 +38,14 @@ def with_signs(absence: Absence, node: Node, incident: Incident, at: datetime) -
         absence = replace(absence, cut_off_at=at)
     if node.information.code == CONDEMNED and absence.condemned_at is None:
         absence = replace(absence, condemned_at=at)
+    if node.information.code == ONLY_COROSYNC and absence.stopped_at is None:
+        absence = replace(absence, stopped_at=at)
     return replace(absence, lacked_quorum=absence.lacked_quorum or not is_node_failure(incident.rule))
+
+
+def was_stopped(former: Node | None) -> bool:
+    """Return whether Pacemaker had been stopped in order on the node, before that counted as a failure."""
+    return former is not None and former.information.code in (ONLY_COROSYNC, STOPPED_IN_ORDER)
 
 
 def _lacks_quorum(incident: Incident, state: State) -> bool:

@@ -10,17 +10,20 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from clusters.domain.incidents.node_evidence import FailedStop, FenceRequest, NodeEvidence, NodeFencing
-from clusters.domain.incidents.node_logs import NodeEvent, NodeEventKind, NodeLog
+from clusters.domain.incidents.node_logs import LONGEST_SHUTDOWN, NodeEvent, NodeEventKind, NodeLog
 from clusters.domain.messages import NOTHING, Message, say
 
 CLOCK_ERROR = timedelta(seconds=5)  # a cause precedes its failure, as far as two clocks can tell
 FIRST_EFFECTS = timedelta(minutes=1)  # such as missed heartbeats, or the end of a fencing
+# A Windows node can notice its own loss of contact later than the others: a threshold allows 120 missed heartbeats.
+OWN_LOSS = timedelta(seconds=120) + FIRST_EFFECTS
 SAME_BOOT = timedelta(minutes=2)  # Windows writes event 41 seconds after event 12
 LONGEST_SILENCE = timedelta(days=1)  # of a journal
 UPDATE_PROGRAMS = frozenset({"mousocoreworker.exe", "wuauclt.exe"})
 MANUAL_CLIENT = "stonith_admin"
 RELAYING_CLIENT = "pacemaker-fenced"  # the request came from the fenced node itself, so that was running
 WRITTEN_AT_BOOT = (NodeEventKind.BOOT, NodeEventKind.UNEXPECTED_BOOT)
+LOST_QUORUM = say("node-cause-lost-quorum")
 
 
 class NodeCause(StrEnum):
@@ -92,6 +95,28 @@ class _Facts:
     def is_at_failure(self, at: datetime) -> bool:
         return self.absence.evidence_since <= at <= self.absence.began_at + FIRST_EFFECTS
 
+    def is_own_loss(self, event: NodeEvent) -> bool:
+        """Return whether this loss of contact, which the node has logged, is the failure that the others noticed.
+
+        A service that has failed restarts by itself, and may then find no other node.
+        """
+        failures = [one.at for one in self.of_kind(NodeEventKind.SERVICE_FAILURE) if self.precedes_failure(one.at)]
+        if any(at + FIRST_EFFECTS <= event.at for at in failures):
+            return False
+        return event.at <= self.absence.began_at + OWN_LOSS
+
+    def own_losses(self, kind: NodeEventKind) -> list[NodeEvent]:
+        return [event for event in self.of_kind(kind) if self.is_own_loss(event)]
+
+    def shutdown_requests(self) -> list[NodeEvent]:
+        """Return those of the boot in which the node failed. They can be much older than other evidence."""
+        since = self.absence.evidence_since
+        boots = [event.at for event in self.log.events if event.kind is NodeEventKind.BOOT and event.at < since]
+        earliest = max([since - LONGEST_SHUTDOWN, self.absence.joined_at or since - LONGEST_SHUTDOWN, *boots])
+        requests = (event for event in self.log.events if event.kind is NodeEventKind.SHUTDOWN_REQUEST)
+        earlier = [event for event in requests if earliest <= event.at < since]
+        return [*earlier, *self.of_kind(NodeEventKind.SHUTDOWN_REQUEST)]
+
     def lost_peers(self) -> dict[str, NodeEvent]:
         """Return the events with which the node has removed others that had not failed, by their name."""
         joins = {peer.name.casefold(): peer.joined_at for peer in self.absence.peers}
@@ -104,13 +129,17 @@ class _Facts:
 
     def was_cut_off(self) -> bool:
         """Return whether the console reached the node while the others did not. That also happens after a boot."""
-        at = self.absence.cut_off_at
+        return self.is_first_sign(self.absence.cut_off_at)
+
+    def is_first_sign(self, at: datetime | None) -> bool:
+        """Return whether the console saw something at the failure, and before any fencing or boot."""
         ends = [fencing.at for fencing in self.fencings] + self.boots
         return at is not None and self.is_at_failure(at) and all(at < end for end in ends)
 
     def has_signs_of_partition(self) -> bool:
         """Return whether the node noticed a loss of others. Its service then ends, and people may reset it."""
-        return bool(self.lost_peers() or self.of_kind(NodeEventKind.QUORUM_LOSS))
+        has_halted = bool(self.own_losses(NodeEventKind.NETWORK_HALT))
+        return has_halted or bool(self.lost_peers() or self.of_kind(NodeEventKind.QUORUM_LOSS))
 
     def last_sign_of_life(self) -> datetime | None:
         signs = (event.at for event in self.events if event.kind not in WRITTEN_AT_BOOT)
@@ -162,12 +191,11 @@ def _fenced_on_request(facts: _Facts) -> NodeDiagnosis | None:
 def _shut_down(facts: _Facts) -> NodeDiagnosis | None:
     """Windows also logs requests that are cancelled later. A journal can lack the end of a shutdown, or the request."""
     ends = facts.of_kind(NodeEventKind.SHUTDOWN)
-    requests = facts.of_kind(NodeEventKind.SHUTDOWN_REQUEST)
     if facts.log.is_journal:
-        evidence = (requests or ends)[-1:]
+        evidence = (facts.of_kind(NodeEventKind.SHUTDOWN_REQUEST) or ends)[-1:]
     else:
-        evidence = requests[-1:] if ends else []
-    if evidence and facts.precedes_failure(evidence[0].at):
+        evidence = facts.shutdown_requests()[-1:] if ends else []
+    if evidence and evidence[0].at <= facts.absence.began_at + CLOCK_ERROR:
         return NodeDiagnosis(NodeCause.SHUT_DOWN, evidence[0])
     return None
 
@@ -175,11 +203,17 @@ def _shut_down(facts: _Facts) -> NodeDiagnosis | None:
 def _lost_contact(facts: _Facts) -> NodeDiagnosis | None:
     if facts.was_cut_off():
         return NodeDiagnosis(NodeCause.LOST_CONTACT, fencing=next(iter(facts.fencings), None))
-    lost = {name: event for name, event in facts.lost_peers().items() if facts.is_at_failure(event.at)}
+    if halts := facts.own_losses(NodeEventKind.NETWORK_HALT):
+        return NodeDiagnosis(NodeCause.LOST_CONTACT, halts[0])
+    lost = {name: event for name, event in facts.lost_peers().items() if facts.is_own_loss(event)}
     began_at = facts.absence.began_at
     members = [peer.name.casefold() for peer in facts.absence.peers if (peer.joined_at or began_at) <= began_at]
     if members and all(name in lost for name in members):
         return NodeDiagnosis(NodeCause.LOST_CONTACT, lost[members[0]])
+    # The service ends with the quorum, often before it has logged each lost node.
+    quorum_losses = facts.own_losses(NodeEventKind.QUORUM_LOSS)
+    if quorum_losses and any(name in lost for name in members):
+        return NodeDiagnosis(NodeCause.LOST_CONTACT, quorum_losses[0])
     return None
 
 
@@ -187,6 +221,9 @@ def _service_stopped(facts: _Facts) -> NodeDiagnosis | None:
     failures = [event for event in facts.of_kind(NodeEventKind.SERVICE_FAILURE) if facts.precedes_failure(event.at)]
     if failures and not facts.has_signs_of_partition():
         return NodeDiagnosis(NodeCause.SERVICE_STOPPED, failures[0])
+    # Every shutdown also stops the service, so only a fencing or the node's log can tell the two apart.
+    if facts.is_first_sign(facts.absence.stopped_at) and (facts.fencings or facts.kept_running):
+        return NodeDiagnosis(NodeCause.SERVICE_STOPPED, fencing=next(iter(facts.fencings), None))
     return None
 
 
@@ -232,6 +269,8 @@ def _not_known(facts: _Facts) -> NodeDiagnosis:
         missing = say("node-cause-unobserved")
     elif facts.evidence.log is None:
         missing = facts.evidence.unread
+    elif not facts.absence.unobserved_since and facts.own_losses(NodeEventKind.QUORUM_LOSS):
+        missing = LOST_QUORUM
     elif facts.log.gap:
         missing = facts.log.gap
     elif facts.absence.unobserved_since:

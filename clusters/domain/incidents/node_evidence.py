@@ -40,6 +40,7 @@ class Absence:
     cut_off_at: datetime | None = None  # it responded to the console, but not to the other nodes
     condemned_at: datetime | None = None  # the cluster had decided to fence it, although it was still a member
     lacked_quorum: bool = False  # the cluster had no quorum without it
+    stopped_at: datetime | None = None  # Pacemaker had been stopped there in order
 
     @property
     def evidence_since(self) -> datetime:

@@ -1,7 +1,7 @@
 """What a node has logged about its own boots, shutdowns and cluster service. Times are in cluster time."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 
 from clusters.domain.messages import NOTHING, Message, say
@@ -17,7 +17,8 @@ class NodeEventKind(StrEnum):
     SHUTDOWN_REQUEST = "shutdown-request"  # 1074
     SHUTDOWN = "shutdown"  # 13
     UNEXPECTED_BOOT = "unexpected-boot"  # 41, which follows the boot
-    SERVICE_FAILURE = "service-failure"  # 7024, 7031 or 7034
+    SERVICE_FAILURE = "service-failure"  # 7024, 7031 or 7034, or an event with which the Cluster service ends itself
+    NETWORK_HALT = "network-halt"  # 1006, 1553 or 1554: the Cluster service ends because it lacks connections
     PEER_LOSS = "peer-loss"  # 1135
     QUORUM_LOSS = "quorum-loss"  # 1177
     LAST_ENTRY = "last-entry"  # of any kind, before a boot: the node was still running at that time
@@ -50,3 +51,7 @@ class NodeLog:
 NOT_IN_ENDPOINT = say("node-log-not-in-endpoint")
 NO_JOURNAL = say("node-log-no-journal")
 """Gaps that an administrator can close for the next failure."""
+
+LONGEST_SHUTDOWN = timedelta(days=1)
+"""A Windows node stays a member while its roles leave. ShutdownTimeoutInMinutes limits that, by default to 100 minutes
+for each 64 GB of a Hyper-V host, and at most to this."""

@@ -3,7 +3,7 @@
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.incidents.node_causes import NodeCause, NodeDiagnosis, is_by_windows_update
+from clusters.domain.incidents.node_causes import LOST_QUORUM, NodeCause, NodeDiagnosis, is_by_windows_update
 from clusters.domain.incidents.node_logs import NO_JOURNAL, NOT_IN_ENDPOINT
 from clusters.models import Cluster
 from clusters.presenters.incidents.failed_nodes import FailedNode
@@ -21,6 +21,7 @@ def advice_step(
         reverse("node", args=[cluster.slug, failure.absence.node]),
     )
     logs = (_("Download logs"), f"{reverse('logs', args=[cluster.slug])}?incident={incident}") if is_operator else node
+    networks = _("Open the networks"), reverse("networks", args=[cluster.slug])
     if diagnosis.failed_stop:
         role = names.get(diagnosis.failed_stop.role, diagnosis.failed_stop.role)
         title = _("Find out why %(role)s did not stop") % {"role": role}
@@ -31,10 +32,9 @@ def advice_step(
         case NodeCause.FENCED_BY_CLUSTER:
             return _step(_("Find out why the cluster fenced it"), _("Look for a failed resource in the log."), logs)
         case NodeCause.LOST_CONTACT:
-            networks = _("Open the networks"), reverse("networks", args=[cluster.slug])
             return _step(_("Check its cluster networks"), _("A node that stalls looks the same."), networks)
         case NodeCause.SERVICE_STOPPED:
-            return _step(_("Read its cluster log"), _("Look at the minute before the service ended."), logs)
+            return _step_for_service(diagnosis, logs)
         case NodeCause.CRASHED:
             text = _("Look up the stop code, and look for a memory dump.")
             return _step(_("Find the reason for the crash"), text, logs)
@@ -45,12 +45,22 @@ def advice_step(
             text = _("Look for a loss of power or a reset, and for a crash dump.")
             return _step(_("Read the log of its management controller"), text, node)
         case NodeCause.NOT_KNOWN if not diagnosis.is_pending:
-            return _step_without_cause(diagnosis, logs)
+            return _step_without_cause(diagnosis, logs=logs, networks=networks)
         case _:
             return None
 
 
-def _step_without_cause(diagnosis: NodeDiagnosis, logs: tuple[str, str]) -> NextStep:
+def _step_for_service(diagnosis: NodeDiagnosis, logs: tuple[str, str]) -> NextStep:
+    if diagnosis.event:
+        return _step(_("Read its cluster log"), _("Look at the minute before the service ended."), logs)
+    text = _("Pacemaker fences a node that leaves with active resources.") if diagnosis.fencing else ""
+    return _step(_("Find out who stopped Pacemaker there"), text, logs)
+
+
+def _step_without_cause(diagnosis: NodeDiagnosis, *, logs: tuple[str, str], networks: tuple[str, str]) -> NextStep:
+    if diagnosis.missing == LOST_QUORUM:
+        text = _("A node needs a majority of the votes to stay in the cluster.")
+        return _step(_("Check its cluster networks and the witness"), text, networks)
     manual = reverse("document", args=["alerts"]) + "#why-did-a-node-fail"
     if diagnosis.missing == NOT_IN_ENDPOINT:
         privileges = reverse("document", args=["windows"]) + "#privileges-of-the-jea-roles"

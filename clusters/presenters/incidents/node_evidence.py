@@ -1,8 +1,10 @@
 """The evidence for the cause of a node's failure: below the cause, and as lines of the timeline."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
+from django.utils.functional import Promise
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
 
 from clusters.domain.incidents.node_causes import NodeCause
 from clusters.domain.incidents.node_evidence import NodeFencing
@@ -19,6 +21,18 @@ ANCHOR = "evidence"
 """The id of the line of the timeline that has decided."""
 MAX_LOGGED = 8  # lines of one absence
 SHOWN_IF_DECIDING = (NodeEventKind.PEER_LOSS, NodeEventKind.QUORUM_LOSS, NodeEventKind.LAST_ENTRY)
+LINES: Mapping[NodeEventKind, Promise] = {
+    NodeEventKind.BOOT: lazy("%(node)s booted."),
+    NodeEventKind.UNEXPECTED_BOOT: lazy("%(node)s found that it had stopped without a shutdown."),
+    NodeEventKind.SHUTDOWN_REQUEST: lazy("%(node)s began to shut down."),
+    NodeEventKind.SHUTDOWN: lazy("%(node)s shut down."),
+    NodeEventKind.SERVICE_FAILURE: lazy("The cluster service of %(node)s stopped."),
+    NodeEventKind.NETWORK_HALT: lazy("The cluster service of %(node)s halted for lack of connections to other nodes."),
+    NodeEventKind.PEER_LOSS: lazy("%(node)s logged the loss of the other nodes."),
+    NodeEventKind.QUORUM_LOSS: lazy("%(node)s lost the quorum."),
+    NodeEventKind.LAST_ENTRY: lazy("The journal of %(node)s ends without a shutdown."),
+}
+"""The line of the timeline for an event without further data."""
 
 
 def evidence_phrase(cluster: Cluster, failure: FailedNode, names: Names) -> Phrase:
@@ -49,6 +63,10 @@ def _logged(event: NodeEvent) -> Phrase:
             template = _("It lost power, crashed, hung or was reset. Its journal ends at %(time)s.")
         case NodeEventKind.PEER_LOSS:
             template = _("It logged the loss of the other nodes in %(event)s.")
+        case NodeEventKind.QUORUM_LOSS:
+            template = _("It logged the loss of another node, and then that of the quorum in %(event)s.")
+        case NodeEventKind.NETWORK_HALT:
+            template = _("Windows halted its Cluster service at %(time)s for lack of connections, from %(event)s.")
         case NodeEventKind.SERVICE_FAILURE if in_journal:
             template = _("Its journal shows that %(name)s failed at %(time)s.")
         case NodeEventKind.SERVICE_FAILURE:
@@ -74,6 +92,8 @@ def _observed(cluster: Cluster, failure: FailedNode, names: Names) -> Phrase:
     if diagnosis.cause is NodeCause.LOST_CONTACT and failure.absence.cut_off_at:
         template = _("At %(time)s it responded to the console, but not to the other nodes.")
         return joined(phrase(template, time=failure.absence.cut_off_at), fenced)
+    if diagnosis.cause is NodeCause.SERVICE_STOPPED and failure.absence.stopped_at:
+        return joined(phrase(_("Pacemaker was stopped there at %(time)s."), time=failure.absence.stopped_at), fenced)
     if diagnosis.failed_stop:
         role = names.get(diagnosis.failed_stop.role, diagnosis.failed_stop.role)
         why = _("%(role)s had failed to stop there.") % {"role": role}
@@ -115,23 +135,11 @@ def logged_lines(failure: FailedNode, *, shows_account: bool) -> Iterator[tuple[
 
 def _line(event: NodeEvent, *, shows_account: bool) -> str:
     match event.kind:
-        case NodeEventKind.BOOT:
-            return _("%(node)s booted.")
         case NodeEventKind.UNEXPECTED_BOOT if event.stop_code:
             return _("%(node)s found that it had crashed, with the stop code %(code)s.")
-        case NodeEventKind.UNEXPECTED_BOOT:
-            return _("%(node)s found that it had stopped without a shutdown.")
         case NodeEventKind.SHUTDOWN_REQUEST if event.account and shows_account:
             return _("%(account)s requested the shutdown of %(node)s, with %(name)s.")
         case NodeEventKind.SHUTDOWN_REQUEST if event.name:
             return _("%(name)s requested the shutdown of %(node)s.")
-        case NodeEventKind.SHUTDOWN_REQUEST:
-            return _("%(node)s began to shut down.")
-        case NodeEventKind.SHUTDOWN:
-            return _("%(node)s shut down.")
-        case NodeEventKind.SERVICE_FAILURE:
-            return _("The cluster service of %(node)s stopped.")
-        case NodeEventKind.LAST_ENTRY:
-            return _("The journal of %(node)s ends without a shutdown.")
         case _:
-            return _("%(node)s logged the loss of the other nodes.")
+            return str(LINES[event.kind])

@@ -40,6 +40,9 @@ SENTENCES = Sentences(
         "node-cause-evicted": lazy("The node was evicted before its log could be read."),
         "node-cause-unobserved": lazy("The console was not observing the cluster when the node failed."),
         "node-cause-outlived": lazy("The node was still running after it left, and has logged no reason."),
+        "node-cause-lost-quorum": lazy(
+            "The node lost the quorum (event 1177). Its log does not show whether it lacked other nodes or the witness."
+        ),
         "node-cause-not-logged": lazy("The node's log shows no reason."),
         "node-log-not-in-endpoint": lazy("The JEA endpoint does not show shutdown events."),
         "node-log-no-journal": lazy("The console finds no journal of the node's earlier boots."),

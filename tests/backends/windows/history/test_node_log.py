@@ -5,14 +5,16 @@ from types import SimpleNamespace
 
 import pytest
 
+from clustermgr.backends.simulator.nodes import system_log
 from clusters.contract.backend import BackendError, Question
-from clusters.domain.incidents.node_logs import NODE_LOG
+from clusters.domain.incidents.node_logs import NODE_LOG, NodeEvent, NodeEventKind
 from clusters.domain.items import Node, key_of
 from tests.backends.windows.acting.controlled_lab import controlled
 from tests.support.jumping_time import tick
 from tests.support.watched_cluster import WatchedCluster
 from tests.winlab.control import Control
 from tests.winlab.lab import Lab
+from tests.winlab.tables.columns import ROW
 
 pytestmark = pytest.mark.django_db
 
@@ -96,3 +98,33 @@ def test_a_log_that_cannot_be_read_proves_nothing():
     lab = Lab.sized(machines=3)
     lab.nodes["N2"].denied = ("logs",)
     assert failure_after(lab, *CRASH).diagnosis.missing.code == "node-cause-read-again"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("event_id", "level", "found"),
+    [
+        (1006, 1, ("lost-contact", 1006)),
+        (1554, 1, ("lost-contact", 1554)),
+        (1554, 2, ("service-stopped", 7031)),  # a restore that was refused
+        (1073, 1, ("service-stopped", 1073)),
+        (5377, 2, ("service-stopped", 5377)),
+        (1146, 1, ("service-stopped", 7031)),
+    ],
+)
+def test_the_event_with_which_windows_ends_the_service_decides(event_id, level, found):
+    lab = Lab.sized(machines=3)
+    lab.advance(600)
+    lab.nodes["N2"].write_event("System", ROW["log"](Time=lab.engine.moment(), Id=event_id, Level=level))
+    diagnosis = failure_after(lab, "crash-service N2", "start-node N2").diagnosis
+    assert (diagnosis.cause, diagnosis.event.event_id) == found
+
+
+@pytest.mark.slow
+def test_a_shutdown_is_found_although_its_drain_took_hours():
+    lab = Lab.sized(machines=3)
+    lab.advance(60)
+    system_log.write(lab.engine, "N2", NodeEvent(lab.engine.moment(), NodeEventKind.SHUTDOWN_REQUEST, 1074, "a.exe"))
+    lab.advance(3 * 3600)
+    _, answer = asyncio.run(observe(lab, ["heal"], {}))
+    assert [event.name for event in answer.node_log.events if event.event_id == 1074] == ["a.exe"]

@@ -55,6 +55,27 @@ CASES = {
     "the same, and a later reset": (windows(*PARTITION, *RESET), "lost-contact"),
     "the same, which ends its service": (windows(*PARTITION, event("service-failure", 3)), "lost-contact"),
     "the loss of only one other": (windows(PARTITION[0], *RESET), "not-known"),
+    "the same, and then of the quorum": (windows(PARTITION[0], PARTITION[2], *RESET), "lost-contact"),
+    "a loss after the highest threshold of heartbeats": (
+        windows(*(replace(one, at=at(120)) for one in PARTITION)),
+        "lost-contact",
+    ),
+    "a halt for the network": (windows(event("network-halt", -2), event("service-failure", -1)), "lost-contact"),
+    "the same, after the others have noticed": (windows(event("network-halt", 90), *RESET), "lost-contact"),
+    "the same, long after the failure": (windows(event("network-halt", 600)), "not-known"),
+    "no network when the failed service restarts": (
+        windows(event("service-failure", -2), event("network-halt", 60)),
+        "service-stopped",
+    ),
+    "a shutdown that drains for an hour": (windows(event("shutdown-request", -3600), *SHUTDOWN[1:]), "shut-down"),
+    "a request before the last boot": (
+        windows(event("shutdown-request", -3600), event("boot", -3000), *SHUTDOWN[1:], joined_at=None),
+        "not-known",
+    ),
+    "an old request, and a shutdown as the cure": (
+        windows(event("shutdown-request", -3600), event("shutdown-request", 10), *SHUTDOWN[1:]),
+        "not-known",
+    ),
     "the loss of a node that had failed": (windows(event("peer-loss", -100, name="N4"), *RESET), "no-shutdown"),
     "the loss of a node that has returned since": (
         windows(event("peer-loss", -200, name="N1"), *CRASH, peers=(Peer("N1", at(-100)),)),
@@ -108,6 +129,13 @@ CASES = {
     "a node that only the console reaches": (linux(fencings=(BY_CLUSTER,), cut_off_at=at(1)), "lost-contact"),
     "the same after its fencing": (linux(fencings=(BY_CLUSTER,), cut_off_at=at(30)), "silent-and-fenced"),
     "a failed unit": (linux(event("service-failure", -3), fencings=(BY_CLUSTER,)), "service-stopped"),
+    "a stopped Pacemaker, and a fencing": (
+        linux(fencings=(replace(BY_CLUSTER, at=at(400)),), stopped_at=at(0)),
+        "service-stopped",
+    ),
+    "the same without a fencing or a boot": (linux(stopped_at=at(0)), "service-stopped"),
+    "the same during a shutdown": (linux(event("shutdown", -1), event("boot", 200), stopped_at=at(0)), "shut-down"),
+    "the same after its fencing and boot": (linux(fencings=(BY_CLUSTER,), stopped_at=at(50)), "silent-and-fenced"),
     "a shutdown in the journal": (linux(event("shutdown", -1), event("boot", 200)), "shut-down"),
     "a journal without one": (linux(event("last-entry", -3000), event("boot", 200)), "no-shutdown"),
     "a journal of an earlier boot": (linux(event("last-entry", -89000), event("boot", 200)), "not-known"),
@@ -131,3 +159,7 @@ def test_it_did_not_reboot_needs_a_last_boot_before_the_failure():
 @pytest.mark.parametrize(("program", "is_update"), [("MoUsoCoreWorker.exe", True), ("svchost.exe", False)])
 def test_only_its_own_programs_are_windows_update(program, is_update):
     assert is_by_windows_update(diagnose(windows(replace(SHUTDOWN[0], name=program), *SHUTDOWN[1:]))) is is_update
+
+
+def test_a_lost_quorum_alone_is_not_called_no_reason():
+    assert diagnose(windows(PARTITION[2])).missing.code == "node-cause-lost-quorum"
