@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
+from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
@@ -64,7 +65,7 @@ async def read_node_log(transport: Transport, since: datetime) -> NodeLog:
         try:
             return parse_node_log(finished.out, since)
         except (KeyError, OverflowError, TypeError, ValueError) as error:
-            reason = repr(error)
+            raise Refused(UnreadableOutput(repr(error)).message) from error
     raise Refused(say("logs-read-failed", node=transport.node, file="journal", reason=legible(reason[:MAX_REASON])))
 
 

@@ -13,13 +13,13 @@ from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.history.records import SYSTEM, EventRecord, parse_records, parse_time
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.remoting.account import Account
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import unreadable_reply
 from clustermgr.backends.windows.remoting.errors import CallRefused, Unexpected
 from clustermgr.backends.windows.remoting.session import Session, short_session
 from clustermgr.backends.windows.tables import Row, Tables, parse_tables
 from clusters.domain.incidents.node_logs import LONGEST_SHUTDOWN, NOT_IN_ENDPOINT, NodeEvent, NodeEventKind, NodeLog
 from clusters.domain.log import Level
-from clusters.domain.messages import NOTHING, say
+from clusters.domain.messages import NOTHING
 from clusters.domain.values.legible import legible
 
 FUNCTION = "Get-WsfcShutdown"
@@ -62,7 +62,7 @@ async def read_node_log(address: Address, account: Account, since: datetime, lea
             events = await _cluster_events(session, _hours_since(since))
             shutdowns = await _shutdowns(session, _hours_since(since - LONGEST_SHUTDOWN))
         except (KeyError, OverflowError, TypeError, ValueError) as error:
-            raise Unexpected(say("windows-reply-unreadable", node=address.name, reason=shortened(error))) from error
+            raise Unexpected(unreadable_reply(address.name, error)) from error
     converted = [replace(event, at=event.at - lead) for event in (*events, *(shutdowns or ()))]
     kept = [event for event in converted if event.at >= since or event.kind in KEPT_IF_EARLIER]
     return NodeLog(

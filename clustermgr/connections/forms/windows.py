@@ -18,7 +18,7 @@ from clustermgr.connections.services.windows import authorities, entries, logons
 from clusters.contract.backend import Refused
 from clusters.contract.member_checks import ENDPOINT, HTTP, HTTPS, KERBEROS, NTLM, PORTS, NodeContact
 from clusters.credentials.of_clusters import PASSWORD, Password
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, sentence_with_original
 
 MAX_PASSWORD_LENGTH = 1000
 
@@ -116,7 +116,7 @@ class CertificateForm(StepForm):
             "node": name,
             "certificate": contact.certificate,
             "thumbprint": grouped(contact.certificate.thumbprint) if contact.certificate else "",
-            "contact_error": sentence(contact.error),
+            "contact_error": sentence_with_original(contact.error),
             "is_trusted": name not in members.unconfirmed(self.draft),
         }
 

@@ -20,7 +20,7 @@ from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.migration_transport import MigrationTransport
 from clusters.models import Source
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence_with_original
 
 CHECKS = {
     "check-reach": (lazy("Connection"), lazy("The machine responds.")),
@@ -187,7 +187,9 @@ def removal_refusal(count: int, enabled: bool) -> str:
 def _row(finding: AccessFinding) -> HostRow:
     title, passed_text = CHECKS[finding.check]
     shape, tone, word = MARKS[finding.verdict]
-    text = sentence(finding.message) or (str(passed_text) if finding.verdict is AccessVerdict.WELL else "")
+    text = sentence_with_original(finding.message) or (
+        str(passed_text) if finding.verdict is AccessVerdict.WELL else ""
+    )
     return HostRow(str(title), shape, tone, str(word), text)
 
 
@@ -202,7 +204,7 @@ def _host(name: str, options: Mapping[str, Any], received: Mapping[str, list[str
         confirmed=_fingerprint(str(options.get("host_key") or "")),
         received=fingerprint,
         kind=kind,
-        error=sentence(codec.decode(errors[name])) if name in errors else "",
+        error=sentence_with_original(codec.decode(errors[name])) if name in errors else "",
     )
 
 

@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 from clustermgr.connections.presenters.connection import MARKS
 from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.domain.messages import Message, from_parameter, to_parameter
-from clusters.presenters.words.sentences import REASONS, sentence
+from clusters.presenters.words.sentences import REASONS, sentence, sentence_with_original
 
 WORST_FIRST = (AccessVerdict.FAILED, AccessVerdict.WARNING, AccessVerdict.SKIPPED, AccessVerdict.WELL)
 BAD = (AccessVerdict.FAILED, AccessVerdict.WARNING)
@@ -57,7 +57,9 @@ class Checks:
 
     def problem(self, message: Message) -> Problem:
         """Return the sentence of a message, with the command that helps."""
-        return Problem(sentence(message), _node_in(message), self.command_for(message), self.uses_powershell)
+        return Problem(
+            sentence_with_original(message), _node_in(message), self.command_for(message), self.uses_powershell
+        )
 
     def results(self, by_node: ByNode) -> tuple[Result, ...]:
         """Return a row for each test."""
@@ -113,7 +115,7 @@ class Checks:
         if _node_in(first) and not others:
             return self.problem(first)
         nodes = ", ".join(by_node)
-        return replace(self.problem(cause), text=f"{nodes}: {sentence(cause)}", node=nodes)
+        return replace(self.problem(cause), text=f"{nodes}: {sentence_with_original(cause)}", node=nodes)
 
 
 def tally(rows: Iterable[Result]) -> str:

@@ -12,7 +12,7 @@ from clusters.contract.access_checks import AccessFinding, AccessVerdict
 from clusters.contract.self_tests import ASSUMED, SelfTestSection
 from clusters.domain.messages import say
 from clusters.domain.values.legible import legible
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence, sentence_with_original
 
 TITLES = {
     "logon": lazy("Logon"),
@@ -112,4 +112,4 @@ def _title(check: str) -> str:
 
 def _row(finding: AccessFinding) -> HostRow:
     shape, tone, word = MARKS[finding.verdict]
-    return HostRow(_title(finding.check), shape, tone, str(word), sentence(finding.message))
+    return HostRow(_title(finding.check), shape, tone, str(word), sentence_with_original(finding.message))

@@ -19,7 +19,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.versions.windows_versions import version_of_build, windows_version
 from clusters.presenters.words import states
 from clusters.presenters.words.counts import count_text
-from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.sentences import sentence_with_original
 from clusters.presenters.words.states import StateMark
 
 Facts = list[tuple[str, str]]
@@ -112,7 +112,7 @@ def summary(
 
 def _rights(tested: Mapping[str, tuple[AccessFinding, ...]]) -> Facts:
     found = (finding for findings in tested.values() for finding in findings if finding.check == "check-role")
-    texts = dict.fromkeys(capfirst(sentence(finding.message)) for finding in found if finding.message)
+    texts = dict.fromkeys(capfirst(sentence_with_original(finding.message)) for finding in found if finding.message)
     return [(_("Rights for actions"), "; ".join(texts))] if texts else []
 
 

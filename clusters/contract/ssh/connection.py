@@ -8,6 +8,7 @@ import asyncio
 import contextlib
 import errno
 import os
+import re
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -267,6 +268,9 @@ def error_text(error: Exception) -> str:
     """Return the text of an error, or its type if there is none; of system errors without their number."""
     if isinstance(error, OSError) and error.errno:
         return os.strerror(error.errno) if error.errno > 0 else error.strerror or str(error)
+    # For a name with several addresses, asyncio joins the texts of all attempts.
+    if isinstance(error, OSError) and (numbers := re.findall(r"\[Errno (\d+)\]", str(error))):
+        return ", ".join(dict.fromkeys(os.strerror(int(number)) for number in numbers))
     if isinstance(error, TimeoutError) and not str(error):
         return os.strerror(errno.ETIMEDOUT)
     return str(error) or type(error).__name__

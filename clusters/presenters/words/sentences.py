@@ -77,6 +77,12 @@ def sentence(message: Message | Mapping[str, Any] | None, names: Mapping[str, st
     return cast(str, CATALOGUE[code]) % shown
 
 
+def sentence_with_original(message: Message | Mapping[str, Any] | None) -> str:
+    """Return the sentence and then the original error, for pages on which administrators repair a connection."""
+    text, original = sentence(message), " ".join(original_message(message).split())
+    return f"{text} {_('Original message')}: {original}" if original else text
+
+
 def with_remedy(message: Message, names: Mapping[str, str] | None = None) -> str:
     """Return a part of a verdict. A missing fact is followed by what would settle it."""
     text = sentence(message, names)

@@ -11,6 +11,7 @@ from datetime import UTC, datetime
 from xml.etree import ElementTree  # entities cannot occur: see _DECLARATION
 
 from clusters.domain.messages import Message, say
+from clusters.domain.text.original_texts import with_original
 from clusters.domain.values.scores import INFINITY
 
 Element = ElementTree.Element
@@ -28,7 +29,7 @@ class UnreadableOutput(Exception):
     """The output of a program does not have the expected format."""
 
     def __init__(self, reason: str) -> None:
-        self.message: Message = say("answer-unreadable", reason=reason)
+        self.message: Message = with_original(say("answer-unreadable"), reason)
         super().__init__(reason)
 
 

@@ -363,7 +363,7 @@ CONNECTION_ERRORS = {
         "%(program)s failed on %(node)s with exit code %(exit)s: %(reason)s. Run the program there manually."
     ),
     "answer-unreadable": lazy(
-        "The response of the node cannot be read: %(reason)s. Run the same program on the node manually."
+        "The response of a node cannot be read. If this lasts, run the test on the Connection page."
     ),
     "node-not-lost": lazy("The cluster knows the state of %(node)s, so there is nothing to confirm."),
     "fencing-not-failed": lazy(

@@ -15,11 +15,10 @@ from clustermgr.backends.windows.observing.observer import Observer
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.outage import Errors
 from clustermgr.backends.windows.reads import OF_POOLS, Part, Read
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import unreadable_reply
 from clustermgr.backends.windows.remoting.errors import CallRefused, RemotingError
 from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.tables import Malformed
-from clusters.domain.messages import say
 from clusters.domain.state import State
 
 MAX_RETRY_SECONDS = 5.0
@@ -100,5 +99,5 @@ class Inspector:
         try:
             return [TableAnswer(reply) for reply in replies]
         except Malformed as error:
-            reason = say("windows-reply-unreadable", node=self._observer.node, reason=shortened(error))
+            reason = unreadable_reply(self._observer.node, error)
             raise RemotingError(reason) from error

@@ -18,13 +18,13 @@ from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.outage import Errors
 from clustermgr.backends.windows.reads import OF_POOLS, Part, Planned, Read, Reply
 from clustermgr.backends.windows.remoting.account import Account
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import unreadable_reply
 from clustermgr.backends.windows.remoting.errors import RemotingError
 from clustermgr.backends.windows.remoting.pool import SessionPool
 from clustermgr.backends.windows.tables import Table
 from clusters.contract.backend import MAIN_SOURCE, Source
 from clusters.domain.items import Node
-from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.pools.settling import settling
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
@@ -247,7 +247,7 @@ class Observer:
         self._reader.reports_first_failure &= not self.is_idle
         self._unreadable = NOTHING if result.has_cluster else self._unreadable
         for read, reason in result.malformed:
-            error = say("windows-reply-unreadable", node=read.node or self.node, reason=shortened(reason))
+            error = unreadable_reply(read.node or self.node, reason)
             if read.part is Part.CLUSTER:
                 self._unreadable = error
                 if address := self._reader.choice.current:

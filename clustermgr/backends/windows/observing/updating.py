@@ -12,7 +12,7 @@ from clustermgr.backends.windows.observing.interpreter import Interpreter
 from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Step
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import shortened, with_error
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, WrongPassword
 from clustermgr.backends.windows.remoting.pool import SessionPool
 from clustermgr.backends.windows.state.updating import Checked, report_in, run_in
@@ -154,4 +154,4 @@ def _reason(error: RemotingError | ValueError) -> Message:
         return say("updating-read-refused", node=error.node, text=shortened(error.text))
     if isinstance(error, RemotingError):
         return error.message
-    return say("updating-answer-unknown", text=shortened(error))
+    return with_error(say("updating-answer-unknown"), error)

@@ -14,6 +14,7 @@ from clustermgr.backends.windows.remoting.certificates import verification_failu
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped, Unexpected
 from clustermgr.backends.windows.remoting.win32_codes import NOT_SET, code_of, code_of_text
 from clusters.domain.messages import NOTHING, Message, say
+from clusters.domain.text.original_texts import with_original
 from clusters.domain.values.legible import legible
 
 MAX_REASON = 400  # characters of a text from the node
@@ -80,8 +81,17 @@ def failure(error: Exception, address: Address, settings: Settings) -> RemotingE
     if is_kerberos and (message := _kerberos_cause(chain, address)):
         return Lost(message)
     if any(isinstance(cause, OSError | WSManFaultError) for cause in chain):
-        return Lost(say("windows-connection-lost", node=address.name, reason=shortened(chain[-1])))
-    return Unexpected(say("windows-reply-unreadable", node=address.name, reason=shortened(error)))
+        return Lost(with_error(say("windows-connection-lost", node=address.name), chain[-1]))
+    return Unexpected(unreadable_reply(address.name, error))
+
+
+def unreadable_reply(node: str, error: object) -> Message:
+    return with_error(say("windows-reply-unreadable", node=node), error)
+
+
+def with_error(message: Message, error: object) -> Message:
+    """Return the message with the error of a library beside its sentence. Such an error is no description."""
+    return with_original(message, shortened(error))
 
 
 def is_kerberos_refusal(error: Exception) -> bool:
@@ -109,7 +119,7 @@ def _network_cause(cause: BaseException, address: Address) -> Message:
         case ssl.SSLCertVerificationError():
             return verification_failure(cause, address)
         case ssl.SSLError() if not isinstance(cause, ssl.SSLEOFError):
-            return say("windows-tls-failed", node=node, port=port, reason=shortened(cause))
+            return with_error(say("windows-tls-failed", node=node, port=port), cause)
     is_changed = str(cause).startswith("Fingerprints did not match")  # urllib3 has no class for it
     return say("windows-certificate-changed", node=node) if is_changed else NOTHING
 
@@ -139,7 +149,7 @@ def _kerberos_cause(chain: list[BaseException], address: Address) -> Message:
     if any(KERBEROS_UNKNOWN_SERVICE.search(str(cause)) for cause in chain):
         return say("windows-kerberos-name-unknown", node=address.name, host=address.host)
     found = [cause for cause in chain if isinstance(cause, SpnegoError) or type(cause).__name__ == "Krb5Error"]
-    return say("windows-kerberos-failed", node=address.name, reason=shortened(found[-1])) if found else NOTHING
+    return with_error(say("windows-kerberos-failed", node=address.name), found[-1]) if found else NOTHING
 
 
 def _chain(error: BaseException | None) -> Iterator[BaseException]:

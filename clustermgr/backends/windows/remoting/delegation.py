@@ -10,7 +10,7 @@ import requests
 import spnego
 from spnego.exceptions import SpnegoError
 
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import shortened, with_error
 from clustermgr.backends.windows.remoting.errors import Lost
 from clusters.contract.delegation import CREDSSP
 from clusters.domain.messages import say
@@ -49,7 +49,7 @@ def log_on_with_credssp(
                 log.warning("CredSSP was refused by %r: %s", host, shortened(error))
                 return response
             response.close()
-            raise Lost(say("windows-credssp-failed", node=host, reason=shortened(error))) from error
+            raise Lost(with_error(say("windows-credssp-failed", node=host), error)) from error
         response = _sent_again(response, answer or b"", options)
         is_proof_sent = proof.complete
         token = _token(response)
@@ -57,7 +57,7 @@ def log_on_with_credssp(
             break
     if not is_proof_sent:
         response.close()
-        raise Lost(say("windows-credssp-failed", node=host, reason=f"HTTP {response.status_code}"))
+        raise Lost(with_error(say("windows-credssp-failed", node=host), f"HTTP {response.status_code}"))
     return response
 
 

@@ -11,11 +11,10 @@ from dataclasses import dataclass
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Step
 from clustermgr.backends.windows.remoting.account import Account
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import unreadable_reply
 from clustermgr.backends.windows.remoting.errors import Unexpected
 from clustermgr.backends.windows.remoting.session import short_session
 from clustermgr.backends.windows.tables import Malformed, Row, parse_table
-from clusters.domain.messages import say
 
 PART_BYTES = 1024 * 1024
 SILENCE_SECONDS = 30 * 60  # nothing comes until Windows has written its files
@@ -59,7 +58,7 @@ async def receive_files(
             await session.stream(step, received=take, silence_s=silence_s, pause_s=PAUSE_SECONDS)
         answer.check_end()
     except Malformed as error:
-        raise Unexpected(say("windows-reply-unreadable", node=address.name, reason=shortened(error))) from error
+        raise Unexpected(unreadable_reply(address.name, error)) from error
 
 
 class _Answer:

@@ -11,7 +11,7 @@ from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.module_code import EXTRA_CODE, module_text
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import Step
-from clustermgr.backends.windows.remoting.causes import refusal, shortened
+from clustermgr.backends.windows.remoting.causes import refusal, shortened, with_error
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, Unexpected
 from clustermgr.backends.windows.remoting.logons import Logons
 from clustermgr.backends.windows.remoting.parameters import sendable
@@ -84,7 +84,7 @@ class Runspace:
         if pipeline.streams.error:
             raise refusal(pipeline.streams.error[0], self._node, self._settings.user)
         if pipeline.state != PSInvocationState.COMPLETED:
-            raise Lost(say("windows-connection-lost", node=self._node, reason="PowerShell stopped the pipeline"))
+            raise Lost(with_error(say("windows-connection-lost", node=self._node), "PowerShell stopped the pipeline"))
         return list(pipeline.output)
 
     def keep_open(self, every_s: float) -> None:

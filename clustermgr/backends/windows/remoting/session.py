@@ -12,7 +12,12 @@ from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Read, Step
 from clustermgr.backends.windows.remoting.account import Account
-from clustermgr.backends.windows.remoting.causes import failure, shortened, with_code_texts
+from clustermgr.backends.windows.remoting.causes import (
+    failure,
+    unreadable_reply,
+    with_code_texts,
+    with_error,
+)
 from clustermgr.backends.windows.remoting.errors import CallRefused, Lost, RemotingError, ServiceStopped, Unexpected
 from clustermgr.backends.windows.remoting.logons import Logons
 from clustermgr.backends.windows.remoting.runspace import Received, Runspace
@@ -197,7 +202,7 @@ class Session:
         try:
             tables = parse_tables(self._runspace.run([read.step], limit_s), read.last_table)
         except Malformed as error:
-            raise Unexpected(say("windows-reply-unreadable", node=node, reason=shortened(error))) from error
+            raise Unexpected(unreadable_reply(node, error)) from error
         versions = [row.get("Module") for row in rows_of(tables, "begin")]
         if not all(isinstance(version, int) and version >= MODULE_VERSION for version in versions):
             raise Lost(say("windows-module-old", node=node))
@@ -239,7 +244,7 @@ class Session:
             future.set_exception(failure(error, self.address, self._settings))
 
     def _closed_error(self) -> Lost:
-        return Lost(say("windows-connection-lost", node=self.address.name, reason="the session has ended"))
+        return Lost(with_error(say("windows-connection-lost", node=self.address.name), "the session has ended"))
 
 
 @asynccontextmanager

@@ -8,7 +8,7 @@ from clustermgr.backends.windows import clock
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.reads import Step
 from clustermgr.backends.windows.remoting.account import Account
-from clustermgr.backends.windows.remoting.causes import shortened
+from clustermgr.backends.windows.remoting.causes import unreadable_reply
 from clustermgr.backends.windows.remoting.errors import RemotingError, Unexpected
 from clustermgr.backends.windows.remoting.session import short_session
 from clustermgr.backends.windows.selftest.measurements import Subscription
@@ -62,7 +62,7 @@ class Listener:
         try:
             table = parse_table(output)
         except Malformed as error:
-            message = say("windows-reply-unreadable", node=self._address.name, reason=shortened(error))
+            message = unreadable_reply(self._address.name, error)
             self.subscription.error = Unexpected(message)
             self._task.cancel()
             return

@@ -79,7 +79,7 @@ DELEGATION = {
         "The console sends the password only to nodes with a checked certificate. First change the protocol to HTTPS."
     ),
     "windows-credssp-failed": lazy(
-        "CredSSP with %(node)s failed before the password was sent (%(reason)s). Install the updates of Windows on "
+        "CredSSP with %(node)s failed before the password was sent. Install the updates of Windows on "
         "the node, or turn off delegation on the Connection page."
     ),
 }

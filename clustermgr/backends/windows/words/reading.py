@@ -24,7 +24,7 @@ CONNECTION = {
         "Port %(port)s of %(node)s responds with the HTTP status %(status)s, and not like WinRM. Check the port, and "
         "whether it uses HTTP or HTTPS."
     ),
-    "windows-connection-lost": lazy("The connection to %(node)s was lost: %(reason)s"),
+    "windows-connection-lost": lazy("The connection to %(node)s was lost. Check that the node runs, and its network."),
     "windows-too-many-sessions-of-endpoint": lazy(
         "The quota %(quota)s of the JEA endpoint is reached on %(node)s. Wait five minutes, or raise it in %(path)s "
         "and restart WinRM."
@@ -38,7 +38,7 @@ CONNECTION = {
 CERTIFICATES = {
     "windows-tls-failed": lazy(
         "No encrypted connection to port %(port)s of %(node)s is possible. Check that the port uses HTTPS with TLS 1.2 "
-        "or later. The error: %(reason)s"
+        "or later."
     ),
     "windows-certificate-untrusted": lazy(
         "No known authority has signed the certificate of %(node)s. Compare its fingerprint with that on the node, "
@@ -100,7 +100,7 @@ ACCOUNT = {
     ),
     "windows-kerberos-failed": lazy(
         "Kerberos failed for %(node)s. On the console's server, check /etc/krb5.conf, the clock, and the connection "
-        "to a domain controller. The error: %(reason)s"
+        "to a domain controller."
     ),
 }
 
@@ -133,7 +133,9 @@ POWERSHELL = {
     "windows-call-too-slow": lazy(
         "%(node)s did not complete a request within %(seconds)s. A failed disk or another node may delay it."
     ),
-    "windows-reply-unreadable": lazy("The console cannot read a reply of %(node)s: %(reason)s"),
+    "windows-reply-unreadable": lazy(
+        "The console cannot read a reply of %(node)s. If this lasts, run the test on the Connection page."
+    ),
 }
 
 OBSERVING = {

@@ -30,7 +30,7 @@ UPDATING = {
         "install the JEA endpoint again."
     ),
     "updating-read-refused": lazy("%(node)s answers: %(text)s"),
-    "updating-answer-unknown": lazy("The console does not understand the answer of Windows: %(text)s"),
+    "updating-answer-unknown": lazy("The console does not understand the answer of Windows."),
 }
 PATCHING = {
     "patching-checks-updating": lazy("The console first checks that Cluster-Aware Updating is not in progress."),

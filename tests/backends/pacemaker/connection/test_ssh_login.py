@@ -210,6 +210,8 @@ async def test_a_key_of_the_agent_signs_in(node: Node, tmp_path: Path, monkeypat
 def test_connection_errors_have_the_message_of_the_system() -> None:
     assert error_text(TimeoutError()) == "Connection timed out"
     assert error_text(OSError(113, "Connect call failed ('10.77.1.11', 22)")) == "No route to host"
+    attempts = (f"[Errno 111] Connect call failed ('{address}', 22)" for address in ("::1", "127.0.0.1"))
+    assert error_text(OSError(f"Multiple exceptions: {', '.join(attempts)}")) == "Connection refused"
 
 
 async def test_no_representation_contains_the_key(node: Node) -> None:

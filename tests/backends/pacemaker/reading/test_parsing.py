@@ -47,7 +47,7 @@ def test_unreadable_output_is_refused_with_the_cause(
     read: Callable[[str], Any], answer: str, root: str, data: st.DataObject
 ) -> None:
     refusal = refusal_of(read, data.draw(st.one_of(damaged_xml(answer, root), st.text(max_size=100))))
-    assert refusal is None or (dict(refusal.params)["reason"] and "cannot be read" in sentence(refusal))
+    assert refusal is None or (dict(refusal.params)["original"] and "cannot be read" in sentence(refusal))
 
 
 def refusal_of(read: Callable[[str], Any], answer: str) -> Message | None:

@@ -5,11 +5,11 @@ import zlib
 from base64 import b64decode
 from contextlib import suppress
 
+from clustermgr.backends.windows.remoting.causes import unreadable_reply
 from clustermgr.backends.windows.remoting.errors import CallRefused, Unexpected
 from clustermgr.backends.windows.remoting.session import Session
 from clustermgr.backends.windows.tables import parse_tables, rows_of
 from clustermgr.backends.windows.vnc.updates import Picture
-from clusters.domain.messages import say
 
 Size = tuple[int, int]
 
@@ -52,7 +52,7 @@ class Pictures:
             picture, screen = await asyncio.to_thread(_parse, output, size)
         except (KeyError, TypeError, ValueError, zlib.error) as error:
             node = self._session.address.name
-            raise Unexpected(say("windows-reply-unreadable", node=node, reason="Get-WsfcScreen")) from error
+            raise Unexpected(unreadable_reply(node, "Get-WsfcScreen")) from error
         self.screen = screen or self.screen
         return picture
 
