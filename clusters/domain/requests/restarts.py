@@ -15,6 +15,8 @@ from clusters.domain.values.impact import Impact, combined, of_interruptions
 
 OF_START = "-restart"
 """The ending of the key with which the start is sent."""
+STARTED_BY_CLUSTER = frozenset({"guest-keeps-running", "guest-shutdown-not-awaited"})
+"""Endings of a stop on Pacemaker, which say themselves that the cluster starts a guest that shuts down later."""
 
 Step = tuple[Operation, tuple[Effect, ...]]
 
@@ -66,6 +68,8 @@ def advance_restart(operation: Operation, task: Task | None, now: datetime, ours
         return _with_result_of_start(after, state), effects
     if after.status in OPEN:
         return replace(after, cancellable=True), effects  # the start can always be left out
+    if after.message.code in STARTED_BY_CLUSTER:
+        return after, ()
     if after.status is not Status.SUCCEEDED:
         return replace(after, message=say("restart-ends-with-stop", why=to_parameter([after.message]))), ()
     if operation.cancel_requested:

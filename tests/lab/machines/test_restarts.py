@@ -112,7 +112,7 @@ async def test_a_guest_that_ignores_the_shutdown_keeps_running(lab, connect, add
     Guest(lab, "web").wait_for_heartbeats()
     guest = Guest(lab, "web")
     result = await console.result(await console.request(RestartMachine("web")))
-    assert result == (Status.FAILED, "restart-ends-with-stop")
+    assert result == (Status.FAILED, "guest-keeps-running")
     guest.wait_for_heartbeats()
     assert (guest.output().boots, lab.runs("web", "node1", "node2", "node3")) == (0, ["node1"])
     lab.run("exec", "node1", "crm_resource", "--resource", "web", "--meta", "-p", "target-role", "-v", "Stopped")

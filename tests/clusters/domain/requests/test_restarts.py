@@ -34,6 +34,10 @@ STEPS = {
     "another console has sent the stop": (STOPPING, RUNNING, (), Status.RUNNING, "", ()),
     "the stop is forgotten": (STOPPING, None, (), Status.UNKNOWN, "restart-not-repeated", ()),
     "the stop fails": (STOPPING, FAILED, {STOP.key}, Status.FAILED, "restart-ends-with-stop", ()),
+    "the guest ignores it on Pacemaker": (
+        STOPPING, Task(Phase.FAILED, message=say("guest-keeps-running")), {STOP.key}, Status.FAILED,
+        "guest-keeps-running", (),
+    ),
     "the stop succeeds": (STOPPING, SUCCEEDED, {STOP.key}, Status.RUNNING, "", (START,)),
     "the stop succeeds while no console runs": (
         replace(STOPPING, is_overdue=True), SUCCEEDED, (), Status.RUNNING, "", (START,),
