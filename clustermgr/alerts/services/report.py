@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.alerts.domain.stages import AlertStage
-from clusters.domain.incidents.incident import SETTLED, AffectedRole, IncidentOutcome
+from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, IncidentOutcome
 from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.node_causes import NodeCause
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
@@ -93,7 +93,14 @@ def report(row: Incident, stage: AlertStage, first_at: datetime | None = None) -
         sections = [happened, _acknowledgement(row), risk, steps]
     else:
         not_running = _not_running(incident, snapshot.state, names)
-        sections = [not_running, risk, steps, _others(row), _restarted(incident, names)]
+        sections = [
+            not_running,
+            _unknown(incident, snapshot.state, names),
+            risk,
+            steps,
+            _others(row),
+            _restarted(incident, names),
+        ]
     lead = _lead(incident, snapshot.state, names, ZoneInfo(row.cluster.time_zone))
     failures = latest_failures(failed_nodes_of(row.cluster, incident))
     causes = causes_text([one for one in failures if one.diagnosis.cause is not NodeCause.NOT_KNOWN])
@@ -124,15 +131,25 @@ def subject(incident: Value, is_over: bool, names: Names) -> str:
     if is_over:
         title = _("Over: %(title)s") % {"title": title}
     if incident.roles:
-        running = sum(role.state is IncidentOutcome.RESTARTED for role in incident.roles)
-        figures = {"running": running, "count": len(incident.roles), "rest": len(incident.roles) - running}
-        text = (
-            ngettext("%(count)s role restarted", "%(count)s roles restarted", figures["count"])
-            if running == figures["count"]
-            else _("%(running)s of %(count)s roles restarted, %(rest)s not running")
-        )
-        title = f"{title}: {text % figures}" if not is_over else f"{title}, {text % figures}"
+        title = f"{title}, {_role_counts(incident)}" if is_over else f"{title}: {_role_counts(incident)}"
     return one_line(title)
+
+
+def _role_counts(incident: Value) -> str:
+    """A role whose state is unknown may still be running."""
+    outcomes = [role.state for role in incident.roles]
+    count = len(outcomes)
+    running, unknown = outcomes.count(IncidentOutcome.RESTARTED), outcomes.count(IncidentOutcome.UNKNOWN)
+    rest = count - running - unknown
+    if running == count:
+        text = ngettext("%(count)s role restarted", "%(count)s roles restarted", count)
+    elif not unknown:
+        text = _("%(running)s of %(count)s roles restarted, %(rest)s not running")
+    elif not rest:
+        text = _("%(running)s of %(count)s roles restarted, %(unknown)s unknown")
+    else:
+        text = _("%(running)s of %(count)s roles restarted, %(rest)s not running, %(unknown)s unknown")
+    return text % {"running": running, "count": count, "rest": rest, "unknown": unknown}
 
 
 def mark_simulated(title: str, cluster: Cluster | None) -> str:
@@ -172,13 +189,23 @@ def _time(at: datetime, zone: ZoneInfo) -> str:
 
 
 def _not_running(incident: Value, state: State, names: Names) -> Section:
-    roles = [role for role in incident.roles if role.state not in SETTLED]
+    roles = [role for role in incident.roles if role.state in NOT_SERVING]
     roles.sort(key=lambda role: BY_SEVERITY.index(role.state))
+    title = ngettext("Not running: %(count)s role", "Not running: %(count)s roles", len(roles))
+    return _role_section(title, roles, state, names)
+
+
+def _unknown(incident: Value, state: State, names: Names) -> Section:
+    roles = [role for role in incident.roles if role.state is IncidentOutcome.UNKNOWN]
+    title = ngettext("Unknown: %(count)s role", "Unknown: %(count)s roles", len(roles))
+    return _role_section(title, roles, state, names)
+
+
+def _role_section(title: str, roles: Sequence[AffectedRole], state: State, names: Names) -> Section:
     rows = [
         ReportRow(sentence(role.reason, names), role.name, mark.word, "crit" if mark.tone == "crit" else "warn")
         for role, mark in ((role, role_outcome(role, state)) for role in roles[:MAX_ROLES])
     ]
-    title = ngettext("Not running: %(count)s role", "Not running: %(count)s roles", len(roles))
     return Section(title % {"count": len(roles)}, (*rows, *_more(len(roles))))
 
 
