@@ -19,7 +19,8 @@ from clusters.domain.operations import Operation
 from clusters.domain.requests.claims import changed_by
 from clusters.domain.state import State
 from clusters.domain.states import (
-    BECAUSE_OF_REFS,
+    REDIRECTED_ACCESS,
+    REDIRECTED_BY_DESIGN,
     AccessState,
     DrainState,
     NetworkState,
@@ -261,4 +262,5 @@ def _became(before: object, after: object, what: object) -> bool:
 
 
 def _is_new_trouble(before: VolumeAccess, after: VolumeAccess) -> bool:
-    return before.state is not after.state and after.state in ACCESS_EVENTS and after.reason != BECAUSE_OF_REFS
+    is_by_design = after.state in REDIRECTED_ACCESS and after.reason in REDIRECTED_BY_DESIGN
+    return before.state is not after.state and after.state in ACCESS_EVENTS and not is_by_design

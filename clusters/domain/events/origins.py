@@ -20,7 +20,7 @@ CATEGORIES: Registry[str, EventIds] = Registry({
         )
     ),
     "networks": EventIds(((1125, 1131),)),
-    "volumes": EventIds(((5120, 5121), (5136, 5136), (5142, 5142))),
+    "volumes": EventIds(((5120, 5121), (5124, 5125), (5136, 5136), (5142, 5142))),
     "fencing": EventIds(((90001, 90002),)),
 })  # fmt: skip
 """By name: the events of each task category. No event is in two of them."""

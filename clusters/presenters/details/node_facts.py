@@ -8,7 +8,7 @@ from django.utils.translation import ngettext
 from clusters.domain.items import Interface, Node, VolumeAccess
 from clusters.domain.placement.failover_load import failover_loads
 from clusters.domain.state import State
-from clusters.domain.states import BECAUSE_OF_REFS, AccessState, NetworkState, RoleState
+from clusters.domain.states import REDIRECTED_BY_DESIGN, AccessState, NetworkState, RoleState
 from clusters.presenters.lists.facts import Fact
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import values
@@ -58,7 +58,7 @@ def connection_facts(state: State, node: str) -> Iterator[Fact]:
     """Yield how many volumes and networks the node reaches, if the cluster reports that."""
     paths = [access for access in state.all(VolumeAccess) if access.node == node]
     if paths:
-        direct = sum(path.state is AccessState.DIRECT or path.reason == BECAUSE_OF_REFS for path in paths)
+        direct = sum(path.state is AccessState.DIRECT or path.reason in REDIRECTED_BY_DESIGN for path in paths)
         counts = {"count": direct, "all": len(paths)}
         yield Fact(_("Storage"), _("direct path to %(count)s of %(all)s volumes") % counts)
     links = [interface.state for interface in state.all(Interface) if interface.node == node]

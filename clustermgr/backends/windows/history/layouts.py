@@ -38,6 +38,7 @@ LAYOUTS: dict[int, Layout] = {
     **_layouts("interface node network", "interface", (1127,), (1125, 1126, 1131, 1132)),
     **_layouts("network", "network", (1129, 1130), (1128, 1133, 1134)),
     **_layouts("_ disk", "disk", (5120, 5121, 5136, 5142), (5122, 5137, 5138, 5139, 5156, 5157)),
+    **_layouts("_ _ disk", "disk", (), (5124, 5125)),  # the second of their data names the drivers
     **_layouts("disk", "disk", (), (1034, 1038, 1066, 1671, 1792, 1793, 1794, 1795, 5131, 5132, 5264)),
     **_layouts("", "witness", (1558, 1562), (1557, 1563, 1564, 1658, 1659)),
     **_layouts(MACHINE, MACHINE, (13002, 13003)),

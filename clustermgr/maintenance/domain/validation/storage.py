@@ -16,16 +16,13 @@ from clustermgr.maintenance.domain.validation.definition import (
 from clusters.domain.items import Disk, Item, Node, VolumeAccess
 from clusters.domain.messages import say
 from clusters.domain.state import State
-from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, DiskUse
+from clusters.domain.states import REDIRECTED_ACCESS, REDIRECTED_BY_DESIGN, AccessState, DiskState, DiskUse
 from clusters.domain.text.name_lists import listed
 from clusters.domain.unread import has_unread_maintenance
 from clusters.domain.values.traits import Trait
 
 ALMOST_FULL_PERCENT = 90
 FULL_PERCENT = 98
-REDIRECTED = frozenset({AccessState.BLOCK_REDIRECTED, AccessState.FILE_SYSTEM_REDIRECTED})
-BY_DESIGN = frozenset({BECAUSE_OF_REFS, "FileSystemTiering", "StorageSpaceNotAttached", "VolumeReplicationEnabled"})
-"""Reasons for which Windows always redirects: ReFS, Storage Spaces, and Storage Replica."""
 NEVER_OFFLINE = frozenset({DiskUse.SHARED_VOLUME, DiskUse.WITNESS})
 
 
@@ -65,7 +62,7 @@ def reached_by_all(state: State, at: datetime) -> Findings:
 
 def reached_directly(state: State, at: datetime) -> Findings:
     """Find nodes that write to a volume through another node, and volumes whose access is paused."""
-    redirected = _accesses(state, REDIRECTED)
+    redirected = _accesses(state, REDIRECTED_ACCESS)
     paused = _accesses(state, {AccessState.PAUSED})
     for volume in _volumes(state):
         if nodes := redirected.get(volume.id):
@@ -125,7 +122,7 @@ def _accesses(state: State, wanted: Collection[AccessState]) -> dict[str, list[I
     members = {node.id: node for node in in_service(state.nodes())}
     nodes: defaultdict[str, list[Item]] = defaultdict(list)
     for access in state.all(VolumeAccess):
-        is_by_design = access.state in REDIRECTED and access.reason in BY_DESIGN
+        is_by_design = access.state in REDIRECTED_ACCESS and access.reason in REDIRECTED_BY_DESIGN
         if access.state in wanted and access.node in members and not is_by_design:
             nodes[access.disk].append(members[access.node])
     return nodes
