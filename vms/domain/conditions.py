@@ -4,6 +4,12 @@ from collections.abc import Callable
 
 from clusters.domain.actions.conditions import GONE
 from clusters.domain.actions.definition import ActionContext, Check
+from clusters.domain.incidents.paused_machines import (
+    PAUSED_BY_STORAGE,
+    VolumeTrouble,
+    is_paused_by_storage,
+    suspect_volumes,
+)
 from clusters.domain.items import Disk, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -12,7 +18,7 @@ from clusters.domain.state import State
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
 from vms.domain.items import MigrationState, OfflineAction, Power, UnclusteredMachine, VirtualMachine
-from vms.domain.libvirt_rules import PAUSED_BY_STORAGE, definition_change_refusal
+from vms.domain.libvirt_rules import definition_change_refusal
 from vms.domain.offline import refusal
 from vms.domain.sizing import shared_volumes
 from vms.domain.volumes import machines_on, unread_machines, volumes_of
@@ -42,8 +48,16 @@ def machine_condition(reason: Callable[[VirtualMachine], Message]) -> Check:
 
 
 def _is_paused_by_storage(context: ActionContext, key: Key) -> bool:
+    return is_paused_by_storage(context.state.find(Role, key.id))
+
+
+def _lost_volume_refusal(context: ActionContext, key: Key) -> Message:
+    """Hyper-V continues the machine by itself when its volume returns. libvirt never does, so there one may try."""
     role = context.state.find(Role, key.id)
-    return role is not None and role.information == PAUSED_BY_STORAGE
+    if role is None or Trait.MACHINE_FILES in context.state.cluster.traits:
+        return NOTHING
+    is_lost = any(one.trouble is VolumeTrouble.UNREACHABLE for one in suspect_volumes(role, context.state))
+    return PAUSED_BY_STORAGE if is_lost else NOTHING
 
 
 def in_state(*wanted: Power, otherwise: Message = NOTHING) -> Check:
@@ -75,7 +89,7 @@ def running(machine: VirtualMachine) -> Message:
 def paused(context: ActionContext, key: Key) -> Message:
     """Other critical pauses do not count: after a failed post-copy migration, the guest would run twice."""
     if _is_paused_by_storage(context, key):
-        return NOTHING
+        return _lost_volume_refusal(context, key)
     return in_state(Power.PAUSED, otherwise=say("not-paused"))(context, key)
 
 

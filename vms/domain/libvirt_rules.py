@@ -9,8 +9,6 @@ from vms.domain.items import Power, VirtualMachine
 from vms.domain.setting_specs import SPECS, Known
 
 ON_A_HOST = frozenset({Power.RUNNING, Power.PAUSED})
-PAUSED_BY_STORAGE = say("paused-by-storage-error")
-"""The information of a role whose guest libvirt has paused. Unlike Hyper-V, it does not resume the guest itself."""
 READ_ONLY = "definition-read-only"
 """The code of the remark of a machine whose definition file the console may not replace."""
 NOT_IN_LIBVIRT = frozenset(

@@ -221,6 +221,10 @@ EVIDENCE = {
     "guest-cluster-handles-failure": lazy("The guest cluster handles this failure. This cluster takes no action."),
     "no-guest-node-up": lazy("No node of the guest cluster is up."),
     "storage-unreachable": lazy("The node cannot reach the volume that contains the virtual machine's files."),
+    "paused-by-storage-error": lazy(
+        "The virtual machine is paused, because its storage is full or has failed. Free up space or repair the "
+        "storage, then select Resume."
+    ),
     "storage-lost": lazy("The volume that contains the virtual machine's files is unavailable."),
     "storage-returned": lazy("The volume that contains the virtual machine's files is available again."),
     "protected-network": lazy("The node lost its connection to the protected network %(network)s."),

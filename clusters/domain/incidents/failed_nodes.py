@@ -10,12 +10,14 @@ from clusters.domain.incidents.maintenance import STOPPED_IN_ORDER
 from clusters.domain.incidents.node_evidence import Absence
 from clusters.domain.incidents.rules import is_node_failure
 from clusters.domain.items import Node
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.state import State
 from clusters.domain.values.node_states import IN_SERVICE
 
 CUT_OFF = "node-unreachable-for-nodes"
 CONDEMNED = "node-unclean-online"
+NOT_IN_COROSYNC = "node-not-in-corosync"
 ONLY_COROSYNC = "cluster-service-stopped"
 
 
@@ -46,6 +48,11 @@ def with_signs(absence: Absence, node: Node, incident: Incident, at: datetime) -
 def was_stopped(former: Node | None) -> bool:
     """Return whether Pacemaker had been stopped in order on the node, before that counted as a failure."""
     return former is not None and former.information.code in (ONLY_COROSYNC, STOPPED_IN_ORDER)
+
+
+def removal_hint(node: Node) -> Message:
+    """Return how to remove a node that can never return, or NOTHING."""
+    return next((remark for remark in node.remarks if remark.code == NOT_IN_COROSYNC), NOTHING)
 
 
 def _lacks_quorum(incident: Incident, state: State) -> bool:

@@ -10,13 +10,15 @@ from django.utils.translation import gettext_lazy as lazy
 from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Tier
 from clusters.domain.editing.dependencies import main_resources
+from clusters.domain.incidents.paused_machines import is_paused_by_storage
 from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement.data_losses import DataLoss
 from clusters.domain.placement.role_needs import accepting_ids
 from clusters.domain.state import State
+from clusters.domain.states import ResourceState, RoleState
 from clusters.domain.values.registries import Registry
-from clusters.domain.values.role_statuses import WARNING
+from clusters.domain.values.role_statuses import WARNING, RoleStatus
 from clusters.presenters.actions.links import action_title, action_url, properties_url
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import action_label
@@ -52,6 +54,7 @@ class Cure:
 Cures = Mapping[str, CureText]
 
 CLEAN_UP = CureText(lazy("Makes the cluster forget the failures, so that it can start or move the role again."))
+COUNTED_FAILURES = frozenset({"failed-times", "failed-until-cleanup"})
 
 KEEP_DATA = CureText(lazy("Corrects the definition, so that the virtual machine keeps its data."))
 TO_START: Cures = {
@@ -99,7 +102,9 @@ def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator
     item = state.find(Role, role)
     for name, words in cures.items():
         action = registry.ACTIONS[name]
-        if item is None or not action.applies(state, key) or (name == "clean-up" and item.severity < WARNING):
+        if item is None or not action.applies(state, key):
+            continue
+        if name == "clean-up" and not _has_failures(item, state):
             continue
         if registry.check_action(action, state, [key], Tier.OPERATOR).accepts:
             yield Cure(
@@ -111,6 +116,16 @@ def possible_cures(state: State, slug: str, role: str, cures: Cures) -> Iterator
                 href=action_url(action, slug, [key]),
                 immediate=words.immediate,
             )
+
+
+def _has_failures(role: Role, state: State) -> bool:
+    """Return whether the role is in trouble, and the cluster remembers a failure that a clean-up would remove."""
+    if role.severity < WARNING or is_paused_by_storage(role):
+        return False
+    if role.state is RoleState.FAILED or role.status in (RoleStatus.FAILED, RoleStatus.MOVE_BLOCKED):
+        return True
+    is_counted = any(message.code in COUNTED_FAILURES for message in role.failing)
+    return is_counted or any(one.state is ResourceState.FAILED or one.restarts for one in state.resources_of(role.id))
 
 
 def cures_for_data(state: State, slug: str, losses: Iterable[DataLoss]) -> Iterator[Cure]:

@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clusters.domain.incidents.failed_nodes import removal_hint
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
 from clusters.domain.placement import hypervisors
@@ -40,7 +41,7 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
         if is_cut_off:
             return (Note("", sentence(say("access-redirected-there", node=node.id), board.names)),)
         return _after_repair(failure) if failure else ()
-    reason = sentence(node.information, board.names)
+    reason = sentence(removal_hint(node) or node.information, board.names)
     if failure:
         return (
             Note(failure.text, reason, action_href=failure.href, action_label=_("Show the incident"), opens_page=True),

@@ -9,8 +9,14 @@ from django.utils.translation import ngettext
 
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
+from clusters.domain.incidents.paused_machines import (
+    PAUSED_BY_STORAGE,
+    VolumeTrouble,
+    is_paused_by_storage,
+    suspect_volumes,
+)
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
-from clusters.domain.items import Disk
+from clusters.domain.items import Disk, Role
 from clusters.domain.placement.guest_nodes import is_guest_node
 from clusters.domain.state import State
 from clusters.domain.states import DiskState
@@ -22,6 +28,10 @@ from clusters.presenters.incidents.node_evidence import evidence_phrase
 from clusters.presenters.incidents.phrases import Phrase, joined, plain
 from clusters.presenters.words.incident_texts import cause_text
 from clusters.presenters.words.names import Names
+from clusters.presenters.words.sentences import sentence
+
+OF_RESPONDING_NODES = frozenset({"no-quorum-runs-nothing", "no-quorum-still-runs"})
+"""What the nodes that respond without a quorum report about their own roles."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +50,9 @@ def present_diagnosis(
     summary = cause_text(incident, names) if incident.roles else ""
     is_general = incident.summary.code == f"incident-{incident.rule}"
     if waits_for_quorum(incident) or may_lack_quorum(incident, state):
-        return _missing_nodes(state) or Diagnosis("", plain(summary or _("No group of nodes reports a majority.")))
+        return _missing_nodes(state, names) or Diagnosis(
+            "", plain(summary or _("No group of nodes reports a majority."))
+        )
     if is_node_failure(incident.rule):
         reported = "" if is_general or not (incident.roles or failures) else cause_text(incident, names)
         return _of_node(cluster, failures, reported, names, is_operator=is_operator)
@@ -54,7 +66,25 @@ def present_diagnosis(
         also = _("These disks have failed too: %(names)s") % {"names": named([disk.name for disk in others])}
         text = also if others else _("No other disk is reported as failed.")
         return Diagnosis(_("no node reaches the volume"), plain(text))
-    return Diagnosis("", plain(summary)) if summary else None
+    return _of_paused_machine(cluster, incident, summary) or (Diagnosis("", plain(summary)) if summary else None)
+
+
+def _of_paused_machine(cluster: Cluster, incident: Incident, summary: str) -> Diagnosis | None:
+    """Name the volume while the machine is paused. Afterwards its state says nothing about the cause."""
+    state = state_of(cluster)
+    role = state.find(Role, incident.subject.id)
+    if incident.summary != PAUSED_BY_STORAGE or not incident.is_open or not role or not is_paused_by_storage(role):
+        return None
+    volume = next(iter(suspect_volumes(role, state)), None)
+    if volume is None or volume.trouble is VolumeTrouble.NOT_SEEN:
+        return None
+    if volume.trouble is VolumeTrouble.UNREACHABLE:
+        cause = _("its node cannot use the volume %(volume)s")
+    elif volume.trouble is VolumeTrouble.FULL:
+        cause = _("the volume %(volume)s is full")
+    else:
+        cause = _("the volume %(volume)s is nearly full")
+    return Diagnosis(cause % {"volume": volume.disk.name}, plain(summary))
 
 
 def _of_node(
@@ -69,7 +99,7 @@ def _of_node(
     return Diagnosis(cause_words(failure, shows_account=is_operator), text)
 
 
-def _missing_nodes(state: State) -> Diagnosis | None:
+def _missing_nodes(state: State, names: Names) -> Diagnosis | None:
     """If all nodes are in the same state, that does not tell which ones have failed."""
     nodes = [node for node in state.nodes() if not is_guest_node(node)]
     missing = [node.name for node in nodes if is_missing(node)]
@@ -80,6 +110,9 @@ def _missing_nodes(state: State) -> Diagnosis | None:
     if state.cluster.votes_needed:
         votes = {"needed": state.cluster.votes_needed, "votes": state.cluster.votes}
         text += " " + _("The quorum needs %(needed)s of %(votes)s votes.") % votes
+    for remark in state.cluster.remarks:
+        if remark.code in OF_RESPONDING_NODES:
+            text += " " + sentence(remark, names)
     return Diagnosis(cause % {"count": len(missing), "all": len(nodes)}, plain(text))
 
 

@@ -12,6 +12,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
+from clusters.domain.incidents.paused_machines import is_paused_by_storage
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Role, key_of
 from clusters.domain.placement.data_losses import data_losses
@@ -21,6 +22,12 @@ from clusters.presenters.actions.cures import TO_LEAVE, TO_START, cures_for_data
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.advice import ADVICE
+from clusters.presenters.incidents.cause_steps import (
+    paused_machine_steps,
+    steps_after_advice,
+    steps_before_advice,
+    steps_instead_of_advice,
+)
 from clusters.presenters.incidents.moves_back import moves_back, repaired_steps
 from clusters.presenters.incidents.step_list import SHOWN_STEPS, NextStep, subject_href
 from clusters.presenters.lists.summary import shown_roles
@@ -38,7 +45,8 @@ def next_steps(
 
     `advice` follows from the cause of a node's failure, and replaces the general request to check the node.
     """
-    of_roles = list(islice(_role_steps(cluster, incident, names), MAX_ROLE_STEPS))
+    # Machines that are paused on one volume share its step.
+    of_roles = list(dict.fromkeys(islice(_role_steps(cluster, incident, names), MAX_ROLE_STEPS)))
     of_cause = list(_cause_steps(cluster, incident))
     if advice:
         is_general = incident.rule in (RuleCode.NODE_DOWN, RuleCode.NODE_ISOLATED)
@@ -65,9 +73,18 @@ def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[
     for outcome in (IncidentOutcome.FAILED, IncidentOutcome.WAITING):
         for role in incident.roles:
             if role.state is outcome and incident.ended_at is None:
-                step = _role_step(cluster, role, names)
-                is_the_cause = role.reason == incident.summary  # which the page shows above the steps
-                yield replace(step, role=role.id, text="" if is_the_cause else step.text)
+                yield from _paused_steps(cluster, role) or [_step_with_reason(cluster, incident, role, names)]
+
+
+def _paused_steps(cluster: Cluster, affected: AffectedRole) -> list[NextStep]:
+    role = state_of(cluster).find(Role, affected.id)
+    return paused_machine_steps(cluster, role) if role and is_paused_by_storage(role) else []
+
+
+def _step_with_reason(cluster: Cluster, incident: Incident, role: AffectedRole, names: Names) -> NextStep:
+    step = _role_step(cluster, role, names)
+    is_the_cause = role.reason == incident.summary  # which the page shows above the steps
+    return replace(step, role=role.id, text="" if is_the_cause else step.text)
 
 
 def _role_step(cluster: Cluster, role: AffectedRole, names: Names) -> NextStep:
@@ -121,11 +138,19 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
                 _("Do not start it yet"), sentence(loss.message), label, subject_href(cluster, incident.subject)
             )
             return
-    if incident.rule not in ADVICE:
+    if exact := steps_instead_of_advice(cluster, incident):
+        yield from exact
         return
-    title, text = ADVICE[incident.rule]
-    label = _("Open %(name)s") % {"name": incident.name}
-    yield NextStep(str(title), str(text), label, subject_href(cluster, incident.subject))
+    yield from steps_before_advice(cluster, incident)
+    yield from _advice_steps(cluster, incident)
+    yield from steps_after_advice(cluster, incident)
+
+
+def _advice_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
+    if advice := ADVICE.get(incident.summary.code) or ADVICE.get(incident.rule):
+        title, text = advice
+        label = _("Open %(name)s") % {"name": incident.name}
+        yield NextStep(str(title), str(text), label, subject_href(cluster, incident.subject))
 
 
 def _quorum_steps(cluster: Cluster) -> Iterator[NextStep]:

@@ -8,13 +8,13 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.machines import UP, Host, Subject
+from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.items import key_of
 from clusters.domain.messages import say
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import CRITICAL, NORMAL, RoleStatus
 from vms.domain.items import Power
-from vms.domain.libvirt_rules import PAUSED_BY_STORAGE
 
 NOT_PROBED = "resource-not-probed"
 

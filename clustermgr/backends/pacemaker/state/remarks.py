@@ -2,6 +2,7 @@
 important options). Pure.
 """
 
+import shlex
 from collections.abc import Iterator
 
 from clustermgr.backends.pacemaker.parsing.attributes import CONSOLE_PREFIX
@@ -11,6 +12,7 @@ from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.state import capacity, fencing, half_stopped, quorum_device
 from clustermgr.backends.pacemaker.state.fencing_reach import fencing_refusal
+from clusters.domain.incidents.failed_nodes import NOT_IN_COROSYNC
 from clusters.domain.messages import Message, say
 
 CHANGING_STATES = frozenset({"Starting", "Stopping", "Migrating", "Promoting", "Demoting"})
@@ -34,6 +36,7 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
         yield say("node-health", health=node.health)
     if node.feature_set and view.monitor.mixed_versions:
         yield say("node-feature-set", version=node.feature_set)
+    yield from _not_in_corosync(node, view)
     yield from failed_fencing(node, view)
     yield from _hidden_maintenance(node)
     yield from half_stopped.of_node(node, view)
@@ -53,6 +56,16 @@ def _node(node: ReportedNode, view: View) -> Iterator[Message]:
             yield say("node-attribute-low", expected=attribute.expected, **parameters)
         else:
             yield say("node-attribute", **parameters)
+
+
+def _not_in_corosync(node: ReportedNode, view: View) -> Iterator[Message]:
+    """Pacemaker keeps a node that was renamed or removed in corosync.conf. That file need not contain ids."""
+    if node.online is not False or node.type not in MEMBERS:
+        return
+    configured = {identity for _ring, identity in view.addresses}
+    members = {other.id for other in view.monitor.nodes if other.online is True and other.type in MEMBERS}
+    if members and members <= configured and node.id not in configured:
+        yield say(NOT_IN_COROSYNC, name=node.name, argument=shlex.quote(node.name))
 
 
 def _hidden_maintenance(node: ReportedNode) -> Iterator[Message]:
@@ -80,8 +93,23 @@ def _attributes(node: ReportedNode, view: View) -> Iterator[Attribute]:
 
 
 def of_cluster(chosen: ChosenView) -> tuple[Message, ...]:
-    """Return the messages for the page of the cluster; none without a trusted view."""
-    return tuple(_cluster(chosen.view)) if chosen.trusted else ()
+    """Return the messages for the page of the cluster. Without a trusted view, nodes speak only for themselves."""
+    if chosen.trusted:
+        return tuple(_cluster(chosen.view))
+    return tuple(_without_quorum(chosen.view))
+
+
+def _without_quorum(view: View) -> Iterator[Message]:
+    """Yield what runs on the members of a part that has to stop its roles. The missing nodes may run the others."""
+    members = {node.id: node.name for node in view.monitor.nodes if node.online is True and node.type in MEMBERS}
+    if view.quorate is not False or view.is_in_service or not members:
+        return
+    nodes = ", ".join(sorted(members.values()))
+    units = (unit for unit in view.monitor.units if not any(one.agent.startswith("stonith:") for one in unit.members))
+    if roles := sorted(unit.id for unit in units if members.keys() & set(unit.nodes)):
+        yield say("no-quorum-still-runs", nodes=nodes, roles=", ".join(roles))
+    else:
+        yield say("no-quorum-runs-nothing", nodes=nodes)
 
 
 def _cluster(view: View) -> Iterator[Message]:

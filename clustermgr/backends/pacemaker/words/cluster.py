@@ -62,6 +62,10 @@ NODES = {
     ),
     "node-fenced": lazy("%(node)s was fenced."),
     "node-left": lazy("%(node)s left the cluster."),
+    "node-not-in-corosync": lazy(
+        "%(name)s is not in corosync.conf. If the node was renamed or removed, run crm_node --force --remove "
+        "%(argument)s on another node."
+    ),
     "node-not-online": lazy("%(node)s is not online."),
     "cluster-maintenance-mode": lazy(
         "The cluster is in maintenance mode. It does not start, stop or monitor any roles."
@@ -298,6 +302,8 @@ CONNECTION_ERRORS = {
         "The nodes that respond have no quorum: %(nodes)s. They stop their roles. Check the other nodes and the "
         "network."
     ),
+    "no-quorum-runs-nothing": lazy("No role is running on %(nodes)s. The other nodes may still run roles."),
+    "no-quorum-still-runs": lazy("Still active on %(nodes)s: %(roles)s."),
     "no-quorum-demotes": lazy(
         "The nodes that respond have no quorum: %(nodes)s. They stop their roles, except for promotable ones, which "
         "continue without being promoted. Check the other nodes and the network."

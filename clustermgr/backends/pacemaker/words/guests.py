@@ -18,10 +18,6 @@ SENTENCES = Sentences({
     "guest-ended-during-repair": lazy(
         "%(role)s stopped during the repair. Check its node and its guest."
     ),
-    "paused-by-storage-error": lazy(
-        "The virtual machine is paused, because its storage is full or has failed. Free up space or repair the "
-        "storage, then select Resume."
-    ),
     "guest-not-resumed": lazy(
         "%(role)s is not running after it was resumed. Check the log of libvirt on %(node)s."
     ),

@@ -10,11 +10,11 @@ from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext
+from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.incidents.problems import role_problems
 from clusters.domain.items import Role
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster, machine_statistics
 from vms.domain.commands import LiveMigrate, ResumeMachine, ShutDownMachine
-from vms.domain.libvirt_rules import PAUSED_BY_STORAGE
 
 FULL = machine_statistics("vm1", state=3, reason=5)
 FAILED_POST_COPY = machine_statistics("vm2", state=3, reason=13)

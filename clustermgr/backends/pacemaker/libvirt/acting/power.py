@@ -16,11 +16,11 @@ from clustermgr.backends.pacemaker.libvirt.managed_cluster import Machine, Manag
 from clustermgr.backends.pacemaker.observing.queries import program_error
 from clusters.contract.backend import Refused, Unreachable
 from clusters.domain.commands import Command
+from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import Phase, Task
 from vms.domain.commands import DeleteSavedState, PauseMachine, ResetMachine, ResumeMachine
 from vms.domain.items import Power, VirtualMachine
-from vms.domain.libvirt_rules import PAUSED_BY_STORAGE
 
 PROGRAMS: Mapping[type, tuple[str, tuple[Power, ...]]] = {
     PauseMachine: ("suspend", (Power.PAUSED,)),
