@@ -60,6 +60,21 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Check the storage paths of the nodes"),
         lazy("Disk access is slower until the paths are back."),
     ),
+    **dict.fromkeys(
+        ("incident-redirected-file-filter", "incident-redirected-volume-filter"),
+        (
+            lazy("Update or remove the filter driver"),
+            lazy("Event 5124 or 5125 names the driver. Ask its vendor for a version that supports shared volumes."),
+        ),
+    ),
+    "incident-redirected-bitlocker": (
+        lazy("Wait until BitLocker has finished"),
+        lazy("Get-BitLockerVolume on the owner node shows the progress."),
+    ),
+    "incident-redirected-no-reason": (
+        lazy("Read the events of the volume"),
+        lazy("Get-ClusterSharedVolumeState shows the access of each node."),
+    ),
     RuleCode.VOLUME_FULL: (lazy("Make room on the volume"), lazy("Virtual machines pause when it is full.")),
     RuleCode.MIRROR_DEGRADED: (
         lazy("Run drbdadm status on the nodes"),
@@ -129,4 +144,4 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Correct the cause and run them again, or accept the loss."),
     ),
 }
-"""The step for the cause itself, by rule: title and text."""
+"""The step for the cause itself, by rule, or by summary if that is more exact: title and text."""

@@ -31,6 +31,11 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
     RuleCode.NODE_ISOLATED: (lazy("%(name)s is isolated"), lazy("%(name)s was isolated")),
     RuleCode.NODE_QUARANTINED: (lazy("%(name)s is in quarantine"), lazy("%(name)s was in quarantine")),
     RuleCode.NODE_TO_BE_FENCED: (lazy("%(name)s will be fenced"), lazy("%(name)s had to be fenced")),
+    "node-fencing-failed": (lazy("The cluster cannot fence %(name)s"), lazy("The cluster could not fence %(name)s")),
+    "paused-by-storage-error": (
+        lazy("%(name)s is paused because of its storage"),
+        lazy("%(name)s was paused because of its storage"),
+    ),
     RuleCode.OUT_OF_SERVICE: (lazy("%(name)s is still out of service"), lazy("%(name)s was out of service")),
     "incident-forced-quorum": (lazy("%(name)s runs with a forced quorum"), lazy("%(name)s ran with a forced quorum")),
     RuleCode.NO_FAILOVER: (lazy("%(name)s cannot lose a node"), lazy("%(name)s could not lose a node")),
