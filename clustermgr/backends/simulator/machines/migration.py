@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from clustermgr.backends.simulator.engine.engine import Engine
 from clustermgr.backends.simulator.engine.records import MigrationStage
 from clustermgr.backends.simulator.machines.lookup import last_offline_action, machine_of, resource_of, unusable_volumes
+from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -36,8 +37,11 @@ class MachineMigration:
         return "starting" if is_pending and engine.wanted.get(resource_of(engine, role.id).id) else vm.power.value
 
     def information(self, engine: Engine, role: Role) -> Message:
-        """Return why the last live migration failed, until the machine moves or stops."""
-        failure = machine_of(engine, role.id).migration_failure
+        """Return why the machine is paused, or why its last live migration failed, until it moves or stops."""
+        machine = machine_of(engine, role.id)
+        if machine.power is Power.PAUSED_CRITICAL:
+            return PAUSED_BY_STORAGE
+        failure = machine.migration_failure
         return say("live-migration-failed", why=to_parameter((failure,))) if failure else NOTHING
 
     def move_step(self, engine: Engine, role: Role, has_arrived: bool) -> Message:

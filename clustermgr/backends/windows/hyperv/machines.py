@@ -27,6 +27,7 @@ from clustermgr.backends.windows.state.groups import Group, GroupMember
 from clustermgr.backends.windows.state.resources import CONFIGURATION, MACHINE, state_of
 from clustermgr.backends.windows.state.roles import STATES, Guest
 from clustermgr.backends.windows.state.shares import Folders
+from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.placement.recovery import MoveMethod
@@ -220,6 +221,8 @@ def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, movin
     failure = machine.migration_failure
     information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
     status = moving or _status(machine, group, resource)
+    if status == RoleStatus.PAUSED_CRITICAL:
+        information = PAUSED_BY_STORAGE
     progress = 0 if moving == RoleStatus.QUEUED else machine.migration_progress
     replication = mode_of(machine), health_of(machine)
     return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses, backup)

@@ -5,7 +5,7 @@ from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.records import Record
 from clusters.domain.items import Disk, Node, VolumeAccess
 from clusters.domain.placement.role_needs import NO_PATH
-from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, NodeState
+from clusters.domain.states import BECAUSE_OF_REFS, REDIRECTED_BY_DESIGN, AccessState, DiskState, NodeState
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.node_states import IN_SERVICE
 
@@ -56,7 +56,8 @@ def _reported(row: Record) -> tuple[AccessState, str] | None:
     state = STATES.get(row.code("StateInfo"))
     columns = reversed(REASONS) if state is AccessState.BLOCK_REDIRECTED else REASONS
     reasons = [name for column in columns for flag, name in REASONS[column].items() if row.flags(column) & flag]
-    # Tiers or a user can redirect a volume as well, which must not hide a lost disk.
+    # A redirection by design must not hide another reason, and no reason may hide a lost disk.
+    reasons.sort(key=lambda name: name in REDIRECTED_BY_DESIGN)
     reason = NO_PATH if NO_PATH in reasons else next(iter(reasons), "")
     # Windows always redirects ReFS, which Storage Spaces Direct uses: that is no fault.
     if state is AccessState.FILE_SYSTEM_REDIRECTED and not reason and row.flags("FileSystemRedirectedIOReason") & REFS:

@@ -8,7 +8,7 @@ from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import AVAILABLE_STORAGE, CORE, DISK_TYPE, Group, GroupMember
 from clustermgr.backends.windows.state.records import NO_RECORD, Record
 from clusters.domain.items import Disk, Node, VolumeAccess, Witness
-from clusters.domain.states import BECAUSE_OF_REFS, AccessState, DiskState, DiskUse
+from clusters.domain.states import REDIRECTED_BY_DESIGN, AccessState, DiskState, DiskUse
 from clusters.domain.unclustered_disks import UnclusteredDisk
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.item_copies import updated
@@ -131,7 +131,7 @@ def _disk(facts: Facts, group: Group | None, member: GroupMember) -> tuple[Disk,
     if is_in_maintenance and state is not DiskState.FAILED:
         disk = updated(disk, state=DiskState.MAINTENANCE)
     accesses = accesses_of(facts, disk, member.row.lookup("Name"))
-    unusual = (access for access in accesses if access.reason != BECAUSE_OF_REFS)
+    unusual = (access for access in accesses if access.reason not in REDIRECTED_BY_DESIGN)
     is_redirected = volume.is_on("RedirectedAccess") or any(access.state in REDIRECTED for access in unusual)
     if is_redirected and disk.state is DiskState.ONLINE:
         disk = updated(disk, state=DiskState.REDIRECTED)
