@@ -9,15 +9,12 @@ from clusters.domain.state import State
 from clusters.domain.states import REDIRECTED_ACCESS, REDIRECTED_BY_DESIGN, DiskState
 
 BY_USER = "UserRequest"
-LOST_PATH = "incident-volume-redirected"
-"""The only summary that has the parameter `nodes`, by which the volumes of one lost path are shown together."""
 BY_REASON = {
-    "IncompatibleFileSystemFilter": "incident-redirected-file-filter",
-    "IncompatibleVolumeFilter": "incident-redirected-volume-filter",
-    "BitLockerInitializing": "incident-redirected-bitlocker",
+    "IncompatibleFileSystemFilter": say("incident-redirected-file-filter"),
+    "IncompatibleVolumeFilter": say("incident-redirected-volume-filter"),
+    "BitLockerInitializing": say("incident-redirected-bitlocker"),
 }
 """The summaries for the other reasons that Windows gives, the most lasting first."""
-WITHOUT_REASON = "incident-redirected-no-reason"
 
 
 def redirect_summary(disk: Disk, state: State) -> Message:
@@ -30,8 +27,9 @@ def redirect_summary(disk: Disk, state: State) -> Message:
         if access.disk == disk.id and access.state in REDIRECTED_ACCESS and is_fault:
             nodes[access.reason].append(access.node)
     if NO_PATH in nodes:
-        return say(LOST_PATH, nodes=", ".join(sorted(nodes[NO_PATH])))
-    for reason, code in BY_REASON.items():
+        # Only this summary has `nodes`, by which the volumes of one lost path are shown together.
+        return say("incident-volume-redirected", nodes=", ".join(sorted(nodes[NO_PATH])))
+    for reason, summary in BY_REASON.items():
         if reason in nodes:
-            return say(code)
-    return say(WITHOUT_REASON) if nodes else NOTHING
+            return summary
+    return say("incident-redirected-no-reason") if nodes else NOTHING

@@ -12,7 +12,6 @@ from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.quorum_policy import QuorumPolicy
 from clustermgr.backends.pacemaker.state import capacity, fencing, half_stopped, quorum_device
 from clustermgr.backends.pacemaker.state.fencing_reach import fencing_refusal
-from clusters.domain.incidents.failed_nodes import NOT_IN_COROSYNC
 from clusters.domain.messages import Message, say
 
 CHANGING_STATES = frozenset({"Starting", "Stopping", "Migrating", "Promoting", "Demoting"})
@@ -65,7 +64,7 @@ def _not_in_corosync(node: ReportedNode, view: View) -> Iterator[Message]:
     configured = {identity for _ring, identity in view.addresses}
     members = {other.id for other in view.monitor.nodes if other.online is True and other.type in MEMBERS}
     if members and members <= configured and node.id not in configured:
-        yield say(NOT_IN_COROSYNC, name=node.name, argument=shlex.quote(node.name))
+        yield say("node-not-in-corosync", name=node.name, argument=shlex.quote(node.name))
 
 
 def _hidden_maintenance(node: ReportedNode) -> Iterator[Message]:

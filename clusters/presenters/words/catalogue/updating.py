@@ -53,6 +53,4 @@ PATCHING = {
     ),
 }
 
-SENTENCES = Sentences(
-    {**UPDATING, **PATCHING}, {("updating-read-refused", "text"): legible, ("updating-answer-unknown", "text"): legible}
-)
+SENTENCES = Sentences({**UPDATING, **PATCHING}, {("updating-read-refused", "text"): legible})
