@@ -73,12 +73,15 @@ def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[
     for outcome in (IncidentOutcome.FAILED, IncidentOutcome.WAITING):
         for role in incident.roles:
             if role.state is outcome and incident.ended_at is None:
-                yield from _paused_steps(cluster, role) or [_step_with_reason(cluster, incident, role, names)]
+                yield from _paused_steps(cluster, incident, role) or [_step_with_reason(cluster, incident, role, names)]
 
 
-def _paused_steps(cluster: Cluster, affected: AffectedRole) -> list[NextStep]:
+def _paused_steps(cluster: Cluster, incident: Incident, affected: AffectedRole) -> list[NextStep]:
     role = state_of(cluster).find(Role, affected.id)
-    return paused_machine_steps(cluster, role) if role and is_paused_by_storage(role) else []
+    steps = paused_machine_steps(cluster, role) if role and is_paused_by_storage(role) else []
+    if affected.reason == incident.summary:  # which the table of roles need not repeat
+        return [replace(step, role=affected.id) for step in steps]
+    return steps
 
 
 def _step_with_reason(cluster: Cluster, incident: Incident, role: AffectedRole, names: Names) -> NextStep:
