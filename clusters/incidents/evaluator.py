@@ -105,7 +105,7 @@ class Evaluator:
         if self._reports.may_change(snapshot):
             return CHECK_SOON
         ends = [CHECK_LATER]
-        if self._timers.is_margin_old or self._reports.lacks_data:
+        if self._timers.is_margin_old or self._reports.is_counting:
             ends.append(MARGIN_PAUSE)
         speed = snapshot.state.cluster.speed
         if speed and (remaining := self._timers.next_end(self._reports.known_until(snapshot, now))):

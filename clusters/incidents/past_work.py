@@ -9,7 +9,17 @@ from typing import Any
 from django.db.models import Max, Min, Q, QuerySet
 
 from clusters.domain import codec
-from clusters.domain.commands import CLUSTER, MaintainCluster, MaintainNode, ManageRole, StartRole
+from clusters.domain.commands import (
+    CLUSTER,
+    BringDiskOnline,
+    Command,
+    MaintainCluster,
+    MaintainNode,
+    ManageRole,
+    SetDisk,
+    StartRole,
+    TakeDiskOffline,
+)
 from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
@@ -26,8 +36,9 @@ from clusters.models import Change, Operation, Transition
 from clusters.operations.verdicts import NODES_IN_WORK
 
 FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)
-MODE_IS_ON = {MaintainCluster.name: True, MaintainNode.name: True, ManageRole.name: False}
-"""By action: the value of `on` that begins a maintenance mode."""
+MODE_ACTIONS = tuple(
+    command.name for command in (MaintainCluster, MaintainNode, ManageRole, SetDisk, TakeDiskOffline, BringDiskOnline)
+)
 
 
 class StoredRecords:
@@ -73,11 +84,11 @@ class StoredRecords:
     def mode_requests(self, keys: Collection[Key]) -> Mapping[Key, Departure]:
         if not keys:
             return {}
-        sent = self._operations().filter(action__in=MODE_IS_ON, status__in=(*OPEN, Status.SUCCEEDED))
+        sent = self._operations().filter(action__in=MODE_ACTIONS, status__in=(*OPEN, Status.SUCCEEDED))
         return {
             Key(row.subject_kind, row.subject): Departure(row.submitted_at, str(row.pk))
             for row in _last_operations(sent, keys)
-            if row.submitted_at and (row.command.get("on") == MODE_IS_ON[row.action] or row.status in OPEN)
+            if row.submitted_at and (row.status in OPEN or _begins_mode(codec.decode(row.command)))
         }
 
     @cached_property
@@ -118,6 +129,18 @@ class StoredRecords:
     def _failure(self, row: Operation) -> Failure:
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING
         return Failure(cluster_time(self._snapshot, row.ended_at), shown_name(row.action, row.command), reason)
+
+
+def _begins_mode(command: Command) -> bool:
+    match command:
+        case MaintainCluster() | MaintainNode():
+            return command.on
+        case ManageRole():
+            return not command.on
+        case SetDisk():
+            return any(name != "shared" and value == "on" for name, value in command.values)
+        case _:
+            return isinstance(command, TakeDiskOffline)
 
 
 def _last_operations(operations: QuerySet[Operation], keys: Collection[Key]) -> Iterator[Operation]:

@@ -88,8 +88,10 @@ class Reports:
         return cluster_time(snapshot, silent_since or now)
 
     @property
-    def lacks_data(self) -> bool:
-        return any(source.failing_since for source in self._sources)
+    def is_counting(self) -> bool:
+        """Whether a problem may change within minutes: data is missing, or a patching run waits."""
+        rules = {problem.rule for problems in self._reported.values() for problem in problems}
+        return RuleCode.PATCHING_WAITS in rules or any(source.failing_since for source in self._sources)
 
     def may_change(self, snapshot: Snapshot) -> bool:
         """Return whether a problem may begin within seconds, although nothing changes."""

@@ -6,6 +6,7 @@ new one is noticed. If places give different parameters to a code, only the comm
 import ast
 from collections.abc import Iterator
 from dataclasses import dataclass
+from importlib import import_module
 
 from clustermgr.alerts.services.transport import UNCONFIRMED as UNCONFIRMED_ALERT
 from clustermgr.backends.pacemaker.libvirt import hosts, obstacles
@@ -107,6 +108,8 @@ def _codes(module: Module, code: ast.expr) -> tuple[str, ...]:
             return (*_codes(module, body), *_codes(module, orelse))
         case ast.JoinedStr():
             return PATTERNS[ast.unparse(code)[2:-1]]
+        case ast.Name(id=name) if module.name not in TABLES:
+            return (getattr(import_module(module.name), name),)
         case _:
             return TABLES[module.name]
 

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable
 from typing import TypeVar
 
-from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 
@@ -36,12 +36,12 @@ def cause_of(rule: str, subject: Key, summary: Message) -> Hashable:
 def by_cause(incidents: Iterable[T], cause: Callable[[T], Hashable]) -> list[list[T]]:
     """Return the incidents of each cause, in the order of the first ones.
 
-    A quorum at risk belongs to a node that is down, and comes after its incident.
+    A quorum at risk belongs to a node that has left, and comes after its incident.
     """
     groups: defaultdict[Hashable, list[T]] = defaultdict(list)
     for incident in incidents:
         groups[cause(incident)].append(incident)
-    nodes_down = [found for found in groups if isinstance(found, tuple) and found[0] == RuleCode.NODE_DOWN]
+    nodes_down = [found for found in groups if isinstance(found, tuple) and is_node_failure(found[0])]
     if nodes_down and QUORUM_AT_RISK in groups:
         # Always the same node, whatever the order of the incidents.
         groups[max(nodes_down, key=str)] += groups.pop(QUORUM_AT_RISK)

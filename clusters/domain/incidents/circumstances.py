@@ -66,7 +66,7 @@ class Records(Protocol):
     def failures(self, keys: Collection[Key]) -> Mapping[Key, Failure]: ...
 
     def mode_requests(self, keys: Collection[Key]) -> Mapping[Key, Departure]:
-        """Return the objects for which the console's last request was to turn a maintenance mode on."""
+        """Return the objects for which the console's last request was to begin a mode, or to take a disk offline."""
 
 
 @dataclass(frozen=True, slots=True)

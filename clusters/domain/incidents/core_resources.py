@@ -25,8 +25,8 @@ def core_problems(state: State, records: Records) -> Iterator[ObjectProblem]:
         resources = sorted(state.resources_of(role.id), key=lambda resource: resource.name)
         failed = (one for one in resources if one.state is ResourceState.FAILED and not _is_witness(one))
         if resource := next(failed, None):
-            code = "incident-core-failed" if _is_access_point(resource) else "incident-core-other-failed"
-            yield problem_of(RuleCode.CORE_RESOURCE, resource, say(code))
+            summary = say("incident-core-failed") if _is_access_point(resource) else say("incident-core-other-failed")
+            yield problem_of(RuleCode.CORE_RESOURCE, resource, summary)
             continue
         spare = spare_addresses(state, role.id)
         offline = (one for one in resources if one.state is ResourceState.OFFLINE and one not in spare)

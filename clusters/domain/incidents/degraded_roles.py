@@ -9,7 +9,7 @@ from clusters.domain.incidents.modes import is_unmanaged
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key
-from clusters.domain.messages import say
+from clusters.domain.messages import Message, say
 from clusters.domain.placement.replicas import has_old_copy
 from clusters.domain.state import State
 from clusters.domain.states import RoleState
@@ -31,16 +31,15 @@ HAS_LOST_HEARTBEAT: Registry[str, Callable[[Item], bool]] = Registry()
 def degradation(role: Role, state: State) -> ObjectProblem | None:
     """Return what is wrong with a role that runs or changes. Much of that is usual for some minutes."""
     if _is_pending(role):
-        stuck = _problem(role, Standing.USUAL, STUCK_AFTER, STUCK, status=role.status, progress=role.progress or 0)
+        stuck = _problem(role, Standing.USUAL, STUCK_AFTER, say(STUCK, status=role.status, progress=role.progress or 0))
         return replace(stuck, restarts_on_progress=True)
     if role.status in (RoleStatus.RUNNING, RoleStatus.ONLINE):
         if _has_lost_heartbeat(role, state):
-            return _problem(role, Standing.USUAL, HANGS_AFTER, "incident-heartbeat-lost")
+            return _problem(role, Standing.USUAL, HANGS_AFTER, say("incident-heartbeat-lost"))
         if role.severity == WARNING and role.information and not is_unmanaged(role):
-            problem = problem_of(RuleCode.ROLE_DEGRADED, role, role.information)
-            return replace(problem, standing=Standing.EARLY, wait=WARNS_AFTER)
+            return _problem(role, Standing.EARLY, WARNS_AFTER, role.information)
     if role.replication_health is ReplicationHealth.WARNING and not has_old_copy(role):
-        return _problem(role, Standing.EARLY, WARNS_AFTER, "incident-replication-warns")
+        return _problem(role, Standing.EARLY, WARNS_AFTER, say("incident-replication-warns"))
     return None
 
 
@@ -70,5 +69,5 @@ def _has_lost_heartbeat(role: Role, state: State) -> bool:
     return False
 
 
-def _problem(role: Role, standing: Standing, wait: timedelta, code: str, **params: object) -> ObjectProblem:
-    return replace(problem_of(RuleCode.ROLE_DEGRADED, role, say(code, **params)), standing=standing, wait=wait)
+def _problem(role: Role, standing: Standing, wait: timedelta, summary: Message) -> ObjectProblem:
+    return replace(problem_of(RuleCode.ROLE_DEGRADED, role, summary), standing=standing, wait=wait)

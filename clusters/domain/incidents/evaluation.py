@@ -24,6 +24,7 @@ from clusters.domain.incidents.incident import (
 )
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
 from clusters.domain.incidents.problems import Thresholds, is_healthy, partners
+from clusters.domain.incidents.questions import with_waiting_time
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
@@ -138,6 +139,7 @@ class _Evaluation:
         self.incidents = dict(known)
         self._state = step.after
         self._at = step.at
+        self._until = step.until or step.at
         self._missing_since = step.missing_since
         self._latest = latest
         self._causes = {problem.identity: problem for problem in due if not _follows_role(problem.identity)}
@@ -226,7 +228,7 @@ class _Evaluation:
             else:
                 former = returned(former, problem, began_at)
         assert former
-        self.incidents[problem.identity] = continued(former, problem)
+        self.incidents[problem.identity] = with_waiting_time(continued(former, problem), self._until)
         self._roles_of(problem.identity)
 
     def _begins(self, problem: ObjectProblem) -> bool:

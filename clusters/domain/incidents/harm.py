@@ -8,9 +8,11 @@ from typing import NamedTuple
 from clusters.domain.incidents.incident import NOT_SERVING, IncidentOutcome
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
 from clusters.domain.incidents.outcomes import outcome_of
+from clusters.domain.incidents.questions import is_recent_question
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.incidents.unknowns import HIDES_ROLES
 from clusters.domain.items import Role
+from clusters.domain.messages import Message
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL, UNKNOWN, WARNING
@@ -72,16 +74,18 @@ def is_unknown(role: Role) -> bool:
     return role.severity == UNKNOWN or outcome_of(role) is IncidentOutcome.UNKNOWN
 
 
-def harm_of(problems: Iterable[tuple[str, int, str]], roles_down: int, affected: Iterable[Role]) -> Harm:
-    """Return the harm of one cause. Each of its `problems` is a rule, a level and the code of a summary."""
+def harm_of(problems: Iterable[tuple[str, int, Message]], roles_down: int, affected: Iterable[Role]) -> Harm:
+    """Return the harm of one cause. Each of its `problems` is a rule, a level and a summary."""
     if roles_down:
         return Harm.ROLES_DOWN
     harm = min((_own_harm(*problem) for problem in problems), default=Harm.WARNING)
     return Harm.UNKNOWN if harm is Harm.WARNING and any(map(is_unknown, affected)) else harm
 
 
-def _own_harm(rule: str, level: int, summary: str) -> Harm:
+def _own_harm(rule: str, level: int, summary: Message) -> Harm:
     """A cluster that does not respond may be running normally, unless its nodes say that their service has stopped."""
-    if summary in HIDES_ROLES or (rule == RuleCode.NO_RESPONSE and summary != QUORUM_IN_DOUBT):
+    if is_recent_question(rule, summary):
+        return Harm.PLANNED
+    if summary.code in HIDES_ROLES or (rule == RuleCode.NO_RESPONSE and summary.code != QUORUM_IN_DOUBT):
         return Harm.UNKNOWN
     return Harm.CRITICAL if level >= IncidentLevel.CRITICAL else Harm.WARNING

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.circumstances import Departure, Records
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.plans import REQUESTED, departure_of, is_in_maintenance_mode, planned
+from clusters.domain.incidents.plans import FROM_OUTSIDE, REQUESTED, departure_of, is_in_maintenance_mode, planned
 from clusters.domain.incidents.redirects import BY_USER
 from clusters.domain.items import Disk, Role, VolumeAccess, key_of
 from clusters.domain.log import Transition
@@ -40,9 +40,17 @@ def of_cluster_and_volumes(state: State, records: Records) -> Iterator[ObjectPro
     if is_cluster_in_maintenance(state):
         yield planned(state.cluster, state.cluster.hint, records.mode_requests([CLUSTER]).get(CLUSTER))
     disks = [(disk, summary) for disk in state.all(Disk) if (summary := _mode_of(disk, state))]
-    last = records.latest([key_of(disk) for disk, _summary in disks])
-    for disk, summary in disks:
-        yield planned(disk, summary, _change_to(disk.state, last.get(key_of(disk))))
+    keys = [key_of(disk) for disk, _summary in disks]
+    last, requests = records.latest(keys), records.mode_requests(keys)
+    for key, (disk, summary) in zip(keys, disks, strict=True):
+        yield planned(disk, summary, _with_request(_change_to(disk.state, last.get(key)), requests.get(key)))
+
+
+def _with_request(change: Departure | None, request: Departure | None) -> Departure | None:
+    """Clusters do not say who has changed a disk. Its machines are saved first, which can take a while."""
+    if change is None or request is None:
+        return change or request
+    return request if not change.operation and change.at - request.at < FROM_OUTSIDE else change
 
 
 def _mode_of(disk: Disk, state: State) -> Message:

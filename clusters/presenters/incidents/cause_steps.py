@@ -9,6 +9,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import SCREEN
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.incidents.causes import QUORUM_AT_RISK
+from clusters.domain.incidents.degraded_roles import STUCK
 from clusters.domain.incidents.failed_nodes import removal_hint
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.paused_machines import SuspectVolume, VolumeTrouble, suspect_volumes
@@ -50,9 +51,9 @@ def steps_instead_of_advice(cluster: Cluster, incident: Incident) -> list[NextSt
 
 def steps_before_advice(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     item = state_of(cluster).get(incident.subject)
-    if isinstance(item, Resource) and incident.rule == "core-resource":
+    if isinstance(item, Resource) and incident.rule == RuleCode.CORE_RESOURCE:
         yield from _first_offer(cluster, item, ["bring-online"], _("If it fails again, its events give the reason."))
-    elif isinstance(item, Role) and incident.summary.code == "incident-role-stuck":
+    elif isinstance(item, Role) and incident.summary.code == STUCK:
         yield from _first_offer(cluster, item, ["turn-off"], _("The guest loses the data that it has not saved."))
     elif isinstance(item, Role) and incident.summary.code == "incident-heartbeat-lost":
         yield from _screen_steps(cluster, item)

@@ -121,7 +121,7 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     nodes = lost_paths(first.rule, summary_of(first))
     began_at = min(row.began_at for row in incidents) if nodes else first.began_at
     is_acknowledged = all(row.acknowledged_at for row in incidents)
-    problems = ((row.rule, row.level, row.summary.get("code", "")) for row in incidents)
+    problems = ((row.rule, row.level, summary_of(row)) for row in incidents)
     harm = harm_of(problems, len(down), interrupted)
     place = rank(harm, len(down), spare, is_acknowledged, began_at)
     if first.rule == RuleCode.QUORUM and first.level == IncidentLevel.CRITICAL and not state.cluster.has_quorum:

@@ -17,6 +17,7 @@ from clusters.domain.incidents.problems import is_down
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Role
 from clusters.domain.state import State
+from clusters.incidents.contact import NOT_READ
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
@@ -27,6 +28,7 @@ from clusters.presenters.lists.problems import NEVER, identity_of, problems_of
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.words.incident_texts import cause_text, paths_title
 from clusters.presenters.words.names import Names, names_of
+from clusters.presenters.words.sentences import changes_text
 
 MAX_ISSUES = 8
 LAST = rank(Harm.WARNING, 0, 0, True, None)
@@ -102,13 +104,13 @@ def _rank(problems: Sequence[ObjectProblem], state: State, spare: int) -> Rank:
     item = state.get(first.subject)
     down = int(first.rule == RuleCode.ROLE_FAILED and isinstance(item, Role) and item.is_workload and is_down(item))
     affected = state.roles_on(first.subject.id) if is_node_failure(first.rule) else ()
-    harm = harm_of(((one.rule, one.level, one.summary.code) for one in problems), down, affected)
+    harm = harm_of(((one.rule, one.level, one.summary) for one in problems), down, affected)
     return rank(harm, down, spare, False, None)
 
 
 def _of_cause(cluster: Cluster, cause: CommonCause, names: Names) -> Issue:
     incident = without_roles(cause.rows[0])
-    title, text = _words(incident, [row.name for row in cause.rows], names)
+    title, text = _words(cluster, incident, [row.name for row in cause.rows], names)
     if count := len(cause.roles):
         affected = ngettext("%(count)s role is affected.", "%(count)s roles are affected.", count)
         text = f"{text} {affected % {'count': count}}".strip()
@@ -118,20 +120,24 @@ def _of_cause(cluster: Cluster, cause: CommonCause, names: Names) -> Issue:
 
 def _of_problems(cluster: Cluster, problems: Sequence[ObjectProblem], place: Rank, names: Names) -> Issue:
     incident = new(problems[0], NEVER)
-    title, text = _words(incident, [problem.name for problem in problems], names)
+    title, text = _words(cluster, incident, [problem.name for problem in problems], names)
     href = _href(cluster, incident) or page_url("cluster", cluster.slug)
     return Issue(incident, title, text, href, lost_paths(incident.rule, incident.summary), len(problems), rank=place)
 
 
-def _words(incident: Incident, subjects: Sequence[str], names: Names) -> tuple[str, str]:
+def _words(cluster: Cluster, incident: Incident, subjects: Sequence[str], names: Names) -> tuple[str, str]:
     """Return the title and the text. The volumes to which nodes have lost their path are an issue of those nodes."""
     if nodes := lost_paths(incident.rule, incident.summary):
         return paths_title(nodes, len(subjects), names), f"{', '.join(sorted(subjects))}."
+    role = state_of(cluster).find(Role, incident.subject.id) if incident.summary.code == "incident-drift" else None
+    if role and role.drift:
+        return failure_title(incident, names), changes_text(role, names)
     return failure_title(incident, names), "" if is_said_by_title(incident) else cause_text(incident, names)
 
 
 def is_said_by_title(incident: Incident) -> bool:
-    return incident.summary.code in (f"incident-{incident.rule}", "incident-not-read")
+    summary = incident.summary
+    return not summary.params and summary.code in (f"incident-{incident.rule}", NOT_READ)
 
 
 def _href(cluster: Cluster, incident: Incident) -> str:

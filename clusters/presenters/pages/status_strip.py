@@ -1,5 +1,6 @@
 """The status strip at the top of all pages of a cluster."""
 
+from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -20,6 +21,7 @@ from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
 
 LONG_INTERVAL_SECONDS = 2
+MAX_WORK = 3
 IN_OTHER_PARTS = frozenset({*OF_CONTACT, RuleCode.QUORUM, RuleCode.WITNESS, RuleCode.NO_FAILOVER})
 """The rules whose problems the strip shows after its headline."""
 
@@ -60,7 +62,6 @@ def present_strip(cluster: Cluster) -> Strip:
     summary = summarize(cluster)
     capacity, capacity_tone = _capacity(summary)
     headline, headline_href = _headline(summary)
-    in_work = {work.subject.id for work in summary.work if work.subject.kind == Node.kind}
     return Strip(
         slug=cluster.slug,
         href=page_url("cluster", cluster.slug),
@@ -73,11 +74,7 @@ def present_strip(cluster: Cluster) -> Strip:
         witness_tone=states.TONES[summary.quorum.witness_severity],
         capacity=summary.last_margin or summary.mark_if_old(capacity),
         capacity_tone="calm" if summary.contact.old else capacity_tone,
-        drains=tuple(
-            StateLink(_drain(node, summary), page_url("node", cluster.slug, node.id))
-            for node in summary.nodes
-            if node.paused or node.drain != DrainState.NONE or node.id in in_work
-        )[:3],
+        drains=_work(summary)[:MAX_WORK],
         patching=patching_link(cluster),
         failing_since=summary.contact.failing_since,
         failure=summary.contact.failure,
@@ -102,22 +99,36 @@ def _long_interval(contact: ContactSummary) -> float | None:
 
 
 def _headline(summary: ClusterSummary) -> tuple[str, str]:
-    """Return what is down, or else what most needs attention, or else the planned work; and its URL."""
+    """Return what is down, or else what most needs attention, and its URL."""
     worst = next(iter(summary.issues), None)
     href = worst.href if worst else ""
     if summary.down:
         return summary.down if summary.contact.without_quorum else summary.mark_if_old(summary.down), href
-    if worst:
-        return "" if _is_in_other_part(worst) else worst.title, href
-    # Nodes have a part of their own, and the mark says that the cluster is shut down.
-    work = (one for one in summary.work if one.subject.kind != Node.kind and not summary.is_shut_down)
-    return next(((one.title, one.href) for one in work), ("", ""))
+    return worst.title if worst and not _is_in_other_part(worst) else "", href
 
 
 def _is_in_other_part(issue: Issue) -> bool:
     if issue.problem.summary.code in (QUORUM_IN_DOUBT, *WITHOUT_FENCING):
         return False
     return issue.problem.rule in IN_OTHER_PARTS
+
+
+def _work(summary: ClusterSummary) -> tuple[StateLink, ...]:
+    """Return the cluster's own maintenance mode, the nodes that are out of service, and then the other planned work."""
+    if summary.is_shut_down:
+        return ()
+    links = defaultdict[str, list[StateLink]](list)
+    for work in summary.work:
+        mark = StateMark("maint", "calm" if summary.contact.old else "work", summary.mark_if_old(work.title))
+        links[work.subject.kind].append(StateLink(mark, work.href))
+    planned = {work.subject.id for work in summary.work if work.subject.kind == Node.kind}
+    nodes = [
+        StateLink(_drain(node, summary), page_url("node", summary.slug, node.id))
+        for node in summary.nodes
+        if node.paused or node.drain != DrainState.NONE or node.id in planned
+    ]
+    others = (link for kind, own in links.items() if kind not in ("cluster", Node.kind) for link in own)
+    return (*links.get("cluster", ()), *nodes, *others)
 
 
 def _drain(node: Node, summary: ClusterSummary) -> StateMark:

@@ -52,6 +52,10 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         lazy("The guest of %(name)s does not respond"),
         lazy("The guest of %(name)s did not respond"),
     ),
+    "role-cannot-fail-over": (
+        lazy("%(name)s is banned from a node by its failures"),
+        lazy("%(name)s was banned from a node by its failures"),
+    ),
     "incident-role-stuck": (lazy("%(name)s is stuck"), lazy("%(name)s was stuck")),
     "incident-role-restarts": (lazy("%(name)s keeps failing"), lazy("%(name)s kept failing")),
     "incident-application-failed": (

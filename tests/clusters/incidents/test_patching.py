@@ -16,6 +16,7 @@ from clusters.domain.states import NodeState
 from clusters.incidents.records import incident_of
 from clusters.models import Incident
 from clusters.presenters.incidents.steps import next_steps
+from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words.incident_texts import incident_title
 from tests.clusters.incidents.test_worker import Console
 from tests.fixtures.ledger import LedgerWriter, after
@@ -60,6 +61,16 @@ def test_a_run_that_waits_for_a_person_is_an_incident(name: str, console: Consol
     assert step.href == reverse("patching-run", args=[console.books.cluster.slug, row.pk])
     runs.RUNS.change(row, lambda run: replace(DECISIONS["stop"](run, "", after(40)), nodes=(NodeWork("n1"),)))
     assert console.evaluate(41) == []
+
+
+@pytest.mark.parametrize(("name", "at_first"), [("drained", "Planned work"), ("paused by itself", "Warning")])
+def test_a_question_is_planned_work_for_15_minutes_unless_something_has_failed(name, at_first, console, alice):
+    store(console, alice, WAITING[name][0])
+    words = []
+    for at in (30, 30 + 14 * 60, 30 + 16 * 60):
+        console.evaluate(at)
+        words.append(summarize(console.books.cluster).mark.word)
+    assert words == [at_first, at_first, "Warning"]
 
 
 @pytest.mark.parametrize("run", [Run((BEGUN,), after(0)), Run((BEGUN,), after(0), paused=True)], ids=["busy", "paused"])

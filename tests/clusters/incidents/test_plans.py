@@ -12,13 +12,25 @@ from django.utils import timezone
 
 from clustermgr.alerts.models import AlertMessage
 from clustermgr.alerts.services import composing
-from clusters.domain.commands import PauseNode, ResumeNode, ShutDownNode, StartCluster, StartNode, StopCluster, StopNode
+from clusters.api.reading.clusters import describe_cluster
+from clusters.domain.commands import (
+    PauseNode,
+    ResumeNode,
+    SetDisk,
+    ShutDownNode,
+    StartCluster,
+    StartNode,
+    StopCluster,
+    StopNode,
+)
 from clusters.domain.items import Node
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.ledger import lease
 from clusters.models import Incident
 from clusters.operations import services
+from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.attention import attention_lines
 from tests.alerts.delivery.conftest import add_address
 from tests.clusters.incidents.test_worker import INFO, N1, N2, N3, Console
 from tests.simulation.simulated_site import EVENING, SimulatedCluster
@@ -154,6 +166,41 @@ def test_a_node_that_has_failed_keeps_its_one_incident(night):
     summary = Incident.objects.get().summary
     assert night.after(2 * DAY) == DOWN
     assert Incident.objects.get().summary == summary
+
+
+@pytest.mark.slow
+def test_a_cluster_that_was_shut_down_is_planned_work_also_while_its_servers_are_off(night):
+    services.request(night.cluster, StopCluster(), night.user, "power work")
+    night.after(timedelta())
+    night.after(2 * MINUTE, steps=4)
+    for is_off in (False, True):
+        night._simulated.is_unreachable = is_off
+        assert night.after(HOUR, steps=2) == []
+        summary = summarize(night.cluster)
+        assert (summary.mark.tone, summary.headline, summary.down_roles, summary.unknown_roles) == (
+            "work", "Shut down", 0, 0
+        )  # fmt: skip
+        assert [(line.mark.word, line.text) for line in attention_lines(night.cluster)] == [
+            ("LAB is shut down", "By root: power work")
+        ]
+        assert {summary.node_mark(node).tone for node in summary.nodes} == {"work"}
+
+
+@pytest.mark.slow
+def test_a_volume_that_is_put_into_maintenance_mode_in_the_console_is_a_warning_after_a_day(night):
+    night.request(SetDisk("vol1", (("maintenance", "on"),)))
+    assert night.after(DAY - HOUR) == []
+    assert night.after(HOUR) == ["out-of-service vol1 warning"]
+
+
+@pytest.mark.slow
+def test_a_node_that_the_console_restarts_is_blue_and_the_state_of_the_api_stays_critical(night):
+    night.request(PauseNode("N2"))
+    night.request(ShutDownNode("N2", restart=True), seconds=20)
+    summary, described = summarize(night.cluster), describe_cluster(night.cluster)
+    assert [work.title for work in summary.work] == ["N2 is restarting"]
+    assert summary.excused_nodes["N2"].word == "Restarting"
+    assert (described["level"], described["state"]) == ("planned", "critical")
 
 
 @pytest.fixture

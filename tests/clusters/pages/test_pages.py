@@ -1,6 +1,7 @@
 """Every page: who may see it, what it shows, and how names are escaped."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from html.parser import HTMLParser
 from urllib.parse import urljoin
@@ -11,10 +12,11 @@ from django.test import Client
 from django.urls import reverse
 
 from clusters.domain.items import Node
+from clusters.domain.keys import Key
 from clusters.domain.states import DrainState
-from clusters.models import Cluster, Grant, Ledger, LogEntry, Transition
+from clusters.models import Cluster, Grant, Ledger, LogEntry
 from clusters.operations import services
-from tests.support import sample_cluster
+from tests.support import sample_cluster, sample_incident
 from tests.support.sample_cluster import NOON
 
 HOSTILE = "<script>alert(1)</script>\"'&--><img src=x onerror=alert(1)>"
@@ -239,8 +241,8 @@ def test_the_start_page_shows_the_age_of_the_data_of_each_cluster(alice: Client,
 
 def test_the_overview_says_since_when_a_role_needs_attention(alice: Client, cluster: Cluster) -> None:
     at = sample_cluster.NOON - timedelta(minutes=19)
-    found = Transition(cluster=cluster, seq=1, at=at, recorded_at=at, kind="role", key="gis-01", what="status")
-    found.save()
+    failed = replace(sample_incident.incident(), rule="role-failed", subject=Key("role", "gis-01"), roles=())
+    sample_incident.store(cluster, replace(failed, began_at=at))
     needed = alice.get("/clusters/ams/").content.decode().partition('id="causes"')[2]
     assert at.isoformat() in needed
 

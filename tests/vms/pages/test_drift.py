@@ -27,7 +27,7 @@ def test_a_filter_shows_only_changed_machines(alice: Client) -> None:
 
 def test_the_overview_shows_the_change(alice: Client) -> None:
     shown = read(alice, "/clusters/ams/")
-    assert "Changed outside the cluster" in shown
+    assert "were changed elsewhere" in shown
     assert "memory 48 GB → 64 GB" in shown
 
 

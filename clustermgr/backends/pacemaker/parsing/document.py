@@ -29,7 +29,7 @@ class UnreadableOutput(Exception):
     """The output of a program does not have the expected format."""
 
     def __init__(self, reason: str) -> None:
-        self.message: Message = with_original(say("answer-unreadable"), reason)
+        self.message: Message = with_original(say("answer-unreadable", reason=reason), reason)
         super().__init__(reason)
 
 

@@ -15,6 +15,11 @@ from clusters.domain.state import State
 
 FIGURES = frozenset({"level", "times", *IncidentOutcome})
 """What an expectation can compare."""
+NOT_IN_SCENARIOS = frozenset({
+    RuleCode.OUT_OF_SERVICE, RuleCode.NO_FAILOVER, RuleCode.CORE_RESOURCE, RuleCode.ROLE_DEGRADED,
+    RuleCode.VOLUME_UNREACHABLE, RuleCode.STORAGE_NETWORK, RuleCode.STATE_UNKNOWN,
+})  # fmt: skip
+"""Most of these need the console's records and timers, and a released `expect no incident` must keep its result."""
 
 
 class Incidents:
@@ -28,7 +33,7 @@ class Incidents:
 
     @property
     def open(self) -> tuple[Incident, ...]:
-        return tuple(incident for incident in self._known.values() if incident.is_open)
+        return tuple(one for one in self._known.values() if one.is_open and one.rule not in NOT_IN_SCENARIOS)
 
     def follow(
         self, state: State, transitions: Sequence[Transition], at: datetime, reported: Iterable[ObjectProblem] = ()

@@ -90,8 +90,9 @@ def unreadable_reply(node: str, error: object) -> Message:
 
 
 def with_error(message: Message, error: object) -> Message:
-    """Return the message with the error of a library beside its sentence. Such an error is no description."""
-    return with_original(message, shortened(error))
+    """Return the message with the error of a library beside its sentence. Programs read that as `reason`."""
+    text = shortened(error)
+    return with_original(Message(message.code, tuple(sorted((*message.params, ("reason", text))))), text)
 
 
 def is_kerberos_refusal(error: Exception) -> bool:

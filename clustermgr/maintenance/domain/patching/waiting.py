@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from clustermgr.maintenance.domain.patching.run import Run
 from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.questions import as_overdue
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -13,6 +14,8 @@ def waiting_run(run: Run, number: int, cluster: str) -> Iterator[ObjectProblem]:
     """Return the problem of a run that waits for a person. `number` is that of the run, `cluster` a name."""
     if reason := _reason(run):
         rule = RULES[RuleCode.PATCHING_WAITS]
+        if run.paused or run.mode_problem:  # something has failed, which ends the plan at once
+            reason = as_overdue(reason)
         yield ObjectProblem(rule.code.value, Key("patching", str(number)), cluster, rule.level, reason)
 
 

@@ -13,6 +13,8 @@ from clusters.domain.operations import Status
 from clusters.domain.text.original_texts import with_original
 from clusters.models import Claim, Cluster, Operation
 from clusters.operations import services
+from clusters.presenters.current_state import load_states_once
+from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.all_clusters import present_rows
 
 
@@ -63,6 +65,8 @@ def test_the_start_page_reads_open_operations_in_one_query(cluster: Cluster) -> 
     clusters = [cluster, *(services.add_cluster(slug, slug, "simulator") for slug in ("one", "two"))]
     for other in clusters:
         end(other, Status.QUEUED, 4, minutes_ago=other.pk)
+    clusters = load_states_once(Cluster.objects.all())
+    assert [bool(summarize(one).work) for one in clusters].count(True) == 1  # which has read who began that
     with CaptureQueriesContext(connection) as queries:
         shown = present_rows(clusters)
     running = Operation.objects.filter(status=Status.RUNNING).count()

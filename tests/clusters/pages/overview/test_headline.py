@@ -42,7 +42,7 @@ def waiting(name):
 def test_a_pinned_machine_is_named_with_its_limit(bob, cluster, page):
     show(cluster, PINNED)
     shown = text(bob.get(page))
-    assert "Cannot lose a node" in shown
+    assert "cannot lose a node" in shown.lower()
     assert "Limit: owners" in shown
     assert "If N1 fails: web would stay offline." in shown
 

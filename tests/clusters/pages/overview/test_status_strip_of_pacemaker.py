@@ -20,13 +20,13 @@ def shown(reader: Client) -> str:
     return reader.get("/clusters/ams/roles/").content.decode().partition('id="main"')[0]
 
 
-def test_maintenance_mode_is_the_headline_without_worse_problems(bob: Client, cluster: Cluster) -> None:
+def test_maintenance_mode_shows_beside_any_problem(bob: Client, cluster: Cluster) -> None:
     state = snapshots.current(cluster.pk).state
     roles = (replace(role, status="running", severity=2) for role in state.all(Role))
     info = replace(state.cluster, hint=say("cluster-maintenance-mode"))
-    assert "The cluster is in maintenance mode</a>" not in shown(bob)
+    assert "hv-ams is in maintenance mode" not in shown(bob)
     sample_cluster.store(cluster, instead=(info, *roles))
-    assert "The cluster is in maintenance mode</a>" in shown(bob)
+    assert "hv-ams is in maintenance mode" in shown(bob)
 
 
 @pytest.mark.parametrize(("code", "expected"), [
