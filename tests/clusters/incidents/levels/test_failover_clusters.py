@@ -41,7 +41,6 @@ def test_a_healthy_cluster_stays_calm(watch):
     ("lines", "level", "incidents", "healing"),
     [
         ("fail power N2", "critical", ["node-down N2"], "heal"),
-        ("fail witness", "warning", ["witness File share witness"], "heal"),
         ("fail resource-fails files.service", "critical", ["role-failed files"], "heal\nstart files"),
         ("fail guest-hang web", "warning", ["role-degraded web"], "heal"),
         ("fail volume vol1", "critical", ["volume-failed vol1"], None),
@@ -66,7 +65,13 @@ def test_a_failure_has_its_level_its_incident_and_its_alert(watch, lines, level,
     [
         ("pause N2 drain", "N2", "N2 is paused", 7 * DAY, "resume N2"),
         ("pause N2 drain\nsettle\nfail power N2", "N2", "N2 is out of service", None, "heal\nrun 5m\nresume N2"),
-        ("pause N2 drain\nsettle\nstop-node N2", "N2", "N2 is out of service", None, "start-node N2\nrun 1m\nresume N2"),
+        (
+            "pause N2 drain\nsettle\nstop-node N2",
+            "N2",
+            "N2 is out of service",
+            None,
+            "start-node N2\nrun 1m\nresume N2",
+        ),
         ("take-offline vol1", "vol1", "The volume vol1 is offline", None, "bring-online vol1"),
         ("set disk vol1 maintenance=on", "vol1", "vol1 is in maintenance mode", None, "set disk vol1 maintenance=off"),
         (
@@ -98,6 +103,11 @@ def test_work_from_outside_is_planned_until_its_limit(watch, lines, name, title,
 def test_what_is_off_on_purpose_and_unused_is_no_problem(watch, lines):
     watch.run(lines, 2 * DAY)
     watch.assert_calm()
+
+
+def test_a_failed_witness_is_one_warning(watch):
+    watch.run("fail witness", 30 * MINUTE)
+    assert (watch.level, len(watch.lines), watch.alerts) == ("warning", 1, ["witness"])
 
 
 def test_a_plan_does_not_excuse_the_failure_of_another_node(watch):

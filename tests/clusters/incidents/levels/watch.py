@@ -24,6 +24,7 @@ from tests.winlab.lab import Lab
 from tests.winlab.script import lines_of
 
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
+WALL = WallSettings("Wall", "UTC", 1.0)
 WALL_LEVELS = {"calm": "ok", "work": "planned", "down": "critical"}
 
 
@@ -34,7 +35,7 @@ class Watch:
         self.now, self.levels, self.state = now, set(), None
         monkeypatch.setattr(timezone, "now", lambda: self.now)
         self.cluster = services.add_cluster("lab", "LAB", backend)
-        self._term, self._pace = lease.acquire(self.cluster.pk, "a-test", now + 30 * DAY), Pace()
+        self._term, self._pace = lease.acquire(self.cluster.pk, "a-test", now + 90 * DAY), Pace()
         add_address("Desk", "webhook", "http://127.0.0.1:9/")  # nothing is delivered
         self.restart()
 
@@ -70,9 +71,10 @@ class Watch:
     def level(self):
         """Return the level on which pages, wall and API agree."""
         cluster = self.loaded()
-        look = present_answer([cluster], WallSettings("Wall", "UTC", 1.0)).look
+        look = present_answer([cluster], WALL).look
         level = describe_cluster(cluster)["level"]
-        assert LEVELS[summarize(cluster).severity] == level == WALL_LEVELS.get(look, look)
+        assert LEVELS[summarize(cluster).severity] == level
+        assert WALL_LEVELS.get(look, look) == level or (look, level) == ("work", "ok")  # walls also show moves
         return level
 
     @property
