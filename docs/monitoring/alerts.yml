@@ -26,6 +26,14 @@ groups:
           summary: Cluster {{ $labels.cluster }} does not respond
           description: The console does not know the state of the cluster. If this fires for all clusters, check Health.
 
+      - alert: ClusterIncident
+        expr: clustermgr_incidents > 0
+        for: 20m
+        labels: { severity: warning }
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: {{ $value }} open incidents of level {{ $labels.level }}"
+          description: This covers the problems that have no metric of their own, such as a failed network.
+
       - alert: ClusterWithoutQuorum
         expr: clustermgr_quorum == 0
         labels: { severity: critical }
