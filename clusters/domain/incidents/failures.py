@@ -39,8 +39,14 @@ def new(problem: ObjectProblem, began_at: datetime) -> Incident:
 
 def returned(incident: Incident, problem: ObjectProblem, began_at: datetime) -> Incident:
     """Return an incident that was over and whose problem has returned, with nothing of the former failure."""
+    earlier = _with_few_roles(_most_important([*incident.earlier, as_earlier(incident)]))
+    return replace(incident, began_at=began_at, highest_level=problem.level, roles=(), earlier=earlier)
+
+
+def as_earlier(incident: Incident) -> EarlierFailure:
+    """Return the last failure of an incident that has ended."""
     assert incident.ended_at
-    former = EarlierFailure(
+    return EarlierFailure(
         incident.began_at,
         incident.ended_at,
         incident.summary,
@@ -49,8 +55,6 @@ def returned(incident: Incident, problem: ObjectProblem, began_at: datetime) -> 
         incident.roles,
         incident.cause_ended_at,
     )
-    earlier = _with_few_roles(_most_important([*incident.earlier, former]))
-    return replace(incident, began_at=began_at, highest_level=problem.level, roles=(), earlier=earlier)
 
 
 def _most_important(failures: list[EarlierFailure]) -> tuple[EarlierFailure, ...]:
