@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.incidents.causes import by_cause, lost_paths
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
+from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.incidents.records import incident_of, summary_of
@@ -208,6 +209,8 @@ def _text(cluster: Cluster, incident: Incident) -> str:
         happened = ("" if is_said else cause_text(incident, names_of(state_of(cluster))), "")
     down = [role.name for role in incident.roles if role.state in DOWN and Key(Role.kind, role.id) != incident.subject]
     often = _("Occurred %(times)s times. The last failure is shown.") % {"times": incident.times}
+    if incident.rule == RuleCode.PATCHING_WAITS:
+        often = _("The run has asked %(times)s questions. The last one is shown.") % {"times": incident.times}
     return " ".join(
         filter(
             None, (*happened, "" if incident.ended_at else are_down(sorted(down)), often if incident.times > 1 else "")
