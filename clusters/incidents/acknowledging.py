@@ -1,11 +1,12 @@
 """Stores who has seen an incident and takes care of it."""
 
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Case, Q, QuerySet, Value, When
+from django.db.models.functions import Concat, Left
 
 from clusters.access import permissions
 from clusters.access.permissions import User
@@ -23,6 +24,14 @@ from clusters.ledger import ledger, notify, snapshots
 from clusters.models import Cluster, Incident
 
 MAX_NOTE = 500  # characters
+UNFINISHED_STAYS = timedelta(days=7)
+"""For so long after the end of an incident, pages show what is left to do."""
+REPETITION = ("cluster_id", "rule", "kind", "key", "highest_level")
+"""Incidents that agree in these columns repeat one problem. A warning never stands for a failure."""
+ANSWERED = Q(rule=RuleCode.PATCHING_WAITS, ended_at__isnull=False)
+"""Questions of patching runs that are over. A node that has not returned, or a failed update, has its own incident."""
+TO_ACKNOWLEDGE = Q(acknowledged_at=None) & ~Q(rule=RuleCode.DRIFT) & ~ANSWERED
+"""Incidents that somebody still has to see. Changed settings are no failure."""
 
 
 def acknowledge(incident: Incident, user: User, note: str, now: datetime) -> None:
@@ -35,6 +44,32 @@ def acknowledge(incident: Incident, user: User, note: str, now: datetime) -> Non
     others = [] if incident.ended_at else unseen(incident.cluster_id).exclude(pk=incident.pk)
     same_cause = next(rows for rows in by_cause([incident, *others], cause_of_row) if incident in rows)
     _acknowledge(incident.cluster, _permitted(incident.cluster, same_cause, user), user, note, now)
+
+
+def acknowledge_with_earlier(incident: Incident, user: User, note: str, now: datetime) -> None:
+    """Acknowledge the incident and those of `unseen_before`, which keep their own notes. Raises Denied."""
+    with transaction.atomic():
+        acknowledge(incident, user, note, now)
+        if earlier := list(unseen_before(incident, now).values_list("pk", flat=True)):
+            _acknowledge(incident.cluster, earlier, user, None, now)
+
+
+def unseen_before(incident: Incident, now: datetime) -> QuerySet[Incident]:
+    """Return the earlier incidents that the handover has in the same line, and that nobody has acknowledged."""
+    if incident.ended_at is None:
+        return Incident.objects.none()
+    same = {column: getattr(incident, column) for column in REPETITION}
+    return ended_recently(now).filter(TO_ACKNOWLEDGE, pk__lt=incident.pk, **same)
+
+
+def ended_recently(now: datetime) -> QuerySet[Incident]:
+    return Incident.objects.filter(ended_at__isnull=False, changed_at__gte=now - UNFINISHED_STAYS)
+
+
+def is_to_acknowledge(incident: Incident) -> bool:
+    """Return whether the incident is neither acknowledged nor an answered question."""
+    is_answered = incident.rule == RuleCode.PATCHING_WAITS and incident.ended_at is not None
+    return incident.acknowledged_at is None and not is_answered
 
 
 def with_unseen_note(incident: Incident, note: str, shown: str | None) -> str:
@@ -55,9 +90,8 @@ def acknowledge_all(cluster: Cluster, user: User, now: datetime) -> list[int]:
 
 
 def unseen(cluster_id: int) -> QuerySet[Incident]:
-    """Return the open incidents that are not acknowledged, newest first. Changed settings are no failure."""
-    rows = Incident.objects.filter(cluster=cluster_id, ended_at=None, acknowledged_at=None)
-    return rows.exclude(rule=RuleCode.DRIFT).order_by("-recorded_at", "-pk")
+    """Return the open incidents that are not acknowledged, newest first."""
+    return Incident.objects.filter(TO_ACKNOWLEDGE, cluster=cluster_id, ended_at=None).order_by("-recorded_at", "-pk")
 
 
 def refusal(incident: Incident, audience: permissions.Audience) -> Message:
@@ -82,13 +116,16 @@ def _permitted(cluster: Cluster, incidents: Iterable[Incident], user: User) -> l
     return [row.pk for row in incidents if not permits.refusal(rights, ACKNOWLEDGE, state, Key(row.kind, row.key))]
 
 
-def _acknowledge(cluster: Cluster, incidents: Sequence[int], user: User, note: str, now: datetime) -> None:
-    note = note.strip()[:MAX_NOTE]
+def _acknowledge(cluster: Cluster, incidents: Sequence[int], user: User, note: str | None, now: datetime) -> None:
+    """Without `note`, each incident keeps its own, which then begins with the name of its author."""
+    text = (note or "").strip()[:MAX_NOTE]
+    with_author = Left(Concat("acknowledged_by_name", Value(": "), "note"), MAX_NOTE)
+    stored = Case(When(note="", then=Value("")), default=with_author) if note is None else Value(text)
     with transaction.atomic():
         number = ledger.next_seq(cluster.pk)
         Incident.objects.filter(pk__in=incidents).update(
-            acknowledged_by_name=user.get_username(), acknowledged_at=now, note=note, seq=number
+            note=stored, acknowledged_by_name=user.get_username(), acknowledged_at=now, seq=number
         )
         if incidents:
-            record(AuditEvent.INCIDENT_ACKNOWLEDGED, user, "", cluster, incidents=[*map(str, incidents)], note=note)
+            record(AuditEvent.INCIDENT_ACKNOWLEDGED, user, "", cluster, incidents=[*map(str, incidents)], note=text)
         transaction.on_commit(partial(notify.position_changed_from_thread, cluster.pk, number))

@@ -60,6 +60,8 @@ def incident(request: UserRequest, access: ClusterAccess, number: int) -> HttpRe
     context = {
         "incident": details,
         "may_acknowledge": not acknowledging.refusal(row, access.audience),
+        "is_to_acknowledge": acknowledging.is_to_acknowledge(row),
+        "unseen_before": acknowledging.unseen_before(row, timezone.now()).count(),
         "max_note": acknowledging.MAX_NOTE,
     }
     return render_page(request, access, "clusters/incidents/incident.html", crumbs, context)
@@ -71,7 +73,7 @@ def acknowledge(request: UserRequest, access: ClusterAccess, number: int) -> Htt
     """Store who has seen the incident and takes care of it."""
     row = get_object_or_404(Incident, cluster=access.cluster, pk=number)
     note = acknowledging.with_unseen_note(row, request.POST.get("note", ""), request.POST.get("shown-note"))
-    acknowledging.acknowledge(row, access.user, note, timezone.now())
+    acknowledging.acknowledge_with_earlier(row, access.user, note, timezone.now())
     return HttpResponse(status=204) if request.htmx else redirect("incident", access.cluster.slug, number)
 
 

@@ -1,10 +1,12 @@
 """The roles that can return to their repaired node. Acknowledging an incident does not finish that job."""
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import lru_cache
 from itertools import chain
+from operator import itemgetter
 from urllib.parse import urlencode
 
 from django.db.models import Q, QuerySet
@@ -13,7 +15,7 @@ from django.utils.translation import ngettext
 
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.incidents.failovers import Failover, unreversed
-from clusters.domain.incidents.incident import Incident
+from clusters.domain.incidents.incident import AffectedRole, Incident
 from clusters.domain.incidents.outcomes import is_running
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role
@@ -21,6 +23,7 @@ from clusters.domain.keys import Key
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, RoleState
+from clusters.incidents.acknowledging import UNFINISHED_STAYS
 from clusters.incidents.node_evidence import absences_of
 from clusters.incidents.records import incident_of
 from clusters.models import Cluster, Transition
@@ -32,59 +35,99 @@ from clusters.presenters.incidents.step_list import NextStep
 from clusters.presenters.past_records import happened
 from clusters.presenters.words.actions import action_label
 
-UNFINISHED_STAYS = timedelta(days=7)
-"""For so long after the end of an incident, pages show what is left to do."""
 FAILURES_OF_NODES = Q(kind=Node.kind) | Q(rule=RuleCode.QUORUM, highest_level=IncidentLevel.CRITICAL)
+MAX_CLUSTERS = 4096  # whose failovers are kept
 
 
 @cached_until_change
 def moves_back(cluster: Cluster) -> dict[Row, tuple[NextStep, ...]]:
     """Return the steps of each recent incident that has some, the oldest first. An earlier moment has none."""
-    recent = _recent_failovers(cluster)
-    waiting = _waiting(cluster, list(chain(*recent.values())))
-    return {row: steps for row in recent if (steps := tuple(_steps(cluster, waiting, row.pk)))}
+    waiting = _waiting(cluster, list(chain(*_recent_failovers(cluster).values())))
+    if not waiting:
+        return {}
+    rows = Row.objects.filter(pk__in={one.incident for one in waiting}).defer("roles", "earlier").order_by("began_at")
+    return {row: steps for row in rows if (steps := tuple(_steps(cluster, waiting, row.pk)))}
 
 
 def repaired_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     """Yield the dialogs that move roles back to the failed nodes that accept roles again."""
-    own = _failovers(cluster.pk, incident, happened(cluster))
-    others = (found for row, found in _recent_failovers(cluster).items() if row.pk != incident.number) if own else ()
+    (own,) = _failovers_of_each(cluster.pk, [incident], happened(cluster))
+    others = (found for number, found in _recent_failovers(cluster).items() if number != incident.number) if own else ()
     return _steps(cluster, _waiting(cluster, list(chain(own, *others))), incident.number)
 
 
-def _recent_failovers(cluster: Cluster) -> dict[Row, Sequence[Failover]]:
+def _recent_failovers(cluster: Cluster) -> dict[int, Sequence[Failover]]:
+    """Return the failovers by the number of their incident. Only incidents that have changed are read again."""
     snapshot = snapshot_of(cluster)
     if snapshot.at is None or moment_of(cluster):
         return {}
     recent = Q(ended_at=None) | Q(ended_at__gte=snapshot.at - UNFINISHED_STAYS)
-    rows = Row.objects.filter(recent, FAILURES_OF_NODES, cluster=cluster).defer("roles", "earlier")
-    return {row: _stored_failovers(cluster.pk, snapshot.epoch, row.pk, row.seq) for row in rows.order_by("began_at")}
+    rows = Row.objects.filter(recent, FAILURES_OF_NODES, cluster=cluster).order_by("began_at")
+    versions = list(rows.values_list("pk", "seq"))
+    if not versions:
+        return {}
+    kept = _kept_failovers(cluster.pk, snapshot.epoch)
+    known = kept.copy()  # other threads use it too
+    if missing := [version for version in versions if version not in known]:
+        changed = list(rows.filter(seq__gte=min(seq for _number, seq in missing)))
+        read = _failovers_of_each(cluster.pk, [incident_of(row) for row in changed], Q())
+        by_number = {row.pk: failovers for row, failovers in zip(changed, read, strict=True)}
+        known |= {(number, seq): by_number.get(number, ()) for number, seq in missing}
+        kept.clear()
+        kept.update({version: known[version] for version in versions})
+    return {number: known[number, seq] for number, seq in versions}
 
 
-@lru_cache(maxsize=256)
-def _stored_failovers(cluster_id: int, epoch: str, number: int, seq: int) -> Sequence[Failover]:
-    """Pages ask after each change for a week, and an incident can have thousands of roles."""
-    row = Row.objects.filter(cluster_id=cluster_id, pk=number).first()
-    return _failovers(cluster_id, incident_of(row), Q()) if row else ()
+@lru_cache(maxsize=MAX_CLUSTERS)
+def _kept_failovers(cluster_id: int, epoch: str) -> dict[tuple[int, int], Sequence[Failover]]:
+    """Return the cache of a cluster, by the number and the sequence number of each incident.
+
+    Pages ask after each change for a week, and an incident can have thousands of roles.
+    """
+    return {}
 
 
-def _failovers(cluster_id: int, incident: Incident, known: Q) -> Sequence[Failover]:
+def _failovers_of_each(cluster_id: int, incidents: Sequence[Incident], known: Q) -> list[list[Failover]]:
     """Those of earlier failures count, because a node that fails again is usually still empty."""
-    restarts = {role.id: role for role in chain(*(failure.roles for failure in incident.earlier), incident.roles)}
-    if not restarts:
-        return ()
+    restarts = [_restarts(incident) for incident in incidents]
+    harmful = [incident for incident, roles in zip(incidents, restarts, strict=True) if roles]
+    nodes = {incident.number: _failed_nodes(cluster_id, incident) for incident in harmful}
+    departures = defaultdict[str, list[tuple[datetime, str]]](list)
+    if harmful:
+        moves = _moves(cluster_id, min(map(_first_failure, harmful))).filter(
+            known, before__in={*chain(*nodes.values())}
+        )
+        for role, at, node in moves.values_list("key", "at", "before"):
+            departures[role].append((at, node))
+    found: list[list[Failover]] = []
+    for incident, roles in zip(incidents, restarts, strict=True):
+        found.append([])
+        for restart in roles:
+            origin = _origin(departures[restart.id], _first_failure(incident), nodes[incident.number])
+            if origin and origin != restart.node:
+                found[-1].append(Failover(restart.id, origin, restart.node, restart.since, incident.number))
+    return found
+
+
+def _restarts(incident: Incident) -> Collection[AffectedRole]:
+    roles = chain(*(failure.roles for failure in incident.earlier), incident.roles)
+    return {role.id: role for role in roles}.values()
+
+
+def _first_failure(incident: Incident) -> datetime:
+    return incident.earlier[0].began_at if incident.earlier else incident.began_at
+
+
+def _failed_nodes(cluster_id: int, incident: Incident) -> set[str]:
     if incident.subject.kind == Node.kind:
-        nodes = {incident.subject.id}
-    else:
-        nodes = {row.node for row in absences_of(cluster_id, incident)}
-    began_at = incident.earlier[0].began_at if incident.earlier else incident.began_at
-    departures = _moves(cluster_id, began_at).filter(known, before__in=nodes)
-    failovers = []
-    for identity, node in departures.values_list("key", "before"):
-        restart = restarts.pop(identity, None)
-        if restart and restart.node != node:
-            failovers.append(Failover(identity, node, restart.node, restart.since, incident.number))
-    return failovers
+        return {incident.subject.id}
+    return {row.node for row in absences_of(cluster_id, incident)}
+
+
+def _origin(departures: Sequence[tuple[datetime, str]], since: datetime, nodes: Collection[str]) -> str:
+    """Return the first of these nodes that a role has left since that time, or ""."""
+    later = departures[bisect_left(departures, since, key=itemgetter(0)) :]
+    return next((node for _at, node in later if node in nodes), "")
 
 
 def _moves(cluster_id: int, since: datetime) -> QuerySet[Transition]:

@@ -10,11 +10,14 @@ from clustermgr.maintenance.domain.patching.run import DECISIONS, NodeWork, Run
 from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.models import PatchingRun
 from clustermgr.maintenance.services import patching as runs
+from clusters.domain.incidents.maintenance import NOT_RETURNED
 from clusters.domain.items import ClusterInfo, Node
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState
+from clusters.incidents.acknowledging import is_to_acknowledge
 from clusters.incidents.records import incident_of
 from clusters.models import Incident
+from clusters.presenters.incidents.shift import Shift, present_shift
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.words.incident_texts import incident_title
@@ -71,6 +74,30 @@ def test_a_question_is_planned_work_for_15_minutes_unless_something_has_failed(n
         console.evaluate(at)
         words.append(summarize(console.books.cluster).mark.word)
     assert words == [at_first, at_first, "Warning"]
+def test_an_answered_question_leaves_nothing_to_acknowledge(console, alice):
+    cluster = console.books.cluster
+    row = store(console, alice, WAITING["drained"][0])
+    assert console.evaluate(30) == ["patching-waits Lab"]
+    assert len(present_shift({cluster.pk: cluster}, after(31)).steps) == 1
+    runs.RUNS.change(row, lambda run: run.with_node(BEGUN.at(PatchingStage.RESTARTING, after(40))))
+    assert console.evaluate(41) == []
+    assert present_shift({cluster.pk: cluster}, after(42)) == Shift((), recent=0, more=0)
+    assert not is_to_acknowledge(Incident.objects.get())
+    Incident.objects.update(note="N1 needs a new BIOS")
+    shift = present_shift({cluster.pk: cluster}, after(42))
+    assert ([one.line.note for one in shift.incidents], shift.steps) == (["N1 needs a new BIOS"], ())
+
+
+def test_a_node_that_has_not_returned_is_handed_over_after_the_run_has_continued(console, alice):
+    cluster = console.books.cluster
+    failed = replace(BEGUN.at(PatchingStage.FAILED, after(20)), message=say(NOT_RETURNED, node="n1", minutes=15))
+    console.see(Node("n1", "N1", state=NodeState.DOWN, paused=True), at=15)
+    row = store(console, alice, Run((replace(failed, needs_person=True),), after(0)))
+    assert sorted(console.evaluate(30)) == ["node-down N1", "patching-waits Lab"]
+    runs.decide(row, "go-on", "n1", alice, after(40))
+    console.see(Node("n1", "N1"), at=50)
+    assert console.evaluate(51) == []
+    assert [step.text for step in present_shift({cluster.pk: cluster}, after(52)).steps] == ["N1 was down."]
 
 
 @pytest.mark.parametrize("run", [Run((BEGUN,), after(0)), Run((BEGUN,), after(0), paused=True)], ids=["busy", "paused"])
