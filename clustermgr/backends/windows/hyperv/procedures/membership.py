@@ -13,6 +13,7 @@ from clustermgr.backends.windows.hyperv.procedures.machine_reads import (
     read_once,
     resources_of,
 )
+from clustermgr.backends.windows.procedures.goals import row_named
 from clustermgr.backends.windows.procedures.group_removal import remove_group
 from clustermgr.backends.windows.reads import Part, Read
 from clustermgr.backends.windows.state.records import NO_RECORD, guid, safe_text
@@ -119,6 +120,7 @@ async def _free_name(run: Run, uuid: str, node: str) -> str:
     name = next(iter(view.records("hardware")), NO_RECORD).raw("Name")
     if not isinstance(name, str) or not name:
         raise Failed(say("machine-read-incomplete"))
-    if (await run.read(Read(Part.GROUPS, groups=(name,)))).records("groups"):
+    # The read can be combined with that of other roles.
+    if row_named(await run.read(Read(Part.GROUPS, groups=(name,))), "groups", name) is not NO_RECORD:
         raise Failed(say("role-name-in-use", name=safe_text(name)))
     return name
