@@ -194,6 +194,10 @@ UNREPORTED = {
     "role.failovers": FROM_LOGS,
     "role.home": FROM_LOGS,
     "role.information": WITH_LESS_DETAIL,
+    "role.persistent_online": Allowed(
+        "on Windows, a machine is off on purpose if only its configuration is online",
+        lambda found, state: not found.read and _has_only_configuration_online(_named(state, Role, found.name)),
+    ),
     "role.severity": Allowed("as for the status", lambda found, state: _named(state, Role, found.name).status == "off"),
     "role.state": Allowed(
         "on Windows, a machine counts as offline if only its configuration is online",

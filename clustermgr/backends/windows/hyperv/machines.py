@@ -24,8 +24,9 @@ from clustermgr.backends.windows.state.answers import TableAnswer
 from clustermgr.backends.windows.state.draft import Draft
 from clustermgr.backends.windows.state.facts import Facts
 from clustermgr.backends.windows.state.groups import Group, GroupMember
+from clustermgr.backends.windows.state.records import UNLIMITED
 from clustermgr.backends.windows.state.resources import CONFIGURATION, MACHINE, state_of
-from clustermgr.backends.windows.state.roles import STATES, Guest
+from clustermgr.backends.windows.state.roles import CANNOT_START, QUEUED, STATES, Guest
 from clustermgr.backends.windows.state.shares import Folders
 from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.items import Node, Role
@@ -216,7 +217,8 @@ def _with_addresses(machine: VirtualMachine) -> VirtualMachine:
 def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str, backup: Backup) -> Guest:
     # While a machine migrates, its resource may be pending or offline, but it runs.
     state = RoleState.ONLINE if moving and machine.power not in STOPPED else None
-    if not moving and _has_only_configuration_online(group):
+    is_registered = not moving and _has_only_configuration_online(group)
+    if is_registered:
         state = RoleState.OFFLINE
     failure = machine.migration_failure
     information = say("live-migration-failed", why=to_parameter((failure,))) if failure else work_of(machine)
@@ -225,15 +227,28 @@ def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, movin
         information = PAUSED_BY_STORAGE
     progress = 0 if moving == RoleStatus.QUEUED else machine.migration_progress
     replication = mode_of(machine), health_of(machine)
-    return Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses, backup)
+    guest = Guest(status, state, progress, machine.memory_mb, information, *replication, machine.ip_addresses, backup)
+    return replace(guest, is_off_on_purpose=True) if is_registered and not _has_tried_to_start(group) else guest
 
 
 def _has_only_configuration_online(group: Group) -> bool:
     """Hyper-V then knows the machine, but nothing runs or uses memory."""
     if STATES.get(group.row.code("State")) is not RoleState.PARTIAL:
         return False
-    configurations = group.of_type(CONFIGURATION)
-    return all(state_of(member) is ResourceState.OFFLINE for member in group.members if member not in configurations)
+    return all(state_of(member) is ResourceState.OFFLINE for member in group.members if member.type != CONFIGURATION)
+
+
+def _has_tried_to_start(group: Group) -> bool:
+    """Return whether anything shows that a machine with only its configuration online should run.
+
+    Each resource has its own persistent state, so that of the group does not tell. The cluster keeps trying to bring a
+    resource online whose persistent state is online (MS-CMRP, ApiOnlineResource). That resource is then pending or
+    failed, and its group is not partially online; or the group says why it waits.
+    """
+    if group.row.flags("StatusInformation") & (CANNOT_START | QUEUED):
+        return True
+    rows = (member.row for member in group.of_type(MACHINE))
+    return any(activity(row) == WAITING or row.flags("LastOperationStatusCode") & UNLIMITED for row in rows)
 
 
 def _status(machine: VirtualMachine, group: Group, resource: ResourceState) -> str:

@@ -65,6 +65,7 @@ class Guest:
     ip_addresses: tuple[str, ...] = ()
     backup: Backup = Backup.NONE
     replication: Replication | None = None
+    is_off_on_purpose: bool = False  # only its configuration was brought online
 
 
 NO_GUEST = Guest()
@@ -95,8 +96,8 @@ def role_of(facts: Facts, group: Group, resources: Sequence[Resource], guest: Gu
         replication_health=guest.replication_health, ip_addresses=guest.ip_addresses, backup=guest.backup,
         replication=guest.replication,
     )  # fmt: skip
-    is_off_on_purpose = role.persistent_online and state is RoleState.OFFLINE and is_waiting_replica(role)
-    return replace(role, persistent_online=False) if is_off_on_purpose else role
+    is_off_on_purpose = guest.is_off_on_purpose or (state is RoleState.OFFLINE and is_waiting_replica(role))
+    return replace(role, persistent_online=False) if role.persistent_online and is_off_on_purpose else role
 
 
 def _status(state: RoleState, flags: int, of_guest: str) -> str:

@@ -110,6 +110,27 @@ def test_a_stopped_machine_keeps_its_system_and_has_its_startup_memory():
     assert (machine.computer_name, machine.adapters[0].addresses, machine.heartbeat) == ("", (), Heartbeat.NONE)
 
 
+@pytest.mark.parametrize(
+    ("of_group", "of_resource", "should_run"),
+    [
+        ({}, {}, False),
+        ({"StatusInformation": "8"}, {}, True),
+        ({"StatusInformation": "4096"}, {}, True),
+        ({}, {"ResourceSpecificData1": str(32771 << 32)}, True),
+        ({}, {"LastOperationStatusCode": "5038"}, True),
+        ({"State": 2}, {"State": 4}, True),
+    ],
+    ids=["off", "lacks memory", "waits for providers", "waits to start", "has an error", "failed"],
+)
+def test_a_machine_with_only_its_configuration_online_is_off_unless_it_was_to_start(of_group, of_resource, should_run):
+    observed = Observed().take_snapshot(calm())
+    read = calm().change("groups", WEB_1, **{"State": 3, "PersistentState": True, **of_group})
+    read = read.change("resources", RESOURCE, **{"State": 3, "ResourceSpecificData1": "0", **of_resource})
+    observed.take_groups(read.change("machines", "web 1", EnabledState=3), "web 1")
+    role = observed.find(Role, WEB_1)
+    assert (role.persistent_online, role.state is RoleState.PARTIAL) == (should_run, False)
+
+
 @pytest.mark.parametrize(("on_node", "here"), [(60, 63), (360, 60), (60, 3600)], ids=["late", "node", "console"])
 def test_the_time_of_a_start_stays_while_one_clock_confirms_it(on_node, here):
     observed = Observed().take_snapshot()
