@@ -23,7 +23,7 @@ from clustermgr.backends.windows.observing.timing import Timing
 from clustermgr.backends.windows.remoting.account import Account
 from clusters.contract.access_checks import Secrets
 from clusters.domain.commands import Command, Replay
-from clusters.domain.events.attribution import with_operations
+from clusters.domain.events.attribution import LeavingRoles
 from clusters.domain.items import key_of
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, say
@@ -75,6 +75,7 @@ class Executor:
         self._restorer = Restorer(self._temporary, acting.handlers, timing, self._run_of, self._is_busy)
         self._loading = asyncio.Lock()
         self._is_loaded = False
+        self._leaving = LeavingRoles()
         self._cleaned_at = clock.monotonic()
 
     def knows(self, key: str) -> bool:
@@ -100,7 +101,7 @@ class Executor:
         attributed: list[Transition] = []
         for at, changes in groupby(transitions, key=lambda transition: transition.at):
             operations = [Operation(key, job.command) for key, job in self._jobs.items() if job.was_at_work(at)]
-            attributed += with_operations(changes, before, operations)
+            attributed += self._leaving.attribute(list(changes), before, operations)
         return tuple(attributed)
 
     async def load(self) -> None:

@@ -5,12 +5,14 @@ from datetime import UTC, datetime
 import pytest
 
 from clusters.domain import commands
-from clusters.domain.events.attribution import with_operations
+from clusters.domain.events.attribution import LeavingRoles, with_operations
 from clusters.domain.items import Node, Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, Transition
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Operation
 from clusters.domain.state import State
+from clusters.domain.states import NodeState
 
 STATE = State.of([Node("1", "N1"), Role("web", "web", owner="1"), Resource("ip", "ip", role="web")])
 WEB, NODE, ADDRESS = Key("role", "web"), Key("node", "1"), Key("resource", "ip")
@@ -61,3 +63,43 @@ def test_a_node_that_shuts_down_is_not_lost_whatever_windows_logs():
 
 def test_a_failover_during_a_move_remains_a_failover():
     assert attributed(commands.MoveRole("web"), WEB, "owner", "2", Cause.FAILOVER) == (Cause.FAILOVER, "")
+
+
+LOST = say("node-lost", node="N1")
+MOVED = State.of([Node("1", "N1", state=NodeState.DOWN), Role("web", "web", owner="2")])
+
+
+def status(minute, after, cause=Cause.UNKNOWN, evidence=NOTHING):
+    return [Transition(datetime(2026, 1, 1, 0, minute, tzinfo=UTC), WEB, "status", "before", after, cause, evidence)]
+
+
+@pytest.mark.parametrize(
+    ("first", "minute", "then", "operation"),
+    [
+        ("saving", 1, "restoring", "op"),
+        ("saving", 1, "failed", ""),
+        ("saving", 30, "restoring", ""),
+        ("live-migrating", 1, "starting", ""),
+        ("running", 1, "starting", ""),
+    ],
+)
+def test_a_role_that_a_stop_has_interrupted_is_followed_to_its_new_node(first, minute, then, operation):
+    roles = LeavingRoles()
+    roles.attribute(status(0, first), STATE, [Operation("op", commands.ShutDownNode("1"))])
+    (found,) = roles.attribute(status(minute, then, Cause.FAILOVER, LOST), MOVED, [])
+    assert found.operation == operation
+
+
+@pytest.mark.parametrize(
+    ("command", "node", "evidence", "operation"),
+    [
+        (commands.StopNode("1"), NodeState.UP, LOST, "op"),
+        (commands.StopNode("1"), NodeState.ISOLATED, LOST, ""),
+        (commands.StopNode("1"), NodeState.UP, say("resource-failed", resource="ip"), ""),
+        (commands.ShutDownNode("1"), NodeState.UP, LOST, ""),
+    ],
+)
+def test_only_the_stop_of_the_service_announces_the_failover_of_a_running_role(command, node, evidence, operation):
+    old = State.of([Node("1", "N1", state=node), Role("web", "web", owner="1")])
+    (found,) = with_operations(status(0, "starting", Cause.FAILOVER, evidence), old, [Operation("op", command)])
+    assert found.operation == operation
