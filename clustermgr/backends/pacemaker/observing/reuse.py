@@ -9,7 +9,7 @@ from typing import Generic, TypeVar
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clustermgr.backends.pacemaker.parsing.rules import Period, Rule
-from clustermgr.backends.pacemaker.state import failure_policy
+from clustermgr.backends.pacemaker.state import failure_policy, first_starts
 
 T = TypeVar("T")
 
@@ -53,6 +53,7 @@ def inputs_of_state(chosen: ChosenView, answers: Mapping[str, View]) -> object:
 def _dates(view: View) -> Iterator[datetime | None]:
     """The view itself has applied those of bans from whole nodes, and of constraints between resources."""
     yield from view.cib.expiries.values()
+    yield from first_starts.ends_of_waiting(view)
     for location in view.cib.locations:
         yield location.until
         yield from _dates_in(location.rule)

@@ -10,7 +10,7 @@ from itertools import chain
 from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation
 from clustermgr.backends.pacemaker.parsing.monitor import MEMBERS, Failure, Instance, ReportedNode
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
-from clustermgr.backends.pacemaker.state import failure_causes, fencing
+from clustermgr.backends.pacemaker.state import failure_causes, fencing, first_starts
 from clustermgr.backends.pacemaker.state.nodes import is_only_in_corosync, is_reliable, lost_nodes, unreliable_nodes
 from clustermgr.backends.pacemaker.state.probes import is_unprobed_on
 from clustermgr.backends.pacemaker.state.staying_roles import MOVABLE
@@ -80,7 +80,21 @@ def instance_status(instance: Instance, chosen: ChosenView, wanted: bool, spread
         return InstanceStatus(instance, ResourceState.UNKNOWN, say("resource-facts-missing"))
     if ignored:
         return InstanceStatus(instance, state, say("resource-failure-ignored", reason=reason, cause=cause))
-    return InstanceStatus(instance, state, _remark(instance, state, wanted, chosen.view))
+    return _without_failure(instance, state, _remark(instance, state, wanted, chosen.view), chosen.view, spread=spread)
+
+
+def _without_failure(
+    instance: Instance, state: ResourceState, remark: Message, view: View, *, spread: bool
+) -> InstanceStatus:
+    if spread and remark == HELD_STOPPED and _is_about_to_start(instance, view):
+        return InstanceStatus(instance, ResourceState.ONLINE_PENDING, NOTHING)
+    return InstanceStatus(instance, state, remark)
+
+
+def _is_about_to_start(instance: Instance, view: View) -> bool:
+    if view.cib.operations.get(instance.id):
+        return first_starts.is_start_expected(instance, view)
+    return is_unprobed(instance, view)
 
 
 def is_blocked_by_migration(instance: Instance, view: View) -> bool:

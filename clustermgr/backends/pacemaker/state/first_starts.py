@@ -1,0 +1,40 @@
+"""Finds clones that Pacemaker is about to start for the first time, such as a volume that was just added. Pure.
+
+Pacemaker first looks for a new resource on every node, and for all resources when the cluster starts. It reports them
+as stopped until their start begins, just like one that it will never start.
+"""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from clustermgr.backends.pacemaker.parsing.cib import RC_PENDING, ResourceOperation
+from clustermgr.backends.pacemaker.parsing.histories import NOT_RUNNING
+from clustermgr.backends.pacemaker.parsing.monitor import Instance
+from clustermgr.backends.pacemaker.parsing.node_views import View
+
+BEGINS_WITHIN = timedelta(minutes=2)
+"""After the last probe. The start can wait for other actions, because each node runs only a few at a time."""
+
+
+def is_start_expected(instance: Instance, view: View) -> bool:
+    """Return whether the resource was only probed so far, and that just now."""
+    until, now = _expected_until(instance, view), view.monitor.at
+    return until is not None and now is not None and now < until
+
+
+def ends_of_waiting(view: View) -> Iterator[datetime | None]:
+    """Yield the times at which `is_start_expected` changes although the cluster does not."""
+    clones = (unit for unit in view.monitor.units if unit.kind in ("clone", "bundle"))
+    return (_expected_until(member, view) for unit in clones for member in unit.members if not member.nodes)
+
+
+def _expected_until(instance: Instance, view: View) -> datetime | None:
+    operations = view.cib.operations.get(instance.id, ())
+    if not all(map(_has_not_found, operations)):
+        return None
+    return max((operation.at + BEGINS_WITHIN for operation in operations if operation.at), default=None)
+
+
+def _has_not_found(operation: ResourceOperation) -> bool:
+    is_probe = operation.task == "monitor" and not operation.is_recurring
+    return is_probe and operation.rc in (int(NOT_RUNNING), RC_PENDING)
