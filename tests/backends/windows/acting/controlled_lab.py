@@ -82,9 +82,9 @@ class ControlledLab:
         if details:
             await self.read_everything()
 
-    async def begin(self, command, confirmed=None):
+    async def begin(self, command, confirmed=None, key=""):
         """Submit a command, and return its key."""
-        key = f"operation-{next(self._keys)}"
+        key = key or f"operation-{next(self._keys)}"
         self.store.open[key] = command
         self.confirmed[key] = confirmed
         await self._submit(key)
