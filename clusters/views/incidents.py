@@ -73,7 +73,10 @@ def acknowledge(request: UserRequest, access: ClusterAccess, number: int) -> Htt
     """Store who has seen the incident and takes care of it."""
     row = get_object_or_404(Incident, cluster=access.cluster, pk=number)
     note = acknowledging.with_unseen_note(row, request.POST.get("note", ""), request.POST.get("shown-note"))
-    acknowledging.acknowledge_with_earlier(row, access.user, note, timezone.now())
+    if request.POST.get("with-earlier"):  # only if the button has said so
+        acknowledging.acknowledge_with_earlier(row, access.user, note, timezone.now())
+    else:
+        acknowledging.acknowledge(row, access.user, note, timezone.now())
     return HttpResponse(status=204) if request.htmx else redirect("incident", access.cluster.slug, number)
 
 

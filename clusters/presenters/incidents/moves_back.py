@@ -45,7 +45,8 @@ def moves_back(cluster: Cluster) -> dict[Row, tuple[NextStep, ...]]:
     waiting = _waiting(cluster, list(chain(*_recent_failovers(cluster).values())))
     if not waiting:
         return {}
-    rows = Row.objects.filter(pk__in={one.incident for one in waiting}).defer("roles", "earlier").order_by("began_at")
+    numbers = {one.incident for one in waiting if one.incident}
+    rows = Row.objects.filter(pk__in=numbers).defer("roles", "earlier").order_by("began_at")
     return {row: steps for row in rows if (steps := tuple(_steps(cluster, waiting, row.pk)))}
 
 

@@ -15,6 +15,7 @@ from clusters.presenters import current_state
 from clusters.presenters.incidents import moves_back, shift
 from clusters.presenters.pages.handover import present_handover
 from tests.clusters.incidents.test_node_logs import text_for, watched
+from tests.support.form_fields import Fields
 
 __all__ = ("watched",)
 pytestmark = pytest.mark.django_db
@@ -68,6 +69,18 @@ def test_failures_that_are_hours_apart_are_one_line_with_the_harm_and_the_notes_
 
 
 @pytest.mark.slow
+def test_the_harm_of_an_incident_whose_last_failure_did_none_is_told_after_the_roles_have_returned(watched):
+    fail_once(watched)
+    flapped = fail_once(watched)
+    watched.run("move vm2 to=N2", 120)
+    repeat(flapped, 2, times=1, earlier=[])
+    page = text_for(OPERATOR, watched, "/handover/")
+    assert MOVE_BACK not in page
+    assert "N2 was down 4 times this week" in page
+    assert "1 of 1 affected role was restarted" in page
+
+
+@pytest.mark.slow
 def test_the_page_acknowledges_the_whole_line_but_no_later_or_other_incident(watched, empty_node):
     Incident.objects.update(note="Fan ordered", acknowledged_by_name="eva")  # and then it failed again
     repeat(empty_node, 1, key="N3", name="N3", note="")
@@ -77,7 +90,8 @@ def test_the_page_acknowledges_the_whole_line_but_no_later_or_other_incident(wat
     href = present_handover([watched.cluster]).to_do.steps[0].href
     assert "Acknowledge this and 13 earlier incidents" in text_for(OPERATOR, watched, href)
     repeat(empty_node, 1, note="")
-    signed_in().post(f"{href}acknowledge/", {"note": "Replaced"})
+    client = signed_in()
+    client.post(f"{href}acknowledge/", Fields(client.get(href).text).values | {"note": "Replaced"})
     assert [row.name for row in watched.incidents().filter(acknowledged_at=None)] == ["N3", "N2"]
     assert [row.note for row in watched.incidents().exclude(note="")] == ["eva: Fan ordered", "Replaced"]
 
