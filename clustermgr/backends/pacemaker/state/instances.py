@@ -92,6 +92,9 @@ def _without_failure(
 
 
 def _is_about_to_start(instance: Instance, view: View) -> bool:
+    """A clone that runs in part says which members it lacks."""
+    if any(unit.nodes and instance in unit.members for unit in view.monitor.units if unit.kind not in MOVABLE):
+        return False
     if view.cib.operations.get(instance.id):
         return first_starts.is_start_expected(instance, view)
     return is_unprobed(instance, view)
