@@ -24,6 +24,7 @@ from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.incidents import history, records, restarts
 from clusters.incidents.absences import Absences, mark_incidents
+from clusters.incidents.gaps import Gaps
 from clusters.incidents.history import KINDS, Moment
 from clusters.incidents.past_work import StoredRecords
 from clusters.incidents.reported import REPORTERS, Reports
@@ -60,11 +61,12 @@ class Evaluator:
         # Open incidents, and those that may continue.
         self._known: dict[Identity, Incident] = {}
         self._absences = Absences(cluster_id)
+        self._gaps = Gaps(cluster_id, term)
         self._changed_absences: list[Absence] = []  # whose incidents have no new sequence number yet
 
     def is_due(self, seq: int, thresholds: Thresholds, now: datetime) -> bool:
         """Return whether the cluster, which is at `seq`, has to be evaluated."""
-        return seq != self._seq or self._must_check(thresholds, now)
+        return seq != self._seq or self._must_check(thresholds, now) or self._gaps.is_due(now)
 
     def evaluate(self, head: Ledger, thresholds: Thresholds, now: datetime) -> int | None:
         """Follow the changes since the last call. Return the new sequence number if an incident has changed.
@@ -94,11 +96,12 @@ class Evaluator:
         self._state = snapshot.state
         self._seq = snapshot.seq
         self._thresholds = thresholds
+        number = None
         if incidents or self._changed_absences:
-            return self._save(incidents, now)
-        if self._saved_at is None or abs(now - self._saved_at) >= SAVE_POSITION:
+            number = self._save(incidents, now)
+        elif self._saved_at is None or abs(now - self._saved_at) >= SAVE_POSITION:
             self._save_position(now)
-        return None
+        return self._gaps.follow(snapshot, self._known, now) or number
 
     def _next_pause(self, snapshot: Snapshot, now: datetime) -> timedelta:
         """Return the wall time until a problem may be due."""

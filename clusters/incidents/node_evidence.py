@@ -80,6 +80,8 @@ def _absences(queries: Sequence[EvidenceQuery]) -> list[list[NodeAbsence]]:
     of_node = defaultdict[ClusterNode, list[NodeAbsence]](list)
     of_quorum = defaultdict[int, list[NodeAbsence]](list)
     for row in _stored_absences([query for query in queries if query.node or query.is_lost_quorum]):
+        if row.observed.get("is_inquiry"):
+            continue
         of_node[row.cluster_id, row.node].append(row)
         if absence_of(row).lacked_quorum:
             of_quorum[row.cluster_id].append(row)

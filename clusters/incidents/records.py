@@ -7,11 +7,14 @@ from typing import Any
 
 from clusters.domain import codec
 from clusters.domain.incidents.causes import cause_of
-from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, Incident, IncidentOutcome
+from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, Gap, Incident, IncidentOutcome
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message
 from clusters.models import Incident as Row
+
+GAP = "gap"
+"""The key under which the column `summary` has the incident's gap. The decoder of messages ignores it."""
 
 
 def incident_of(row: Row) -> Incident:
@@ -30,6 +33,7 @@ def incident_of(row: Row) -> Incident:
         times=row.times,
         number=row.pk,
         earlier=tuple(codec.decode_as(EarlierFailure, failure) for failure in row.earlier),
+        gap=codec.decode_as(Gap | None, row.summary.get(GAP)),
     )
 
 
@@ -58,6 +62,7 @@ def summary_of(row: Row) -> Message:
 
 def columns(incident: Incident, now: datetime) -> dict[str, Any]:
     """Return the values of the columns that the evaluation writes. `now` is wall time."""
+    gap = {GAP: codec.encode(incident.gap)} if incident.gap else {}
     return {
         "rule": incident.rule,
         "kind": incident.subject.kind,
@@ -70,7 +75,7 @@ def columns(incident: Incident, now: datetime) -> dict[str, Any]:
         "ended_at": incident.ended_at,
         "changed_at": now,
         "times": incident.times,
-        "summary": codec.encode(incident.summary),
+        "summary": codec.encode(incident.summary) | gap,
         "roles": [*map(_encoded, incident.roles)],
         "earlier": [codec.encode(failure) for failure in incident.earlier],
     }
@@ -87,6 +92,9 @@ def _encoded(role: AffectedRole) -> dict[str, Any]:
         "reason": codec.encode(role.reason) if role.reason else _NO_REASON,
         "stopped_at": role.stopped_at.isoformat() if role.stopped_at else None,
         "former": [*map(_encoded, role.former)],
+        "is_workload": role.is_workload,
+        "keeps_memory": role.keeps_memory,
+        "is_estimated": role.is_estimated,
     }
 
 
@@ -103,6 +111,9 @@ def _decoded(stored: dict[str, Any]) -> AffectedRole:
         reason=NOTHING if reason == _NO_REASON else codec.decode_as(Message, reason),
         stopped_at=datetime.fromisoformat(stopped_at) if stopped_at else None,
         former=tuple(map(_decoded, stored.get("former", ()))),
+        is_workload=stored.get("is_workload", True),
+        keeps_memory=stored.get("keeps_memory", False),
+        is_estimated=stored.get("is_estimated", False),
     )
 
 

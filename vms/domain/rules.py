@@ -1,9 +1,11 @@
 """What virtual machines add to the rules of the cluster, and to the classes that can be stored."""
 
+from operator import attrgetter
+
 from clusters.domain import codec
 from clusters.domain.actions import definition
 from clusters.domain.editing import disk_changes, weakening
-from clusters.domain.incidents import degraded_roles, interruptions, modes
+from clusters.domain.incidents import degraded_roles, gaps, interruptions, modes
 from clusters.domain.placement import apart, data_losses, other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import loses, margin, of_commands, relevance, votes
@@ -29,6 +31,7 @@ RULES = (
     interruptions.VOLUMES.register(volumes_of_role),
     modes.HOLDS_MACHINES.register(holds_machines),
     degraded_roles.HAS_LOST_HEARTBEAT.register({VirtualMachine.kind: has_lost_heartbeat}),
+    gaps.START_TIMES.register({VirtualMachine.kind: attrgetter("started_at")}),
     role_needs.NEEDED_VOLUMES.register(needed_volumes),
     role_needs.UNREAD_VOLUMES.register(unread_running_machines),
     role_needs.MOVES_LIVE.register(machine_losses.moves_live),

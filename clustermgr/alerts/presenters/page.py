@@ -160,6 +160,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
         lazy("Nodes are not connected to a network. The alert is critical if they have no other network."),
     ),
     RuleCode.NO_RESPONSE: (lazy("Cluster does not respond"), lazy("The console cannot read the cluster.")),
+    RuleCode.UNOBSERVED_FAILURE: (
+        lazy("Failure found afterwards"),
+        lazy("Nodes or roles failed while the console was not running."),
+    ),
     RuleCode.DATA_MISSING: (lazy("Data missing"), lazy("The cluster responds, but vital data cannot be read.")),
     RuleCode.LOGON_REFUSED: (lazy("Logon refused"), lazy("A node refuses the account of the console.")),
     RuleCode.DRIFT: (lazy("Settings changed elsewhere"), lazy("Settings differ from those saved in the console.")),

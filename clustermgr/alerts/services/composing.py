@@ -6,15 +6,17 @@ from datetime import datetime, timedelta
 
 from django.db.models import Q
 
-from clustermgr.alerts.domain.stages import FORGOTTEN, AlertStage, Course, SentMessage, due_stage, is_settled
+from clustermgr.alerts.domain.stages import FORGOTTEN, MAX_WAIT, AlertStage, Course, SentMessage, due_stage, is_settled
 from clustermgr.alerts.models import AlertAddress, AlertMessage, Silence
 from clustermgr.alerts.services import silences
 from clustermgr.alerts.services.channels import SERVICES
 from clustermgr.alerts.services.covering import Covering
 from clustermgr.alerts.services.grouping import Due, store
 from clustermgr.alerts.services.rules import RuleInEffect, RulesInEffect
+from clusters.domain.incidents.downtimes import BLIND
 from clusters.domain.incidents.incident import IncidentOutcome
 from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.times import pauses
 from clusters.incidents import records
 from clusters.incidents.node_evidence import absences_of
 from clusters.models import Incident
@@ -74,6 +76,8 @@ class _Circumstances:
         if not earlier and (severe := self._more_severe_rule(incident)):
             only_after = min(only_after, severe.only_after)
         stage = due_stage(self._course(incident, earlier), earlier, only_after, self._now)
+        if stage is AlertStage.OVER and _awaits_facts(incident, self._now):
+            return None
         # The end of what was reported is reported, too, whatever was changed meanwhile.
         is_end = stage is AlertStage.OVER and not _is_reported_as_over(earlier)
         return stage if is_reported or is_end else None
@@ -86,7 +90,7 @@ class _Circumstances:
         found = None
         if incident.rule == RuleCode.NODE_ISOLATED and _has_interrupted_roles(incident):
             found = rules.get(RuleCode.NODE_DOWN)
-        elif incident.rule == RuleCode.NO_RESPONSE and _has_lacked_nodes(incident):
+        elif incident.rule == RuleCode.NO_RESPONSE and (_has_lacked_nodes(incident) or _has_hidden_failure(incident)):
             found = rules.get(RuleCode.QUORUM)
         return found if found and found.enabled else None
 
@@ -111,6 +115,20 @@ def _is_reported_as_over(earlier: tuple[SentMessage, ...]) -> bool:
 
 def _has_lacked_nodes(incident: Incident) -> bool:
     return bool(absences_of(incident.cluster_id, records.without_roles(incident)))
+
+
+def _has_hidden_failure(incident: Incident) -> bool:
+    """Return whether roles were interrupted while the cluster did not respond."""
+    gap = records.without_roles(incident).gap
+    return gap is not None and gap.until is not None and _has_interrupted_roles(incident)
+
+
+def _awaits_facts(incident: Incident, now: datetime) -> bool:
+    """The only message about the end should say what happened while the console could not see the cluster."""
+    if incident.rule not in BLIND or pauses.is_over(MAX_WAIT, incident.changed_at, now):
+        return False
+    gap = records.without_roles(incident).gap
+    return gap is not None and (gap.is_reading or gap.still_down > 0)
 
 
 def _has_interrupted_roles(incident: Incident) -> bool:

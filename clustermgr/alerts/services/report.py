@@ -26,6 +26,7 @@ from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Incident, Source
 from clusters.presenters.incidents.diagnosis import causes_text
 from clusters.presenters.incidents.failed_nodes import failed_nodes_of, latest_failures
+from clusters.presenters.incidents.gap_phrases import gap_phrase, is_told_afterwards
 from clusters.presenters.incidents.steps import MAX_STEPS, next_steps
 from clusters.presenters.lists.quorum import quorum_words, with_margin
 from clusters.presenters.moment_urls import record_url
@@ -130,25 +131,33 @@ def subject(incident: Value, is_over: bool, names: Names) -> str:
     title = incident_title(incident, names)
     if is_over:
         title = _("Over: %(title)s") % {"title": title}
-    if incident.roles:
-        title = f"{title}, {_role_counts(incident)}" if is_over else f"{title}: {_role_counts(incident)}"
+    if incident.workloads:
+        outcome = _short_outcome(incident.workloads)
+        title = f"{title}, {outcome}" if is_over else f"{title}: {outcome}"
     return one_line(title)
 
 
-def _role_counts(incident: Value) -> str:
-    """A role whose state is unknown may still be running."""
-    outcomes = [role.state for role in incident.roles]
-    count = len(outcomes)
-    running, unknown = outcomes.count(IncidentOutcome.RESTARTED), outcomes.count(IncidentOutcome.UNKNOWN)
+def _short_outcome(roles: Sequence[AffectedRole]) -> str:
+    """Roles whose state is unknown may still be running."""
+    count = len(roles)
+    resumed = sum(role.is_resumed for role in roles)
+    running = sum(role.state is IncidentOutcome.RESTARTED for role in roles)
+    unknown = sum(role.state is IncidentOutcome.UNKNOWN for role in roles)
     rest = count - running - unknown
-    if running == count:
+    if unknown == count:
+        return ngettext("%(count)s role unknown", "%(count)s roles unknown", count) % {"count": count}
+    if resumed == count:
+        text = ngettext("%(count)s role resumed", "%(count)s roles resumed", count)
+    elif running == count and not resumed:
         text = ngettext("%(count)s role restarted", "%(count)s roles restarted", count)
-    elif not unknown:
+    elif resumed:
+        text = _("%(running)s of %(count)s roles run again")
+    elif rest:
         text = _("%(running)s of %(count)s roles restarted, %(rest)s not running")
-    elif not rest:
-        text = _("%(running)s of %(count)s roles restarted, %(unknown)s unknown")
     else:
-        text = _("%(running)s of %(count)s roles restarted, %(rest)s not running, %(unknown)s unknown")
+        text = _("%(running)s of %(count)s roles restarted")
+    if unknown:
+        text += ", " + _("%(unknown)s unknown")
     return text % {"running": running, "count": count, "rest": rest, "unknown": unknown}
 
 
@@ -180,7 +189,10 @@ def _lead(incident: Value, state: State, names: Names, zone: ZoneInfo) -> str:
     is_in_title = (incident.ended_at and incident.is_observed) or incident.summary.code in IN_TITLE
     reason = "" if is_in_title else sentence(incident.summary, names)
     outcome = restarted_text(incident.roles), unsettled_text(incident.roles, state)
-    return " ".join(filter(None, (times % figures, reason, *outcome)))
+    if is_told_afterwards(incident):
+        outcome = "", ""
+    meanwhile = "".join(_time(part.at, zone) if part.at else part.text for part in gap_phrase(incident))
+    return " ".join(filter(None, (times % figures, reason, meanwhile, *outcome)))
 
 
 def _time(at: datetime, zone: ZoneInfo) -> str:
@@ -189,14 +201,14 @@ def _time(at: datetime, zone: ZoneInfo) -> str:
 
 
 def _not_running(incident: Value, state: State, names: Names) -> Section:
-    roles = [role for role in incident.roles if role.state in NOT_SERVING]
+    roles = [role for role in incident.workloads if role.state in NOT_SERVING]
     roles.sort(key=lambda role: BY_SEVERITY.index(role.state))
     title = ngettext("Not running: %(count)s role", "Not running: %(count)s roles", len(roles))
     return _role_section(title, roles, state, names)
 
 
 def _unknown(incident: Value, state: State, names: Names) -> Section:
-    roles = [role for role in incident.roles if role.state is IncidentOutcome.UNKNOWN]
+    roles = [role for role in incident.workloads if role.state is IncidentOutcome.UNKNOWN]
     title = ngettext("Unknown: %(count)s role", "Unknown: %(count)s roles", len(roles))
     return _role_section(title, roles, state, names)
 
@@ -212,7 +224,7 @@ def _role_section(title: str, roles: Sequence[AffectedRole], state: State, names
 def _restarted(incident: Value, names: Names) -> Section:
     """Return the restarted roles by node."""
     by_node = defaultdict(list)
-    for role in incident.roles:
+    for role in incident.workloads:
         if role.state is IncidentOutcome.RESTARTED:
             by_node[names.get(role.node, role.node)].append(role.name)
     count = sum(map(len, by_node.values()))
@@ -221,6 +233,8 @@ def _restarted(incident: Value, names: Names) -> Section:
         for node, roles in sorted(by_node.items())
     ]
     title = ngettext("Restarted: %(count)s role", "Restarted: %(count)s roles", count)
+    if any(role.is_resumed for role in incident.workloads):
+        title = ngettext("Running again: %(count)s role", "Running again: %(count)s roles", count)
     return Section(title % {"count": count}, tuple(rows))
 
 
@@ -231,14 +245,15 @@ def _restarts_since(
     if first_at is None:
         return _restarted(incident, names)
     first = cluster_time(snapshot, first_at)
-    later = [role for role in incident.roles if role.state is IncidentOutcome.RESTARTED and role.since > first]
+    later = [role for role in incident.workloads if role.state is IncidentOutcome.RESTARTED and role.since > first]
     later.sort(key=lambda role: role.since)
     rows = [ReportRow(_started(role, names), f"{role.since.astimezone(zone):%H:%M}") for role in later[:MAX_ROLES]]
     return Section(_("Since the first message"), (*rows, *_more(len(later))))
 
 
 def _started(role: AffectedRole, names: Names) -> str:
-    return _("%(role)s started on %(node)s") % {"role": role.name, "node": names.get(role.node, role.node)}
+    text = _("%(role)s resumed on %(node)s") if role.is_resumed else _("%(role)s started on %(node)s")
+    return text % {"role": role.name, "node": names.get(role.node, role.node)}
 
 
 def _more(count: int) -> Iterator[ReportRow]:

@@ -85,7 +85,8 @@ def _with_preempted(outage: Outage, down: int) -> Outage:
 def _periods(cluster: Cluster, row: Incident) -> list[Period]:
     console_time = cache(partial(wall_time, cluster))
     periods = []
-    for role in (role for role in row.roles if role["state"] != IncidentOutcome.UNKNOWN):
+    workloads = (role for role in row.roles if role.get("is_workload", True))
+    for role in (role for role in workloads if role["state"] != IncidentOutcome.UNKNOWN):
         stopped_at = datetime.fromisoformat(role["stopped_at"]) if role.get("stopped_at") else row.began_at
         end = NOT_ENDED
         if role["state"] in SETTLED:

@@ -8,7 +8,9 @@ from pydantic import Field
 
 from clusters.api.schemas import MessageOut, Output
 from clusters.api.tasks.shared_fields import message_or_null
+from clusters.domain.incidents.downtimes import are_roles_known
 from clusters.domain.incidents.incident import AffectedRole
+from clusters.domain.incidents.incident import Incident as Value
 from clusters.domain.incidents.node_causes import NodeCause
 from clusters.incidents.records import incident_of, without_roles
 from clusters.models import Cluster
@@ -27,6 +29,17 @@ class IncidentRole(Output):
     node: Annotated[str | None, Field(description="Where the role runs, starts or has failed.")]
     node_name: str | None
     reason: Annotated[MessageOut | None, Field(description="Why the role does not run.")]
+    is_workload: Annotated[bool, Field(description="False for a volume that the cluster runs as a role.")]
+    resumed: Annotated[bool, Field(description="The outcome is restarted, but it was only saved or paused.")]
+    max_downtime_s: Annotated[
+        float | None, Field(description="The longest possible downtime, if the console did not see the role stop.")
+    ]
+
+
+class BootedNode(Output):
+    node: str
+    node_name: str
+    booted_at: datetime
 
 
 class FailedNodeCause(Output):
@@ -66,6 +79,10 @@ class Incident(Output):
     acknowledged_at: datetime | None
     note: str
     roles: Annotated[list[IncidentRole], Field(description="The roles that were interrupted.")]
+    roles_known: Annotated[bool, Field(description="If false, roles that are not listed may have been interrupted.")]
+    booted_nodes: Annotated[
+        list[BootedNode], Field(description="Those known to have booted while the console could not see the cluster.")
+    ]
     node_causes: Annotated[
         list[FailedNodeCause], Field(description="For the failed node, or for each node that a lost quorum lacked.")
     ]
@@ -82,6 +99,7 @@ def describe_incidents(incidents: Sequence[tuple[Cluster, Row, Names]]) -> list[
 
 def _described(cluster: Cluster, row: Row, names: Names, failures: tuple[FailedNode, ...]) -> Incident:
     incident = incident_of(row)
+    boots = incident.gap.boots if incident.gap else ()
     return {
         "id": str(row.pk),
         "cluster": cluster.slug,
@@ -99,7 +117,9 @@ def _described(cluster: Cluster, row: Row, names: Names, failures: tuple[FailedN
         "acknowledged_by": row.acknowledged_by_name if row.acknowledged_at else None,
         "acknowledged_at": row.acknowledged_at,
         "note": row.note,
-        "roles": [_role(role, names) for role in incident.roles],
+        "roles": [_role(incident, role, names) for role in incident.roles],
+        "roles_known": are_roles_known(incident),
+        "booted_nodes": [{"node": boot.node, "node_name": boot.name, "booted_at": boot.at} for boot in boots],
         "node_causes": [_cause(failure, names) for failure in latest_failures(failures)],
     }
 
@@ -123,7 +143,7 @@ def _cause(failure: FailedNode, names: Names) -> FailedNodeCause:
     }
 
 
-def _role(role: AffectedRole, names: Names) -> IncidentRole:
+def _role(incident: Value, role: AffectedRole, names: Names) -> IncidentRole:
     return {
         "id": role.id,
         "name": role.name,
@@ -131,4 +151,7 @@ def _role(role: AffectedRole, names: Names) -> IncidentRole:
         "node": role.node or None,
         "node_name": names.get(role.node, role.node) or None,
         "reason": message_or_null(role.reason, names),
+        "is_workload": role.is_workload,
+        "resumed": role.is_resumed,
+        "max_downtime_s": incident.restarted_after(role).total_seconds() if role.is_estimated else None,
     }

@@ -4,6 +4,10 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, Incident, IncidentOutcome
+from clusters.domain.incidents.rules import RuleCode
+
+BLIND = (RuleCode.NO_RESPONSE, RuleCode.UNOBSERVED_FAILURE)
+"""The rules of incidents during which the console sees no role."""
 
 
 class DownPeriod(NamedTuple):
@@ -30,3 +34,10 @@ def down_periods(incident: Incident, role: AffectedRole) -> tuple[DownPeriod, ..
 def ended_downtime(periods: tuple[DownPeriod, ...]) -> timedelta:
     """Return the sum of the periods that have ended."""
     return sum((period.ended_at - period.began_at for period in periods if period.ended_at), timedelta(0))
+
+
+def are_roles_known(incident: Incident) -> bool:
+    """Return whether the incident has all roles that were interrupted."""
+    if incident.rule in BLIND:
+        return incident.gap is not None and incident.gap.is_complete
+    return incident.is_observed

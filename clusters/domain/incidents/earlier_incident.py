@@ -27,6 +27,7 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
             roles=tuple(role for role in roles if role),
             cause_ended_at=_if_before(incident.cause_ended_at, end),
             ended_at=_if_before(incident.ended_at, end),
+            gap=incident.gap if incident.gap and _if_before(incident.gap.until, end) else None,
         )
         level = then.level if then.ended_at else max([_level_of_cause(then, state), *map(level_of, then.roles)])
         all_roles = (*then.roles, *_unknown_roles(then, state))
@@ -44,6 +45,7 @@ def incident_before(incident: Incident, end: datetime, state: State) -> Incident
         ended_at=last.ended_at,
         times=incident.times - len(incident.earlier) + len(earlier),
         earlier=tuple(earlier),
+        gap=None,
     )
     return incident_before(former, end, state)
 

@@ -40,18 +40,22 @@ def new(problem: ObjectProblem, began_at: datetime) -> Incident:
 def returned(incident: Incident, problem: ObjectProblem, began_at: datetime) -> Incident:
     """Return an incident that was over and whose problem has returned, with nothing of the former failure."""
     earlier = _with_few_roles(_most_important([*incident.earlier, as_earlier(incident)]))
-    return replace(incident, began_at=began_at, highest_level=problem.level, roles=(), earlier=earlier)
+    # A cluster that is starting can respond for a moment only. What that gap has hidden is still to be told.
+    is_untold = incident.gap is not None and incident.gap.is_reading and not incident.roles
+    gap = incident.gap if is_untold else None
+    return replace(incident, began_at=began_at, highest_level=problem.level, roles=(), earlier=earlier, gap=gap)
 
 
 def as_earlier(incident: Incident) -> EarlierFailure:
     """Return the last failure of an incident that has ended."""
     assert incident.ended_at
+    workloads = incident.workloads
     return EarlierFailure(
         incident.began_at,
         incident.ended_at,
         incident.summary,
-        len(incident.roles),
-        sum(role.state is IncidentOutcome.RESTARTED for role in incident.roles),
+        len(workloads),
+        sum(role.state is IncidentOutcome.RESTARTED for role in workloads),
         incident.roles,
         incident.cause_ended_at,
     )
@@ -100,7 +104,9 @@ def stopped_at(began_at: datetime, noticed_at: datetime) -> datetime:
 def interrupted(role: AffectedRole, at: datetime) -> AffectedRole:
     """Return the role as interrupted at this time. If it had been restarted in this incident, that is kept."""
     restarts = (replace(role, former=()),) if role.state is IncidentOutcome.RESTARTED else ()
-    return replace(role, stopped_at=at, former=(*role.former, *restarts)[-MAX_FORMER_RESTARTS:])
+    former = (*role.former, *restarts)[-MAX_FORMER_RESTARTS:]
+    keeps_memory = role.keeps_memory and not restarts
+    return replace(role, stopped_at=at, former=former, keeps_memory=keeps_memory, is_estimated=False)
 
 
 def silence(evidence: Message) -> timedelta:

@@ -50,6 +50,46 @@ class AffectedRole:
     reason: Message = NOTHING
     stopped_at: datetime | None = None  # None: when the incident began
     former: tuple["AffectedRole", ...] = ()  # its last restarts before it was interrupted again, the oldest first
+    is_workload: bool = True  # False: a volume that the cluster runs as a role. No count includes it
+    keeps_memory: bool = False  # it was saved or paused, so it is resumed instead of restarted
+    is_estimated: bool = False  # nobody saw it stop: `stopped_at` is the earliest possible time
+
+    @property
+    def is_resumed(self) -> bool:
+        return self.state is IncidentOutcome.RESTARTED and self.keeps_memory
+
+
+@dataclass(frozen=True, slots=True)
+class NodeBoot:
+    node: str
+    name: str
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Gap:
+    """A time in which the console could not see the cluster run, and what it found afterwards (see `gaps`).
+
+    The roles that ran again after an interruption are among those of the incident.
+    """
+
+    since: datetime
+    seq: int  # of the last state before it
+    until: datetime | None = None  # None: it lasts
+    is_final: bool = False  # no more facts are awaited
+    is_reading: bool = False  # the log of a node is still to be read
+    nodes: int = 0  # of the cluster
+    boots: tuple[NodeBoot, ...] = ()  # the last one of each node
+    unread_nodes: tuple[str, ...] = ()  # names of those of which it is not known whether they booted
+    found_down: tuple[str, ...] = ()  # ids of the roles that were not running at its end
+    still_down: int = 0  # of those
+    unexplained: int = 0  # machines whose uptime began again without a known failure
+    undecided: int = 0  # roles of which it is not known whether they were interrupted
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether the incident has all roles that were interrupted."""
+        return self.until is not None and not (self.still_down or self.unexplained or self.undecided)
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,10 +173,16 @@ class Incident:
     times: int = 1
     number: int | None = None  # on pages; None before it is stored
     earlier: tuple[EarlierFailure, ...] = ()  # the oldest first
+    gap: Gap | None = None
 
     @property
     def identity(self) -> Identity:
         return family(self.rule), self.subject
+
+    @property
+    def workloads(self) -> tuple[AffectedRole, ...]:
+        """Return the affected roles without volumes."""
+        return tuple(role for role in self.roles if role.is_workload)
 
     @property
     def is_observed(self) -> bool:

@@ -41,6 +41,7 @@ class Absence:
     condemned_at: datetime | None = None  # the cluster had decided to fence it, although it was still a member
     lacked_quorum: bool = False  # the cluster had no quorum without it
     stopped_at: datetime | None = None  # Pacemaker had been stopped there in order
+    is_inquiry: bool = False  # no failure is known: the row only has the node's log read after a gap
 
     @property
     def evidence_since(self) -> datetime:

@@ -13,6 +13,7 @@ from clusters.domain.states import Priority, RoleState
 from clusters.domain.values.role_statuses import CRITICAL, RoleStatus, role_severity
 
 ENDED = frozenset({RoleState.OFFLINE, RoleState.FAILED})
+SAVED = frozenset({RoleStatus.SAVED, RoleStatus.RESTORING})
 NEEDS_OPERATOR = say("incident-needs-operator")
 
 
@@ -39,6 +40,10 @@ def follow(affected: AffectedRole, role: Role | None, last: Transition | None, n
     `last` is the last change of the role's state, if known.
     """
     at = last.at if last else now
+    if role and not role.is_workload:
+        affected = replace(affected, is_workload=False)
+    if role and _keeps_memory(affected, role) != affected.keeps_memory:
+        affected = replace(affected, keeps_memory=not affected.keeps_memory)
     if role is None or (role.state is RoleState.OFFLINE and not role.persistent_online and is_planned(last)):
         return _update(affected, IncidentOutcome.STOPPED, affected.node, NOTHING, at)
     outcome = outcome_of(role)
@@ -94,6 +99,16 @@ def outcome_of(role: Role) -> IncidentOutcome:
             return IncidentOutcome.STOPPED if _is_stopped_by_user(role) else IncidentOutcome.WAITING
         case _:
             return IncidentOutcome.STARTING
+
+
+def _keeps_memory(affected: AffectedRole, role: Role) -> bool:
+    """Return whether the machine will continue where it stopped. Pacemaker shows a restore like any start."""
+    if role.status in SAVED or role.status == RoleStatus.PAUSED_CRITICAL:
+        return True
+    if not affected.keeps_memory or role.status in (RoleStatus.OFF, RoleStatus.FAILED):
+        return False
+    was_paused = affected.state is IncidentOutcome.FAILED
+    return not was_paused or (role.owner == affected.node and outcome_of(role) is not IncidentOutcome.STARTING)
 
 
 def _is_stopped_by_user(role: Role) -> bool:

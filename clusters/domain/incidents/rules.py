@@ -43,6 +43,7 @@ class RuleCode(StrEnum):
     NETWORK_FAILED = "network-failed"
     STORAGE_NETWORK = "storage-network"
     NO_RESPONSE = "no-response"
+    UNOBSERVED_FAILURE = "unobserved-failure"
     LOGON_REFUSED = "logon-refused"
     DATA_MISSING = "data-missing"
     STATE_UNKNOWN = "state-unknown"
@@ -113,6 +114,8 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NETWORK_FAILED, _C, only_after_min=2),
         Rule(RuleCode.STORAGE_NETWORK, _W, only_after_min=2),
         Rule(RuleCode.NO_RESPONSE, _C, only_after_min=2),
+        # Its incidents are over when they are found.
+        Rule(RuleCode.UNOBSERVED_FAILURE, _W),
         # A node refuses logons for a while after each restart.
         Rule(RuleCode.LOGON_REFUSED, _W, only_after_min=5),
         Rule(RuleCode.DATA_MISSING, _W, only_after_min=5),
@@ -134,6 +137,14 @@ STATE_RULES = frozenset({
     RuleCode.NODE_TO_BE_FENCED, RuleCode.ROLE_FAILED, RuleCode.RUNNING_TWICE, RuleCode.VOLUME_FAILED,
     RuleCode.VOLUME_REDIRECTED,
 })  # fmt: skip
+STATE_RULES = frozenset(RuleCode) - {
+    RuleCode.VOLUME_FULL, RuleCode.DRIFT, RuleCode.NO_RESPONSE, RuleCode.OPERATION_FAILED, RuleCode.DRAIN_STUCK,
+    RuleCode.NETWORK_FAILED, RuleCode.PATCHING_WAITS, RuleCode.REPLICATION, RuleCode.REHEARSAL_WORSE,
+    RuleCode.LOGON_REFUSED, RuleCode.DATA_MISSING, RuleCode.POOL_FAILED, RuleCode.TEST_FORGOTTEN,
+    RuleCode.VOLUME_UNHEALTHY, RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE, RuleCode.PATCHING_MISSED,
+    RuleCode.POOL_AT_RISK, RuleCode.NODE_OVERFILLED, RuleCode.ROLES_TOGETHER, RuleCode.PATCHING_LEFT_OFF,
+    RuleCode.HYPERVISOR_DOWN, RuleCode.MIRROR_DEGRADED, RuleCode.OUT_OF_SERVICE, RuleCode.UNOBSERVED_FAILURE,
+}  # fmt: skip
 """Rules whose problems begin with a change of the object's state."""
 
 NO_FAILURES = (

@@ -53,7 +53,8 @@ def recent_failures(cluster: Cluster) -> Failures:
     for row in _incidents(cluster, snapshot.at - RECENT):
         roles = affected_roles(row)
         if row.acknowledged_at is None:
-            restarts |= {(role.id, role.node): role.since for role in roles if role.state is IncidentOutcome.RESTARTED}
+            restarted = (role for role in roles if role.state is IncidentOutcome.RESTARTED and not role.is_resumed)
+            restarts |= {(role.id, role.node): role.since for role in restarted}
         if row.kind == Node.kind and row.ended_at is None:
             text = " ".join(filter(None, (restarted_text(roles), unsettled_text(roles, snapshot.state))))
             nodes[row.key] = NodeFailure(row.began_at, text, reverse("incident", args=[cluster.slug, row.pk]), ())

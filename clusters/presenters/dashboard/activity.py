@@ -17,7 +17,7 @@ from clusters.incidents.records import without_roles
 from clusters.models import Cluster, Incident, Operation
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.places import selected
-from clusters.presenters.incidents.listing import joined_paths, paths_title
+from clusters.presenters.incidents.listing import joined_paths, title_of_paths
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import failure_title
@@ -104,7 +104,7 @@ def _incident(cluster: Cluster, same: Sequence[Incident], now: datetime) -> Acti
     return Activity(
         at=min(began, now),
         until=ended or now,
-        title=paths_title(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster))),
+        title=title_of_paths(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster))),
         detail=_("for %(duration)s") % {"duration": _rounded(lasted)} if lasted else "",
         href=reverse("incident", args=[cluster.slug, row.pk]),
         symbol=f"s-{mark.shape}",

@@ -117,6 +117,7 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Nodes without a network between them cannot stay in the cluster."),
     ),
     RuleCode.NO_RESPONSE: (lazy("Check the connection"), lazy("The cluster may be running normally.")),
+    RuleCode.UNOBSERVED_FAILURE: (lazy("Check the events"), lazy("The logs of the nodes may show why they failed.")),
     RuleCode.DATA_MISSING: (
         lazy("Check the connection"),
         lazy("The console cannot notice problems in data that it lacks."),

@@ -1,12 +1,12 @@
 """The first statement about an incident: what is down."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.incidents.downtimes import down_periods, ended_downtime
+from clusters.domain.incidents.downtimes import BLIND, are_roles_known, down_periods, ended_downtime
 from clusters.domain.incidents.incident import NOT_SERVING, Incident, IncidentOutcome
 from clusters.domain.incidents.lost_quorum import may_lack_quorum, waits_for_quorum
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
@@ -14,13 +14,13 @@ from clusters.domain.items import Role
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.failed_nodes import FailedNode
+from clusters.presenters.incidents.gap_phrases import gap_phrase, is_told_afterwards, verdict
+from clusters.presenters.incidents.phrases import Phrase, named
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.down import down_or_unknown
-from clusters.presenters.words.durations import duration
+from clusters.presenters.words.durations import duration, upper_limit
 from clusters.presenters.words.incident_texts import cause_text, incident_title, level_mark, restarted_text
 from clusters.presenters.words.names import Names
-
-MAX_NAMES = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +32,7 @@ class IncidentAnswer:
     tone: str = ""
     shape: str = ""
     is_sentence: bool = False
+    meanwhile: Phrase = ()  # what happened while the console could not see the cluster
 
 
 def present_answer(
@@ -41,17 +42,33 @@ def present_answer(
     if may_lack_quorum(incident, state_of(cluster)):
         text = _("The Cluster service is stopped on the nodes that respond. The others may still run roles.")
         return IncidentAnswer(_("The quorum may be lost"), text, tone, "unknown")
-    if incident.rule == RuleCode.NO_RESPONSE and failures and not incident.is_open:
+    if is_told_afterwards(incident):
+        return _afterwards(incident, failures, names)
+    return replace(_of_roles(cluster, incident, failures, names, tone), meanwhile=gap_phrase(incident))
+
+
+def _afterwards(incident: Incident, failures: Sequence[FailedNode], names: Names) -> IncidentAnswer:
+    meanwhile = gap_phrase(incident, with_verdict=False)
+    if incident.workloads:
+        return IncidentAnswer(outcome_headline(incident), meanwhile=meanwhile)
+    if failures and not are_roles_known(incident):
         text = _("The cluster could not be read, so it is not known which roles were down, and for how long.")
-        return IncidentAnswer(_("The quorum may have been lost"), text)
-    if not incident.roles:
+        return IncidentAnswer(_("The quorum may have been lost"), text, meanwhile=meanwhile)
+    return IncidentAnswer(verdict(incident), cause_text(incident, names), meanwhile=meanwhile)
+
+
+def _of_roles(
+    cluster: Cluster, incident: Incident, failures: Sequence[FailedNode], names: Names, tone: str
+) -> IncidentAnswer:
+    if not incident.workloads:
         return _without_roles(incident, failures, names, tone)
     down, unknown = _not_running(cluster, incident)
     if incident.is_open and (down or unknown):
         text = _about_roles(incident, down, unknown)
         return IncidentAnswer(down_or_unknown(len(down), len(unknown)), text, tone, "down" if down else "unknown")
     text = _downtime_range(incident)
-    if text and any(failure.absence.unobserved_since for failure in failures):
+    is_estimated = all(role.is_estimated for role in incident.workloads)
+    if text and not is_estimated and any(failure.absence.unobserved_since for failure in failures):
         text += " " + _("It may have been longer: the console did not observe the beginning.")
     return IncidentAnswer(outcome_headline(incident), text, "warn" if incident.is_open else "")
 
@@ -87,14 +104,22 @@ def _without_interruption(incident: Incident) -> IncidentAnswer:
 
 def outcome_headline(incident: Incident) -> str:
     """Return how many of the roles run again, without a full stop."""
-    count = len(incident.roles)
-    if all(role.state is IncidentOutcome.STOPPED for role in incident.roles):
+    roles = incident.workloads
+    count = len(roles)
+    if all(role.state is IncidentOutcome.STOPPED for role in roles):
         return ngettext("%(count)s role was left off", "%(count)s roles were left off", count) % {"count": count}
-    if any(role.state is not IncidentOutcome.RESTARTED for role in incident.roles):
-        return restarted_text(incident.roles).removesuffix(".")
-    if incident.rule == RuleCode.VOLUME_FAILED:
-        return ngettext("%(count)s role runs again", "All %(count)s roles run again", count) % {"count": count}
-    return ngettext("%(count)s role was restarted", "All %(count)s roles were restarted", count) % {"count": count}
+    resumed = sum(role.is_resumed for role in roles)
+    if any(role.state is not IncidentOutcome.RESTARTED for role in roles):
+        return restarted_text(roles).removesuffix(".")
+    if incident.rule == RuleCode.VOLUME_FAILED or 0 < resumed < count:
+        text = ngettext("%(count)s role runs again", "All %(count)s roles run again", count)
+    elif resumed:
+        text = ngettext("%(count)s role was resumed", "All %(count)s roles were resumed", count)
+    elif incident.rule in BLIND and not are_roles_known(incident):
+        text = ngettext("At least %(count)s role was restarted", "At least %(count)s roles were restarted", count)
+    else:
+        text = ngettext("%(count)s role was restarted", "All %(count)s roles were restarted", count)
+    return text % {"count": count}
 
 
 def _not_running(cluster: Cluster, incident: Incident) -> tuple[list[str], list[str]]:
@@ -114,26 +139,21 @@ def _about_roles(incident: Incident, down: Sequence[str], unknown: Sequence[str]
     parts = [_("No role can start without quorum.") if waits_for_quorum(incident) else named(down or unknown)]
     if unknown:
         parts.append(_("Unknown roles may still be running."))
-    if count := sum(role.state is IncidentOutcome.RESTARTED for role in incident.roles):
+    if count := sum(role.state is IncidentOutcome.RESTARTED for role in incident.workloads):
         text = ngettext("%(count)s other role runs again.", "%(count)s other roles run again.", count)
         parts.append(text % {"count": count})
     return " ".join(parts)
 
 
-def named(names: Sequence[str]) -> str:
-    """Return the first of these names, with a full stop."""
-    text = ", ".join(names[:MAX_NAMES])
-    if len(names) > MAX_NAMES:
-        text += " " + _("and %(count)s more") % {"count": len(names) - MAX_NAMES}
-    return f"{text}."
-
-
 def _downtime_range(incident: Incident) -> str:
-    restarted = [role for role in incident.roles if role.state is IncidentOutcome.RESTARTED]
+    restarted = [role for role in incident.workloads if role.state is IncidentOutcome.RESTARTED]
     downtimes = [ended_downtime(down_periods(incident, role)) for role in restarted]
     if not downtimes or not all(downtimes):
         return ""
     times = {"shortest": duration(min(downtimes)), "longest": duration(max(downtimes))}
+    if any(role.is_estimated for role in restarted):
+        text = ngettext("It was down for up to %(longest)s.", "They were down for up to %(longest)s.", len(downtimes))
+        return text % {"longest": upper_limit(max(downtimes))}
     if times["shortest"] == times["longest"]:
         return ngettext("It was down for %(longest)s.", "They were down for %(longest)s.", len(downtimes)) % times
     return _("They were down for %(shortest)s to %(longest)s.") % times

@@ -22,10 +22,9 @@ from clusters.domain.state import State
 from clusters.domain.states import DiskState
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.answer import MAX_NAMES, named
 from clusters.presenters.incidents.failed_nodes import OF_SEVERAL, FailedNode, cause_words, latest_failures
 from clusters.presenters.incidents.node_evidence import evidence_phrase
-from clusters.presenters.incidents.phrases import Phrase, joined, plain
+from clusters.presenters.incidents.phrases import MAX_NAMES, Phrase, joined, named, plain
 from clusters.presenters.words.incident_texts import cause_text
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.causes import by_cause, lost_paths
+from clusters.domain.incidents.downtimes import are_roles_known
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Role
@@ -21,6 +22,8 @@ from clusters.models import Cluster
 from clusters.models import Incident as Row
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import state_of
+from clusters.presenters.incidents.gap_phrases import gap_phrase, is_told_afterwards
+from clusters.presenters.incidents.phrases import Phrase
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.down import are_down
 from clusters.presenters.lists.summary import ContactSummary, summarize
@@ -30,6 +33,7 @@ from clusters.presenters.words.incident_texts import (
     cause_text,
     incident_title,
     level_mark,
+    paths_title,
     restarted_text,
     unsettled_text,
 )
@@ -68,6 +72,7 @@ class IncidentLine:
     roles: str
     acknowledged_by: str
     note: str
+    meanwhile: Phrase = ()  # what happened while the console could not see the cluster
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,17 +148,15 @@ def present_cause(cluster: Cluster, rows: Sequence[Row]) -> IncidentLine:
         return replace(first, text=" ".join((first.text, *(line.text for line in others))))
     return replace(
         first,
-        title=paths_title(cluster, rows),
+        title=title_of_paths(cluster, rows),
         text=", ".join(sorted(row.name for row in rows)),
         at=min(row.began_at for row in rows),
     )
 
 
-def paths_title(cluster: Cluster, rows: Sequence[Row]) -> str:
+def title_of_paths(cluster: Cluster, rows: Sequence[Row]) -> str:
     """Return one title for the incidents of several volumes to which the same nodes lost their path."""
-    names = names_of(state_of(cluster))
-    nodes = ", ".join(names.get(node, node) for node in lost_paths(rows[0].rule, summary_of(rows[0])))
-    return _("%(nodes)s: no direct path to %(count)s volumes") % {"nodes": nodes, "count": len(rows)}
+    return paths_title(lost_paths(rows[0].rule, summary_of(rows[0])), len(rows), names_of(state_of(cluster)))
 
 
 def earlier_incidents_href(cluster: Cluster, name: str) -> str:
@@ -194,20 +197,31 @@ def present_incident_line(cluster: Cluster, row: Row) -> IncidentLine:
         contact=summary.contact,
         speed=summary.info.speed if summary.info else 1.0,
         lasted="" if incident.lasted is None else duration(incident.lasted),
-        roles=_("none") if not incident.roles else str(len(incident.roles)),
+        roles=_role_count(incident),
         acknowledged_by=row.acknowledged_by_name if row.acknowledged_at else "",
         note=row.note,
+        meanwhile=gap_phrase(incident),
     )
+
+
+def _role_count(incident: Incident) -> str:
+    count = len(incident.workloads)
+    if are_roles_known(incident):
+        return str(count) if count else _("none")
+    return _("at least %(count)s") % {"count": count} if count else _("unknown")
 
 
 def _text(cluster: Cluster, incident: Incident) -> str:
     """Return what happened to the roles, or what is wrong if there are none, and how often the problem occurred."""
     happened = (restarted_text(incident.roles), unsettled_text(incident.roles, state_of(cluster)))
-    if not incident.roles:
+    if is_told_afterwards(incident) and incident.gap:
+        happened = ("", "")
+    elif not incident.workloads:
         # The title says the same, and is in the past tense after the end.
         is_said = incident.ended_at and incident.summary.code == f"incident-{incident.rule}"
         happened = ("" if is_said else cause_text(incident, names_of(state_of(cluster))), "")
-    down = [role.name for role in incident.roles if role.state in DOWN and Key(Role.kind, role.id) != incident.subject]
+    others = (role for role in incident.workloads if Key(Role.kind, role.id) != incident.subject)
+    down = [role.name for role in others if role.state in DOWN]
     often = _("Occurred %(times)s times. The last failure is shown.") % {"times": incident.times}
     if incident.rule == RuleCode.PATCHING_WAITS:
         often = _("The run has asked %(times)s questions. The last one is shown.") % {"times": incident.times}

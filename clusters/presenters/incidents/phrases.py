@@ -1,9 +1,13 @@
 """Sentences with times and links in them. The browser writes the times, because only it knows the reader's clock."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.utils.translation import gettext as _
+
+MAX_NAMES = 4
 PLACEHOLDER = re.compile(r"%\((\w+)\)s")
 
 
@@ -43,3 +47,11 @@ def joined(*phrases: Phrase) -> Phrase:
     """Return the sentences one after the other."""
     parts = [part for one in phrases if one for part in (PhrasePart(" "), *one)]
     return tuple(parts[1:])
+
+
+def named(names: Sequence[str]) -> str:
+    """Return the first of these names, with a full stop."""
+    text = ", ".join(names[:MAX_NAMES])
+    if len(names) > MAX_NAMES:
+        text += " " + _("and %(count)s more") % {"count": len(names) - MAX_NAMES}
+    return f"{text}."

@@ -17,7 +17,7 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.failed_nodes import FailedNode
 from clusters.presenters.incidents.step_list import subject_href
-from clusters.presenters.words.durations import duration
+from clusters.presenters.words.durations import duration, upper_limit
 from clusters.presenters.words.incident_texts import BY_SEVERITY, count_outcomes, role_outcome
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
@@ -38,10 +38,14 @@ class DowntimeLine:
     periods: tuple[DownPeriod, ...]
     node: str = ""
     reason: str = ""
+    is_estimated: bool = False  # the periods are the longest possible ones
 
     @property
     def downtime(self) -> str:
-        return duration(ended_downtime(self.periods)) if self.periods else ""
+        if not self.periods:
+            return ""
+        span = ended_downtime(self.periods)
+        return f"≤ {upper_limit(span)}" if self.is_estimated else duration(span)
 
     @property
     def counted_from(self) -> datetime | None:
@@ -109,7 +113,7 @@ def by_downtime(incident: Incident) -> list[AffectedRole]:
         downtime = ended_downtime(down_periods(incident, role))
         return role.state in SETTLED, is_unknown, BY_SEVERITY.index(role.state), -downtime, role.name
 
-    return sorted(incident.roles, key=place)
+    return sorted(incident.workloads, key=place)
 
 
 def role_line(cluster: Cluster, incident: Incident, role: AffectedRole) -> DowntimeLine:
@@ -119,7 +123,8 @@ def role_line(cluster: Cluster, incident: Incident, role: AffectedRole) -> Downt
         mark = replace(mark, word=_("Running again"))  # it may only have been paused
     elif role.state is IncidentOutcome.FAILED and (present := state.find(Role, role.id)) and present.severity:
         mark = replace(mark, word=role_mark(present).word)
-    return DowntimeLine(role.name, reverse("role", args=[cluster.slug, role.id]), mark, down_periods(incident, role))
+    href = reverse("role", args=[cluster.slug, role.id])
+    return DowntimeLine(role.name, href, mark, down_periods(incident, role), is_estimated=role.is_estimated)
 
 
 def _origin(cluster: Cluster, incident: Incident, failures: Sequence[FailedNode]) -> DowntimeLine | None:

@@ -19,6 +19,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.answer import outcome_headline
 from clusters.presenters.incidents.diagnosis import causes_text
 from clusters.presenters.incidents.failed_nodes import FailedNode, failed_nodes_of_each, latest_failures
+from clusters.presenters.incidents.gap_phrases import is_told_afterwards
 from clusters.presenters.incidents.listing import IncidentLine, earlier_incidents_href, joined_paths, present_cause
 from clusters.presenters.incidents.moves_back import FAILURES_OF_NODES, moves_back
 from clusters.presenters.incidents.repetitions import Repetition, repetitions
@@ -109,18 +110,19 @@ def _present(cluster: Cluster, rows: Sequence[Incident], failures: tuple[FailedN
     incident = incident_of(first)
     roles = tuple(role_line(cluster, incident, role) for role in by_downtime(incident)[:MAX_ROLES])
     if (
-        incident.roles
+        incident.workloads
+        and not is_told_afterwards(incident)
         and incident.times == 1
         and all(role.state is IncidentOutcome.RESTARTED for role in incident.roles)
     ):
         line = replace(line, text=f"{outcome_headline(incident)}.")
     causes = causes_text(latest_failures(failures))
-    if causes and incident.rule == RuleCode.NO_RESPONSE and not incident.is_open:
+    if causes and incident.rule == RuleCode.NO_RESPONSE and not incident.is_open and not incident.workloads:
         line = replace(line, text=_("The quorum may have been lost") + ".")
     elif causes and not incident.roles and len(rows) == incident.times == 1:
         line = replace(line, text="")  # the cause says more than the summary
     earlier = _harmful_failures(cluster, incident, incident.earlier)
-    return ShiftIncident(line, causes, roles, len(incident.roles) - len(roles), first.acknowledged_at, earlier)
+    return ShiftIncident(line, causes, roles, len(incident.workloads) - len(roles), first.acknowledged_at, earlier)
 
 
 def _harmful_failures(

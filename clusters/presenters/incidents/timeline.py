@@ -20,7 +20,7 @@ from clusters.presenters.incidents.node_evidence import ANCHOR, logged_lines
 from clusters.presenters.past_records import happened
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.events import event_text
-from clusters.presenters.words.incident_texts import restarted_count
+from clusters.presenters.words.incident_texts import restarted_count, restarted_text
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import LEVEL, mark
@@ -49,6 +49,7 @@ def timeline(
     """Return what happened, newest first."""
     happenings = list(islice(_events(cluster, incident, names), MAX_EVENTS))
     happenings += earlier_failures(cluster, incident, names, shows_account=is_operator)
+    happenings += _boots(incident, failures)
     for failure in failures:
         for text, event in logged_lines(failure, shows_account=is_operator):
             is_deciding = event == failure.diagnosis.event
@@ -56,6 +57,15 @@ def timeline(
             anchor = ANCHOR if is_deciding and failure is failures[-1] else ""
             happenings.append(Happening(event.at, state.shape, state.tone, text, anchor))
     return tuple(sorted(happenings, key=lambda happening: happening.at, reverse=True))
+
+
+def _boots(incident: Incident, failures: Sequence[FailedNode]) -> Iterator[Happening]:
+    """Yield the boots during the gap. Those of failed nodes are among the lines of their logs."""
+    failed = {failure.absence.node for failure in failures}
+    state = mark(LEVEL, Level.INFORMATION)
+    for boot in incident.gap.boots if incident.gap else ():
+        if boot.node not in failed:
+            yield Happening(boot.at, state.shape, state.tone, _("%(node)s booted.") % {"node": boot.name})
 
 
 def _events(cluster: Cluster, incident: Incident, names: Names) -> Iterator[Happening]:
@@ -102,7 +112,8 @@ def earlier_failures(
         lasted = _("An earlier failure was over after %(time)s.") % {"time": duration(failure.lasted)}
         own = (node for node in nodes if failure.began_at <= node.absence.began_at < failure.ended_at)
         causes = [_cause(node, shows_account=shows_account) for node in own]
-        outcome = restarted_count(failure.restarted, failure.affected) or sentence(failure.summary, names)
+        counted = restarted_text(failure.roles) or restarted_count(failure.restarted, failure.affected)
+        outcome = counted or sentence(failure.summary, names)
         yield Happening(failure.began_at, "warn", "warn", " ".join((lasted, *causes[:1], outcome)))
 
 

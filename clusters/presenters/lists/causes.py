@@ -117,7 +117,8 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
     interrupted = [role for role in found if role and role.type not in INTERNAL_ROLES]
     still_down = (role for role in interrupted if role.is_workload and is_still_down(role, waited_for[role.id]))
     down = tuple(by_priority((*still_down, *preempted)))
-    restarted = [state.find(Role, role["id"]) for role in first.roles if role["state"] == IncidentOutcome.RESTARTED]
+    workloads = [role for role in first.roles if role.get("is_workload", True)]
+    restarted = [state.find(Role, role["id"]) for role in workloads if role["state"] == IncidentOutcome.RESTARTED]
     nodes = lost_paths(first.rule, summary_of(first))
     began_at = min(row.began_at for row in incidents) if nodes else first.began_at
     is_acknowledged = all(row.acknowledged_at for row in incidents)
@@ -136,5 +137,5 @@ def _cause(incidents: Sequence[Incident], state: State, spare: int, preempted: S
         seen_by=first.acknowledged_by_name if is_acknowledged else "",
         restarted=len(restarted),
         running_ids=frozenset(role.id for role in restarted if role and is_running(role)),
-        affected_ids=frozenset(role["id"] for role in first.roles) | {role.id for role in preempted},
+        affected_ids=frozenset(role["id"] for role in workloads) | {role.id for role in preempted},
     )

@@ -16,7 +16,8 @@ from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.role_statuses import CRITICAL, role_severity
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.answer import IncidentAnswer, named
+from clusters.presenters.incidents.answer import IncidentAnswer
+from clusters.presenters.incidents.phrases import named
 from clusters.presenters.incidents.shift import Shift, present_shift
 from clusters.presenters.incidents.step_list import StepList
 from clusters.presenters.lists.down import down_or_unknown

@@ -4,6 +4,7 @@ Long durations are rounded: from ten minutes to 5 seconds, from an hour to minut
 """
 
 from datetime import timedelta
+from math import ceil
 
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
@@ -28,6 +29,11 @@ def duration(span: timedelta | float) -> str:
     figures = (whole // DAY, whole % DAY // HOUR, whole % HOUR // MINUTE, whole % MINUTE)
     words = (_("%(figure)s d"), _("%(figure)s h"), _("%(figure)s min"), _("%(figure)s s"))
     return " ".join(word % {"figure": figure} for word, figure in zip(words, figures, strict=True) if figure)
+
+
+def upper_limit(span: timedelta) -> str:
+    """Return the longest possible duration of something, rounded up to minutes."""
+    return duration(max(ceil(span.total_seconds() / MINUTE), 1) * MINUTE)
 
 
 def parameter(name: str, value: str) -> str:

@@ -132,6 +132,7 @@ TITLES: Mapping[str, tuple[Promise, Promise]] = {
         (lazy("The network %(name)s is interrupted"), lazy("The network %(name)s was interrupted")),
     ),
     RuleCode.NO_RESPONSE: (lazy("%(name)s does not respond"), lazy("%(name)s did not respond")),
+    RuleCode.UNOBSERVED_FAILURE: (lazy("%(name)s had a failure while the console was not running"),) * 2,
     RuleCode.DATA_MISSING: (lazy("Data of %(name)s is missing"), lazy("Data of %(name)s was missing")),
     RuleCode.LOGON_REFUSED: (lazy("A logon to %(name)s was refused"),) * 2,
     RuleCode.DRIFT: (lazy("Settings of %(name)s were changed elsewhere"),) * 2,
@@ -176,6 +177,8 @@ def outcome_mark(outcome: IncidentOutcome) -> StateMark:
 def role_outcome(affected: AffectedRole, state: State) -> StateMark:
     """Return the displayed outcome of a role. One that is off has the same word as in the list of roles."""
     mark = outcome_mark(affected.state)
+    if affected.is_resumed:
+        return replace(mark, word=gettext("Resumed"))
     role = state.find(Role, affected.id)
     if affected.state is IncidentOutcome.WAITING and role is not None and role.state is RoleState.OFFLINE:
         return replace(mark, word=role_mark(role).word)
@@ -225,9 +228,21 @@ def cause_text(incident: Incident, names: Names) -> str:
 
 
 def restarted_text(roles: Iterable[AffectedRole]) -> str:
-    """Return how many roles were restarted; "" if the incident affected none."""
-    outcomes = [role.state for role in roles]
-    return restarted_count(outcomes.count(IncidentOutcome.RESTARTED), len(outcomes))
+    """Return how many roles were restarted or resumed; "" if the incident affected none. Volumes do not count."""
+    workloads = [role for role in roles if role.is_workload]
+    running = sum(role.state is IncidentOutcome.RESTARTED for role in workloads)
+    resumed = sum(role.is_resumed for role in workloads)
+    if not resumed:
+        return restarted_count(running, len(workloads))
+    if resumed == running:
+        text = ngettext(
+            "%(resumed)s of %(count)s affected role was resumed.",
+            "%(resumed)s of %(count)s affected roles were resumed.",
+            len(workloads),
+        )
+    else:
+        text = gettext("Of %(count)s affected roles, %(restarted)s restarted and %(resumed)s resumed.")
+    return text % {"count": len(workloads), "restarted": running - resumed, "resumed": resumed}
 
 
 def restarted_count(restarted: int, affected: int) -> str:
@@ -243,7 +258,7 @@ def restarted_count(restarted: int, affected: int) -> str:
 
 def unsettled_text(roles: Iterable[AffectedRole], state: State) -> str:
     """Return how many roles do not run yet, by their state: "3 waiting, 1 failed."; "" if there are none."""
-    unsettled = (role for role in roles if role.state not in SETTLED)
+    unsettled = (role for role in roles if role.is_workload and role.state not in SETTLED)
     parts = [f"{count} {mark.word.lower()}" for mark, count in count_outcomes(unsettled, state)]
     return f"{', '.join(parts)}." if parts else ""
 

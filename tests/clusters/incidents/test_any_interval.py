@@ -19,10 +19,10 @@ def evaluate(evaluator: Evaluator, at: float) -> None:
 
 
 def stored(cluster_id: int) -> list[tuple[object, ...]]:
-    columns = "rule key level highest_level began_at cause_ended_at ended_at times summary roles".split()
-    return list(
-        Incident.objects.filter(cluster_id=cluster_id).order_by("began_at", "rule", "key").values_list(*columns)
-    )
+    """The gap is left out: it is reviewed with the facts of the present, not change by change."""
+    columns = "rule key level highest_level began_at cause_ended_at ended_at times summary__code summary__params roles"
+    rows = Incident.objects.filter(cluster_id=cluster_id).order_by("began_at", "rule", "key")
+    return list(rows.values_list(*columns.split()))
 
 
 @pytest.mark.slow

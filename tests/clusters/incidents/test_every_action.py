@@ -8,6 +8,7 @@ import pytest
 from clusters.domain.actions.definition import Group
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.operations import Status
+from clusters.domain.values.role_statuses import CRITICAL, WARNING
 from tests.clusters.incidents.operated_clusters import OperatedSimulator, operated_windows
 from tests.winlab.control import Control
 
@@ -132,6 +133,9 @@ def operated(kind, setup, monkeypatch):
 def assert_calm(cluster, after):
     cluster.wait_an_hour()
     assert cluster.alarms() == [], after
+    assert CRITICAL not in cluster.severities or "force-quorum" in str(after), after
+    assert cluster.severities[-1] < WARNING, after
+    cluster.severities.clear()
 
 
 def test_every_action_is_tried_or_has_a_reason():

@@ -88,7 +88,8 @@ def test_a_lost_quorum_names_its_nodes_and_offers_their_roles_also_after_a_late_
     assert "N3, N4 stopped without a shutdown. N5 crashed, with the stop code 0x0000009E." in page
     for url in (watched.url(name="N5"), "/handover/"):
         assert "N5 is up, but empty" in text_for(Grant.Tier.OPERATOR, watched, url)
-    assert NodeAbsence.objects.count() == 3
+    assert NodeAbsence.objects.filter(observed__is_inquiry=False).count() == 3
+    assert "N3, N4, N5 booted between" in page
 
 
 def test_changes_that_are_followed_again_after_a_crash_add_no_absence(watched):

@@ -74,6 +74,8 @@ def test_a_question_is_planned_work_for_15_minutes_unless_something_has_failed(n
         console.evaluate(at)
         words.append(summarize(console.books.cluster).mark.word)
     assert words == [at_first, at_first, "Warning"]
+
+
 def test_an_answered_question_leaves_nothing_to_acknowledge(console, alice):
     cluster = console.books.cluster
     row = store(console, alice, WAITING["drained"][0])

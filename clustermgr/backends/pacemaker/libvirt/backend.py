@@ -57,6 +57,7 @@ from clustermgr.backends.pacemaker.libvirt.offers import Offers
 from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.libvirt.readings.host_shares import HostShares
+from clustermgr.backends.pacemaker.libvirt.readings.restores import Restores
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
@@ -130,6 +131,7 @@ class Libvirt:
         self._answered_at: dict[str, datetime] = {}
         self._usage = Usage()
         self._traffic = Traffic()
+        self._restores = Restores()
         self._saved_memory = SavedMemoryChecks()
         self._shutdowns = Shutdowns()
         self._guests = GuestShutdowns(self._jobs, self._managed)
@@ -158,6 +160,7 @@ class Libvirt:
         subjects, state = with_findings(subjects, by_id, observation.state)
         names = {identity: name for name, identity in ids.items()}
         log = (*observation.log, *events(misplaced, self._misplaced, names, observation.at))
+        log += tuple(self._restores.new_events(subjects, by_id))
         self._misplaced = misplaced
         self._answered_at |= {node: host.at for node, host in hosts.items()}
         members = [member for subject in subjects for member in subject.members]

@@ -29,6 +29,7 @@ PAUSED = 3
 # Reasons of the state "running".
 BOOTED = 1
 MIGRATED = 2
+RESTORED = 3
 STORAGE_ERROR = 5  # a reason of the state "paused"
 PAUSED_REASONS = {
     3: Power.SAVING,
@@ -64,6 +65,7 @@ class Stats:
     occupied_mb: int | None = None  # of the host's memory
     reported_s: int | None = None  # when the guest last reported its memory, in seconds since 1970
     has_storage_error: bool = False  # it is paused for that reason
+    restored: bool = False  # it runs because it was restored there from its saved state
 
     def demand_at(self, at: datetime) -> int | None:
         """Return the demand. Without `<stats period>` a guest reports only when it starts, which soon says nothing."""
@@ -169,6 +171,7 @@ def _stats(name: str, values: dict[str, str]) -> Stats:
         _mb(_occupied(values)),
         parse_number(values.get("balloon.last-update")),
         has_storage_error=state == PAUSED and reason == STORAGE_ERROR,
+        restored=state == RUNNING and reason == RESTORED,
     )
 
 

@@ -19,7 +19,7 @@ from clusters.domain.times.timebar.layout import MIN_DISTANCE, WIDE, Episode
 from clusters.domain.times.timebar.windows import Window
 from clusters.incidents.records import incident_of
 from clusters.models import Change, Cluster, Incident, Operation, Transition
-from clusters.presenters.incidents.listing import joined_paths, paths_title
+from clusters.presenters.incidents.listing import joined_paths, title_of_paths
 from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import Names, subject_name
@@ -79,7 +79,7 @@ def _failures(cluster: Cluster, incidents: Iterable[Incident], now: datetime) ->
         row = min(same, key=lambda row: row.began_at)
         ended = max(one.ended_at or now for one in same)
         row.roles = []  # there may be thousands, and the title needs none
-        title = paths_title(cluster, same) if len(same) > 1 else incident_title(incident_of(row))
+        title = title_of_paths(cluster, same) if len(same) > 1 else incident_title(incident_of(row))
         weight = Weight.CRIT if row.highest_level == IncidentLevel.CRITICAL else Weight.WARN
         for failure in (codec.decode_as(EarlierFailure, stored | {"roles": []}) for stored in row.earlier):
             yield Episode(failure.began_at, failure.ended_at, failure.began_at, weight, title)

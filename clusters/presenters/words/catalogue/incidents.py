@@ -31,6 +31,7 @@ SENTENCES = Sentences(
             "The cluster fenced the node while the console was not observing the cluster. The end is the time at which "
             "the console found the node running again."
         ),
+        "incident-unobserved-failure": lazy("The console was not observing the cluster."),
         "incident-node-isolated": lazy("The node has lost contact with the other nodes."),
         "incident-node-quarantined": lazy("The node left the cluster too often and may not return for a while."),
         "node-cause-still-down": lazy("The node's log is read when it is back."),

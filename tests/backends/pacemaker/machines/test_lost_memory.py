@@ -1,14 +1,17 @@
 """Operations that must keep the memory of a machine fail if the machine was restarted."""
 
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from clustermgr.backends.pacemaker.libvirt.acting.saved_memory import MAX_OBSERVATIONS, SavedMemoryChecks
 from clustermgr.backends.pacemaker.libvirt.domain_stats import read_domstats
+from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject
 from clustermgr.backends.pacemaker.libvirt.machines import start_time as began
+from clustermgr.backends.pacemaker.libvirt.readings.restores import Restores
 from clusters.domain.commands import Command, MoveRole, StartRole, StopRole, TakeOffline
+from clusters.domain.items import Role
 from clusters.domain.operations import Phase, Task
 from tests.backends.pacemaker.recordings import recorded_view, text
 from vms.domain.commands import QuickMigrate, SaveMachine, ShutDownMachine
@@ -132,3 +135,16 @@ def test_a_machine_that_was_never_stopped_lost_no_memory() -> None:
     machines = {"vm1": VirtualMachine("vm1", "vm1", "vm1", power=Power.RUNNING)}
     assert started
     assert checks.with_results(DONE, machines, {"vm1": started})["k"].phase is Phase.SUCCEEDED
+
+
+def test_a_restored_machine_is_reported_once_for_each_start() -> None:
+    statistics = read_domstats(
+        "Domain: 'a'\n  state.state=1\n  state.reason=1\nDomain: 'b'\n  state.state=1\n  state.reason=3\n"
+    )
+    hosts = {"1": Host(statistics, {}, BOOTED_AT)}
+    subjects = [Subject(Role(name, name, owner="1"), None, None, started=BOOTED_AT) for name in "ab"]
+    restores = Restores()
+    [event] = restores.new_events(subjects, hosts)
+    assert (event.code, event.subject.id, event.at) == (18596, "b", BOOTED_AT)
+    assert not list(restores.new_events(subjects, hosts))
+    assert list(restores.new_events([replace(subjects[1], started=BOOTED_AT + timedelta(hours=1))], hosts))
