@@ -10,8 +10,8 @@ from clusters.contract.backend import LOGON_SOURCE, STILL_READING, VITAL
 from clusters.contract.member_checks import ENDPOINT_SOURCE
 from clusters.domain import codec
 from clusters.domain.commands import CLUSTER
+from clusters.domain.incidents.conditions.lasting import is_at_work
 from clusters.domain.incidents.incident import ObjectProblem, Standing
-from clusters.domain.incidents.lasting import is_at_work
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT, has_stopped_services
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.messages import NOTHING, Message, say

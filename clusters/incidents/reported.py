@@ -9,8 +9,8 @@ from django.db.models import Exists, Max, OuterRef, Q, QuerySet, Sum
 
 from clusters.domain import codec
 from clusters.domain.incidents.circumstances import Records
-from clusters.domain.incidents.degraded_roles import RESTARTS, RESTARTS_WITHIN, repeated_restarts
-from clusters.domain.incidents.drains import draining_nodes, stuck_drains
+from clusters.domain.incidents.conditions.degraded_roles import RESTARTS, RESTARTS_WITHIN, repeated_restarts
+from clusters.domain.incidents.conditions.drains import draining_nodes, stuck_drains
 from clusters.domain.incidents.incident import ObjectProblem
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.requests import FailedOperation, failed_requests, without_incident

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances
-from clusters.domain.incidents.degraded_roles import HAS_LOST_HEARTBEAT
+from clusters.domain.incidents.conditions.degraded_roles import HAS_LOST_HEARTBEAT
+from clusters.domain.incidents.conditions.lasting import has_all_nodes
 from clusters.domain.incidents.evaluation import Waiting
 from clusters.domain.incidents.incident import ObjectProblem, Standing
-from clusters.domain.incidents.lasting import has_all_nodes
 from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.items import Role
 from clusters.domain.keys import Key

@@ -5,7 +5,8 @@ from operator import attrgetter
 from clusters.domain import codec
 from clusters.domain.actions import definition
 from clusters.domain.editing import disk_changes, weakening
-from clusters.domain.incidents import degraded_roles, gaps, interruptions, modes
+from clusters.domain.incidents import gaps, interruptions
+from clusters.domain.incidents.conditions import degraded_roles, modes
 from clusters.domain.placement import apart, data_losses, other_machines, role_needs
 from clusters.domain.requests import announced_stops
 from clusters.domain.verdicts import loses, margin, of_commands, relevance, votes

@@ -5,15 +5,16 @@ from dataclasses import replace
 from datetime import datetime
 
 from clusters.domain.commands import CLUSTER
-from clusters.domain.incidents import lasting, maintenance, modes, plans
+from clusters.domain.incidents import maintenance
 from clusters.domain.incidents.circumstances import Circumstances
-from clusters.domain.incidents.core_resources import core_problems
-from clusters.domain.incidents.degraded_roles import degradation
+from clusters.domain.incidents.conditions import lasting, modes, plans
+from clusters.domain.incidents.conditions.core_resources import core_problems
+from clusters.domain.incidents.conditions.degraded_roles import degradation
+from clusters.domain.incidents.conditions.unknowns import unknown_problems
 from clusters.domain.incidents.incident import Identity, ObjectProblem, Standing
 from clusters.domain.incidents.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
 from clusters.domain.incidents.trials import is_test_role
-from clusters.domain.incidents.unknowns import unknown_problems
 from clusters.domain.items import Role
 from clusters.domain.messages import NOTHING
 from clusters.domain.state import State

@@ -5,12 +5,12 @@ from datetime import datetime
 from enum import IntEnum
 from typing import NamedTuple
 
+from clusters.domain.incidents.conditions.unknowns import HIDES_ROLES
 from clusters.domain.incidents.incident import NOT_SERVING, IncidentOutcome
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
 from clusters.domain.incidents.outcomes import outcome_of
 from clusters.domain.incidents.questions import is_recent_question
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
-from clusters.domain.incidents.unknowns import HIDES_ROLES
 from clusters.domain.items import Role
 from clusters.domain.messages import Message
 from clusters.domain.state import State

@@ -5,12 +5,12 @@ An object without a problem may still be unhealthy, because its state is unknown
 
 from collections.abc import Iterator, Mapping
 
+from clusters.domain.incidents.conditions.lasting import OPENS_AFTER, is_lasting_problem_over
+from clusters.domain.incidents.conditions.networks import is_network_healthy, network_problems
+from clusters.domain.incidents.conditions.pools import POOL_RULES, is_pool_problem_over, pool_problems
+from clusters.domain.incidents.conditions.redirects import redirect_summary
 from clusters.domain.incidents.incident import ObjectProblem, problem_of
-from clusters.domain.incidents.lasting import OPENS_AFTER, is_lasting_problem_over
 from clusters.domain.incidents.maintenance import is_held
-from clusters.domain.incidents.networks import is_network_healthy, network_problems
-from clusters.domain.incidents.pools import POOL_RULES, is_pool_problem_over, pool_problems
-from clusters.domain.incidents.redirects import redirect_summary
 from clusters.domain.incidents.rules import RULES, IncidentLevel, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import Disk, Item, Network, Node, Resource, Role, Witness

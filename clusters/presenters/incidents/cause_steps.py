@@ -9,7 +9,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.permits import SCREEN
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.incidents.causes import QUORUM_AT_RISK
-from clusters.domain.incidents.degraded_roles import STUCK
+from clusters.domain.incidents.conditions.degraded_roles import STUCK
 from clusters.domain.incidents.failed_nodes import removal_hint
 from clusters.domain.incidents.incident import Incident
 from clusters.domain.incidents.paused_machines import SuspectVolume, VolumeTrouble, suspect_volumes

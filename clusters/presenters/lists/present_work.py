@@ -11,8 +11,8 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext
 
 from clusters.domain.commands import PatchNode, PauseNode, ShutDownNode, StopNode
-from clusters.domain.incidents import modes, plans
-from clusters.domain.incidents.core_resources import CORE_OFFLINE
+from clusters.domain.incidents.conditions import modes, plans
+from clusters.domain.incidents.conditions.core_resources import CORE_OFFLINE
 from clusters.domain.incidents.incident import ObjectProblem, Standing
 from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED
 from clusters.domain.incidents.rules import RuleCode

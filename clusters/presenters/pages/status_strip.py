@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from clusters.contract.backend import QUIET_INTERVAL_SECONDS
-from clusters.domain.incidents.lasting import WITHOUT_FENCING
+from clusters.domain.incidents.conditions.lasting import WITHOUT_FENCING
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
 from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
 from clusters.domain.items import Node

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 
-from clusters.domain.incidents.drains import stuck_drains
+from clusters.domain.incidents.conditions.drains import stuck_drains
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
 from clusters.domain.incidents.incident import Identity, Incident, IncidentOutcome, ObjectProblem
 from clusters.domain.incidents.maintenance import STATE_FIELDS

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from clusters.domain.commands import PauseNode, ShutDownNode, StartCluster, StopCluster
-from clusters.domain.incidents import plans
+from clusters.domain.incidents.conditions import plans
 from clusters.domain.items import Node
 from clusters.domain.operations import OPEN
 from clusters.incidents import evaluator

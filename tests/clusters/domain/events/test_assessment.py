@@ -8,7 +8,7 @@ import pytest
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, OpenProblem, Past
-from clusters.domain.incidents.degraded_roles import repeated_restarts
+from clusters.domain.incidents.conditions.degraded_roles import repeated_restarts
 from clusters.domain.incidents.incident import Standing, problem_of
 from clusters.domain.incidents.problems import is_healthy
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family

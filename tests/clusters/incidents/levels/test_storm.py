@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from clustermgr.backends.simulator.scenario.language import ScenarioError
-from clusters.domain.incidents.plans import FROM_OUTSIDE, PAUSE
+from clusters.domain.incidents.conditions.plans import FROM_OUTSIDE, PAUSE
 from clusters.presenters.lists.summary import summarize
 from tests.clusters.incidents.levels.test_failover_clusters import SETUP
 from tests.clusters.incidents.levels.watch import HOUR, MINUTE, LabWatch

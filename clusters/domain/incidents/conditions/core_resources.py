@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from clusters.domain.incidents.circumstances import Records
+from clusters.domain.incidents.conditions.plans import departure_of, planned
 from clusters.domain.incidents.incident import ObjectProblem, problem_of
-from clusters.domain.incidents.plans import departure_of, planned
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Resource, Role, key_of
 from clusters.domain.messages import say

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from clusters.domain.incidents.conditions.modes import is_unmanaged
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
-from clusters.domain.incidents.modes import is_unmanaged
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key

@@ -4,9 +4,15 @@ from collections.abc import Callable, Iterator, Sequence
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.circumstances import Departure, Records
+from clusters.domain.incidents.conditions.plans import (
+    FROM_OUTSIDE,
+    REQUESTED,
+    departure_of,
+    is_in_maintenance_mode,
+    planned,
+)
+from clusters.domain.incidents.conditions.redirects import BY_USER
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.plans import FROM_OUTSIDE, REQUESTED, departure_of, is_in_maintenance_mode, planned
-from clusters.domain.incidents.redirects import BY_USER
 from clusters.domain.items import Disk, Role, VolumeAccess, key_of
 from clusters.domain.log import Transition
 from clusters.domain.messages import NOTHING, Message, say
