@@ -184,6 +184,7 @@ def execute(options: argparse.Namespace) -> None:
 def add_vm(options: argparse.Namespace) -> None:
     """Create a guest, which the cluster starts."""
     kernel_options = (["deaf"] if options.deaf else []) + ([f"fill={options.fill}"] if options.fill else [])
+    kernel_options += ["writes"] if options.writes else []
     machines.lay_out(volume(), options.name, options.memory, " ".join(kernel_options), options.volume)
     patch = machines.resource(options.name, options.node, options.agent, options.volume)
     host = any_host()
@@ -302,6 +303,7 @@ def parser() -> argparse.ArgumentParser:
     machine.add_argument("--memory", type=int, default=machines.MEMORY_MB, help="MiB")
     machine.add_argument("--fill", type=int, help="MiB of noise in its memory")
     machine.add_argument("--volume", default="", help="an added volume for its disk")
+    machine.add_argument("--writes", action="store_true", help="writes 8 MiB to its disk after it has booted")
     machine.add_argument("--deaf", action="store_true", help="ignores the power button")
     verb(rm_vm, "rm-vm", "name")
     verb(add_volume, "add-volume", "name")
