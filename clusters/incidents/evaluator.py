@@ -132,7 +132,7 @@ class Evaluator:
             self._seq, self._state = evaluated, history.state_at(self.cluster_id, evaluated, snapshot)
             last = Moment(evaluated, snapshot.at, self._state)
             stored = StoredRecords(self.cluster_id, snapshot).at(last)
-            margin = self._timers.margin(snapshot.state, now)
+            margin = self._timers.margin(snapshot, now)
             known = Circumstances(stored, open=open_problems(self._known.values()), margin=margin)
             self._timers.load(last, known, thresholds)
 
@@ -144,7 +144,7 @@ class Evaluator:
         ends = identities.times_of_ends(self.cluster_id, roles) if roles else {}
         stored = StoredRecords(self.cluster_id, snapshot)
         reported = tuple(self._reports.problems(snapshot, stored, thresholds, now))
-        margin = self._timers.margin(snapshot.state, now)
+        margin = self._timers.margin(snapshot, now)
         for moment in self._moments(snapshot):
             for identity in self._of_deleted_roles(ends, moment.at):
                 del self._known[identity]
@@ -159,6 +159,7 @@ class Evaluator:
                 waiting=self._timers.waiting,
                 recheck=self._timers.recheck if is_present else (),
                 margin=margin,
+                notable=self._timers.notable_roles(moment.state),
                 until=max(moment.at, self._reports.known_until(snapshot, now)) if is_present else None,
             )
             incidents, self._timers.waiting = follow_step(self._known.values(), step, thresholds, stored.at(moment))

@@ -1,17 +1,18 @@
-"""Remembers the problems of one cluster that are not due yet, so that their time ends although nothing changes."""
+"""What the evaluation of one cluster remembers for `assess`, so that a time limit ends although nothing changes."""
 
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.assessment import assess
-from clusters.domain.incidents.circumstances import Circumstances
+from clusters.domain.incidents.circumstances import Circumstances, is_notable
 from clusters.domain.incidents.conditions.degraded_roles import HAS_LOST_HEARTBEAT
 from clusters.domain.incidents.conditions.lasting import has_all_nodes
 from clusters.domain.incidents.evaluation import Waiting
 from clusters.domain.incidents.incident import ObjectProblem, Standing
 from clusters.domain.incidents.problems import Thresholds
-from clusters.domain.items import Role
+from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import between
 from clusters.domain.state import State
@@ -20,19 +21,23 @@ from clusters.domain.verdicts.margin import Margin
 from clusters.incidents import history
 from clusters.incidents.history import Moment
 from clusters.incidents.margins import margin_now
+from clusters.ledger.snapshots import Snapshot
 
 MARGIN_PAUSE = timedelta(seconds=30)
 
 
 class Timers:
-    """`waiting` are those problems, and `recheck` the roles that the next step must assess although they are equal."""
+    """`waiting` are the problems that are not due. The next step assesses the roles in `recheck`, changed or not."""
 
     def __init__(self, cluster_id: int) -> None:
         self._cluster_id = cluster_id
         self.waiting: Waiting = {}
         self.recheck: set[str] = set()
+        self._roles: Mapping[Key, Item] = {}
+        self._notable: dict[Key, Role] = {}
         self._margin: Margin | None = None
         self._margin_at: datetime | None = None  # wall time
+        self._margin_seq = 0
         self.is_margin_old = False
 
     def load(self, last: Moment, known: Circumstances, thresholds: Thresholds) -> None:
@@ -60,6 +65,15 @@ class Timers:
             found.append(replace(problem, since=since))
         return found
 
+    def notable_roles(self, state: State) -> Collection[Role]:
+        """Return the roles that `Circumstances` needs. Only those that changed since the last call are looked at."""
+        for change in between(self._roles, state, Role.kind):
+            self._notable.pop(change.key, None)
+            if isinstance(change.after, Role) and is_notable(change.after):
+                self._notable[change.key] = change.after
+        self._roles = state.kinds.get(Role.kind, {})
+        return self._notable.values()
+
     def note_guests(self, before: State, after: State) -> None:
         """Note the roles whose guests have lost their heartbeat, or have it again."""
         for kind, has_lost in HAS_LOST_HEARTBEAT.items():
@@ -72,15 +86,15 @@ class Timers:
         planned = (problem.subject for problem in self.waiting.values() if problem.standing is Standing.PLANNED)
         self.recheck.update(subject.id for subject in planned if subject.kind == Role.kind)
 
-    def margin(self, state: State, now: datetime) -> Margin | None:
+    def margin(self, snapshot: Snapshot, now: datetime) -> Margin | None:
         """Return the margin, or a recent one while the cluster changes often. `now` is wall time."""
-        self.is_margin_old = False
+        state, self.is_margin_old = snapshot.state, False
         if not has_all_nodes(state):
             self._margin_at = None
         elif self._margin_at is None or pauses.is_over(MARGIN_PAUSE, self._margin_at, now):
-            self._margin, self._margin_at = margin_now(self._cluster_id, state), now
+            self._margin, self._margin_at, self._margin_seq = margin_now(self._cluster_id, state), now, snapshot.seq
         else:
-            self.is_margin_old = True
+            self.is_margin_old = snapshot.seq != self._margin_seq
         return self._margin
 
     def next_end(self, at: datetime) -> timedelta | None:

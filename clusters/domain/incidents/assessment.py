@@ -50,13 +50,14 @@ def _conditions(
 ) -> Iterator[ObjectProblem]:
     """Yield the plans, and the problems that have to last."""
     margin = known.margin if lasting.has_all_nodes(state) else None
+    notable = state.all(Role) if known.notable is None else known.notable
     if all(problem.rule != RuleCode.NO_RESPONSE for problem in failures):
-        yield from unknown_problems(state, margin)
+        yield from unknown_problems(state, notable, margin)
     if state.cluster.has_quorum:
         yield from lasting.lasting_problems(state, margin)
         yield from plans.of_nodes(state, known, failures, now)
         yield from modes.of_cluster_and_volumes(state, known.records)
-        yield from core_problems(state, known.records)
+        yield from core_problems(state, notable, known.records)
 
 
 def _of_roles(state: State, roles: Iterable[Role], known: Circumstances) -> Iterator[ObjectProblem]:

@@ -7,9 +7,12 @@ from typing import NamedTuple, Protocol
 
 from clusters.domain.incidents.incident import Identity, ObjectProblem
 from clusters.domain.incidents.rules import IncidentLevel
+from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import Message
+from clusters.domain.states import RoleType
+from clusters.domain.values.role_statuses import UNKNOWN, RoleStatus
 from clusters.domain.verdicts.margin import Margin
 
 Last = Mapping[Key, Transition]
@@ -100,7 +103,8 @@ class Circumstances:
     """`reported` are the problems that no state contains, such as failed operations.
 
     `waiting` are the problems of the previous assessment that were not due: they say since when each is seen. `losing`
-    are the nodes that have just lost running roles. `margin` is None if it has not been calculated.
+    are the nodes that have just lost running roles. `margin` is None if it has not been calculated. `notable` has at
+    least the roles for which `is_notable` is true, so that not all of them have to be searched.
     """
 
     records: Records
@@ -109,3 +113,13 @@ class Circumstances:
     waiting: Mapping[Identity, ObjectProblem] = field(default_factory=dict)
     losing: Collection[str] = ()
     margin: Margin | None = None
+    notable: Collection[Role] | None = None
+
+
+def is_notable(role: Role) -> bool:
+    """Return whether the role can be part of a problem of the whole cluster."""
+    return role.type is RoleType.CORE or hides_its_state(role)
+
+
+def hides_its_state(role: Role) -> bool:
+    return role.severity == UNKNOWN or role.status == RoleStatus.UNMONITORED

@@ -61,6 +61,7 @@ class ObservedStep:
     waiting: Waiting = field(default_factory=dict)  # after the previous step
     recheck: Collection[str] = ()  # roles whose problems may have changed without them
     margin: Margin | None = None
+    notable: Collection[Role] | None = None  # as in `Circumstances`
     until: datetime | None = None  # the state is known to have lasted until then
 
 
@@ -89,7 +90,7 @@ def follow_step(known: Iterable[Incident], step: ObservedStep, thresholds: Thres
     roles = filter(None, map(step.after.finder(Role), sorted(assessed)))
     losing = {change.before.owner for change in changes.values() if change.before and change.is_interrupted}
     open_now = open_problems(before.values())
-    circumstances = Circumstances(records, step.reported, open_now, step.waiting, losing, step.margin)
+    circumstances = Circumstances(records, step.reported, open_now, step.waiting, losing, step.margin, step.notable)
     problems = assess(step.after, roles, circumstances, thresholds, step.until or step.at)
     due = [problem for problem in problems if problem.standing is Standing.DUE]
     for problem in due:

@@ -45,16 +45,18 @@ def assessed_at(cluster: Cluster) -> datetime:
 def problems_of(cluster: Cluster) -> tuple[ObjectProblem, ...]:
     """Return the problems, including planned work. Roles that an incident waits for belong to that."""
     snapshot, causes = snapshot_of(cluster), open_causes(cluster)
-    state = snapshot.state
+    state, counts = snapshot.state, role_counts(cluster)
+    core = (role for identity in counts.core if (role := state.find(Role, identity)))
     present = (row for cause in causes for row in cause.rows if row.cause_ended_at is None)
     known = Circumstances(
         StoredRecords(cluster.pk, snapshot, moment_of(cluster)),
         reported=tuple(contact_problems(sources_of(cluster), snapshot, cluster.name)),
         open={identity_of(row): OpenProblem(IncidentLevel(row.highest_level), summary_of(row)) for row in present},
         margin=margin_now(cache_id(cluster), state) if has_all_nodes(state) else None,
+        notable=(*core, *counts.with_issues.values()),
     )
     affected = {role for cause in causes for role in cause.roles}
-    roles = (role for role in role_counts(cluster).with_issues.values() if role.id not in affected)
+    roles = (role for role in counts.with_issues.values() if role.id not in affected)
     found = assess(state, roles, known, _thresholds(cluster), assessed_at(cluster))
     return tuple(problem for problem in found if problem.standing is not Standing.USUAL)
 

@@ -170,8 +170,9 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     is_off = is_shut_down(cluster)
     is_silent = contact.old and not contact.without_quorum
     nodes_down = [node for node in state.nodes() if node.state is NodeState.DOWN and node.id not in excused]
-    node_tones = ((excused.get(node.id) or states.node_mark(node)).tone for node in state.nodes())
-    badges = of_states | {"node": max(map(states.severity_of_tone, node_tones), default=0)}
+    of_nodes = [states.node_severity(node) for node in state.all(Node) if node.id not in excused]
+    of_nodes += [states.severity_of_tone(mark.tone) for mark in excused.values()]
+    badges = of_states | {"node": max(of_nodes, default=0)}
     badges["role"] = CRITICAL if down else roles.worst
     return ClusterSummary(
         slug=cluster.slug, name=cluster.name, backend=cluster.backend, description=_translated(cluster.description),

@@ -1,6 +1,6 @@
 """Finds the resources of the cluster itself that are down: its name and address, or a fencing device."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from clusters.domain.incidents.circumstances import Records
 from clusters.domain.incidents.conditions.plans import departure_of, planned
@@ -16,11 +16,10 @@ CORE_OFFLINE = "incident-core-offline"
 ACCESS_POINT = ADDRESSES | {"network-name", "distributed network name"}
 
 
-def core_problems(state: State, records: Records) -> Iterator[ObjectProblem]:
+def core_problems(state: State, roles: Iterable[Role], records: Records) -> Iterator[ObjectProblem]:
     """Yield one problem for each core group. A name is offline while its address has failed."""
-    for role in state.where(Role.kind, "type", RoleType.CORE):
-        assert isinstance(role, Role)
-        if role.state is RoleState.ONLINE:
+    for role in roles:
+        if role.type is not RoleType.CORE or role.state is RoleState.ONLINE:
             continue
         resources = sorted(state.resources_of(role.id), key=lambda resource: resource.name)
         failed = (one for one in resources if one.state is ResourceState.FAILED and not _is_witness(one))

@@ -1,9 +1,10 @@
 """Finds the objects whose state a cluster does not tell, although it responds. That is never "nothing wrong"."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
+from clusters.domain.incidents.circumstances import hides_its_state
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Disk, Item, Network, Role, Witness
@@ -22,7 +23,7 @@ from clusters.domain.states import (
 )
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
-from clusters.domain.values.role_statuses import UNKNOWN, RoleStatus
+from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.domain.verdicts.margin import Margin
 from clusters.domain.verdicts.recovery import UNCLEAN
 
@@ -33,13 +34,13 @@ HIDES_ROLES = frozenset({QUORUM_UNKNOWN, STATE_UNKNOWN})
 """The summaries which leave it open whether roles run."""
 
 
-def unknown_problems(state: State, margin: Margin | None) -> Iterator[ObjectProblem]:
+def unknown_problems(state: State, roles: Iterable[Role], margin: Margin | None) -> Iterator[ObjectProblem]:
     """Yield at most one problem. Parts are also unknown for a moment while they move or a node starts."""
     if state.cluster.has_quorum is None:
         yield _problem(state, say(QUORUM_UNKNOWN), Standing.EARLY)
     elif not state.cluster.has_quorum:
         return
-    elif found := _nodes_and_roles(state):
+    elif found := _nodes_and_roles(state, roles):
         yield _problem(state, say(STATE_UNKNOWN, names=listed(found)), Standing.EARLY)
     elif found := _parts(state):
         yield _problem(state, say("incident-parts-unknown", names=listed(found)), Standing.USUAL)
@@ -48,15 +49,15 @@ def unknown_problems(state: State, margin: Margin | None) -> Iterator[ObjectProb
         yield _problem(state, say("incident-margin-unknown", why=why), Standing.USUAL)
 
 
-def _nodes_and_roles(state: State) -> Sequence[Item]:
+def _nodes_and_roles(state: State, roles: Iterable[Role]) -> Sequence[Item]:
     """A node that has left, or whose hypervisor is down, explains its roles by a problem of its own."""
     nodes = state.nodes()
     unknown = [node for node in nodes if node.state is NodeState.UNKNOWN and node.information.code not in UNCLEAN]
     away = {node.id for node in nodes if node.state not in IN_SERVICE or hypervisors.is_down(node)}
     if away:
         away.add("")  # roles that run on several nodes
-    roles = [role for role in state.all(Role) if role.severity == UNKNOWN or role.status == RoleStatus.UNMONITORED]
-    return [*unknown, *(role for role in roles if role.owner not in away and role.type not in INTERNAL_ROLES)]
+    hidden = (role for role in roles if hides_its_state(role) and role.type not in INTERNAL_ROLES)
+    return [*unknown, *(role for role in hidden if role.owner not in away)]
 
 
 def _parts(state: State) -> Sequence[Item]:
