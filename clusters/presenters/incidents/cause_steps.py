@@ -69,6 +69,25 @@ def steps_after_advice(cluster: Cluster, incident: Incident) -> list[NextStep]:
     return _first_offer(cluster, node, ["confirm-off"], text)
 
 
+def start_of_stopped_cluster(cluster: Cluster) -> list[NextStep]:
+    """Windows only says that it has no quorum if every node responds, so none of them lacks power."""
+    info = state_of(cluster).cluster
+    if Trait.WINDOWS not in info.traits or info.has_quorum is not False:
+        return []
+    text = _("The Cluster service is stopped on all nodes. If nobody has stopped it, read their last events first.")
+    return _first_offer(cluster, info, ["start-cluster"], text)
+
+
+def unblocking_steps(cluster: Cluster) -> Iterator[NextStep]:
+    if any(node.information.code == "waits-for-all-nodes" for node in state_of(cluster).nodes()):
+        text = _(
+            "The cluster waits for all nodes. Run pcs quorum unblock on a node that responds. First make sure that the "
+            "others are off: two running halves can destroy data."
+        )
+        nodes = reverse("nodes", args=[cluster.slug])
+        yield NextStep(_("Only if they cannot return, stop waiting for them"), text, _("Open the nodes"), nodes)
+
+
 def paused_machine_steps(cluster: Cluster, role: Role) -> list[NextStep]:
     """Return the steps for a machine that its storage has paused. Resume is left out while it cannot help."""
     volumes = suspect_volumes(role, state_of(cluster))

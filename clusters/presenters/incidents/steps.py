@@ -24,9 +24,11 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.advice import ADVICE
 from clusters.presenters.incidents.cause_steps import (
     paused_machine_steps,
+    start_of_stopped_cluster,
     steps_after_advice,
     steps_before_advice,
     steps_instead_of_advice,
+    unblocking_steps,
 )
 from clusters.presenters.incidents.moves_back import moves_back, repaired_steps
 from clusters.presenters.incidents.step_list import SHOWN_STEPS, NextStep, subject_href
@@ -157,8 +159,12 @@ def _advice_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
 
 
 def _quorum_steps(cluster: Cluster) -> Iterator[NextStep]:
+    if start := start_of_stopped_cluster(cluster):
+        yield from start
+        return
     text = _("Check their power, their network and their cluster service. With enough votes, the roles start again.")
     yield NextStep(_("Bring the missing nodes back"), text, _("Open the nodes"), reverse("nodes", args=[cluster.slug]))
+    yield from unblocking_steps(cluster)
     state = state_of(cluster)
     action = ACTIONS["force-quorum"]
     for key in (key_of(node) for node in state.nodes() if not is_missing(node)):

@@ -207,3 +207,9 @@ def test_a_machine_that_windows_reports_as_stopping_for_an_hour(windows):
     windows.assert_calm()
     windows.wait(HOUR)
     assert (windows.level, windows.lines, windows.alerts) == ("warning", ["web is stuck"], ["role-degraded"])
+    assert windows.steps[0].title == "Turn off web"
+
+
+def test_a_cluster_that_ups_software_has_stopped_offers_its_start(windows):
+    windows.run("stop-cluster", 5 * MINUTE)
+    assert [step.label for step in windows.steps] == ["Start cluster…"]

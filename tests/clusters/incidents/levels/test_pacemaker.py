@@ -1,5 +1,6 @@
 """The level, the incident and the alert of each condition, with recordings of a real Pacemaker cluster."""
 
+import asyncio
 import re
 from datetime import timedelta
 
@@ -19,6 +20,7 @@ from clusters.operations import services
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.attention import attention_lines
 from clusters.presenters.pages.status_strip import present_strip
+from tests.backends.pacemaker.reading.test_quorum_policy import example
 from tests.backends.pacemaker.recordings import NAMES, state
 from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE, WALL, Watch
 from tests.simulation.simulated_site import EVENING
@@ -195,3 +197,10 @@ def test_at_a_lost_quorum_of_windows_no_page_blames_the_node_that_responds(watch
         assert present_answer([cluster], WALL).why == "The quorum of LAB may be lost."
         assert summarize(cluster).excused_nodes["1"].word == "Service stopped"
     assert watch.alerts == ["no-response"]
+
+
+def test_a_node_that_boots_alone_says_how_to_go_on_without_the_other(watch):
+    observed = asyncio.run(example("waits-for-all").observe(""))
+    watch.see(observed.state, sources=observed.sources)
+    assert watch.level == "critical"
+    assert "waits for all nodes. Run pcs quorum unblock" in watch.steps[-1].text

@@ -10,12 +10,14 @@ from clustermgr.walls.presenters.answer import present_answer
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.api.reading.clusters import LEVELS, describe_cluster
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
+from clusters.incidents.records import incident_of
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import lease, ledger
 from clusters.ledger.pace import Pace
 from clusters.models import Cluster, Incident
 from clusters.operations import services
 from clusters.presenters.current_state import load_state_once
+from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.attention import attention_lines
 from tests.alerts.delivery.conftest import add_address
@@ -89,6 +91,11 @@ class Watch:
     def alerts(self):
         """Return the rules of the incidents that were reported."""
         return sorted({row.incident.rule for row in AlertMessage.objects.exclude(incident=None)})
+
+    @property
+    def steps(self):
+        """Return the steps of the only open incident."""
+        return next_steps(self.loaded(), incident_of(Incident.objects.get(ended_at=None)), {})
 
     def assert_calm(self, level="ok"):
         assert (self.level, self.incidents, self.alerts) == (level, [], [])
