@@ -68,6 +68,8 @@ def _finding(cluster: Cluster, work: Work, settings: WallSettings) -> Finding:
     detail, progress = _about_roles(cluster, item) if isinstance(item, Node) else ("", None)
     if work.reason and not settings.masked:
         detail = f"{work.reason.rstrip('.')}. {detail}".strip()
+    elif work.is_from_outside:
+        detail = f"{_('Not requested in the console')}. {detail}".strip()
     since = wall_time(cluster, work.since) if work.since else None
     title = work.wording % {"name": names.of_subject(work.subject, work.name)}
     return Finding(

@@ -56,7 +56,7 @@ TITLES: Mapping[str, Promise] = {
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    """`wording` is the title with a place for the name. Without `who`, the work was not requested in the console.
+    """`wording` is the title with a place for the name. `who` is empty unless an operation explains the work.
 
     Times are in cluster time, and unknown if the history does not have the beginning.
     """
@@ -70,6 +70,7 @@ class Work:
     since: datetime | None
     until: datetime | None
     is_restart: bool
+    is_from_outside: bool
 
     @property
     def title(self) -> str:
@@ -106,6 +107,10 @@ def _operations(cluster: Cluster, problems: Sequence[ObjectProblem]) -> dict[Key
 def _work(cluster: Cluster, problem: ObjectProblem, operation: Operation | None) -> Work:
     has_beginning = bool(problem.operation) or problem.since != assessed_at(cluster)
     is_restart = operation is not None and operation.status in OPEN and _restarts(operation)
+    until = problem.due_at if has_beginning else None
+    if is_restart and operation and operation.deadline and until:  # a restart that is lost ends the plan
+        until = min(until, operation.deadline)
+    is_brief = problem.wait == plans.FROM_OUTSIDE and problem.rule == RuleCode.OUT_OF_SERVICE
     return Work(
         subject=problem.subject,
         name=problem.name,
@@ -114,7 +119,8 @@ def _work(cluster: Cluster, problem: ObjectProblem, operation: Operation | None)
         who=operation.requested_by_name if operation else "",
         reason=operation.reason if operation else "",
         since=problem.since if has_beginning else None,
-        until=problem.due_at if has_beginning else None,
+        until=until,
+        is_from_outside=is_brief and operation is None and problem.summary.code != plans.NODE_JOINING,
         is_restart=is_restart,
     )
 

@@ -73,7 +73,7 @@ def _line(summary: ClusterSummary, issue: Issue) -> AttentionLine:
 
 def _work_line(summary: ClusterSummary, work: Work) -> AttentionLine:
     if not work.who:
-        text = ""
+        text = _("Not requested in the console") if work.is_from_outside else ""
     elif work.reason:
         text = _("By %(name)s: %(reason)s") % {"name": work.who, "reason": work.reason}
     else:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from clusters.presenters.lists.summary import summarize
 from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE, LabWatch
 from tests.winlab.disagreeing.distortions import rows_changed
 
@@ -91,6 +92,7 @@ def test_work_from_outside_is_planned_until_its_limit(watch, lines, name, title,
     watch.assert_calm("planned")
     assert watch.lines == [title]
     assert watch.levels <= {"ok", "planned"}
+    assert summarize(watch.loaded()).work[0].is_from_outside == (limit < DAY)
     watch.restart()
     watch.wait(12 * MINUTE)
     assert (watch.level, watch.incidents, watch.alerts) == ("warning", [f"out-of-service {name}"], ["out-of-service"])
