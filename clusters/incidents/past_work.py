@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping
 from copy import copy
+from dataclasses import replace
 from datetime import datetime
 from functools import cached_property
 from typing import Any
@@ -17,6 +18,7 @@ from clusters.domain.commands import (
     MaintainNode,
     ManageRole,
     SetDisk,
+    ShutDownNode,
     StartRole,
     TakeDiskOffline,
 )
@@ -153,12 +155,18 @@ def _departure(row: Transition) -> Departure:
     return Departure(row.at, str(row.operation_id or ""))
 
 
+def _departure_of_node(row: Transition) -> Departure:
+    operation = row.operation
+    is_restart = operation is not None and operation.action == ShutDownNode.name and operation.command.get("restart")
+    return replace(_departure(row), is_restart=bool(is_restart))
+
+
 def _last_of_nodes(cluster_id: int, nodes: Collection[str], changes: QuerySet[Transition]) -> Mapping[str, Departure]:
     """Without such a change, the time counts from when the node was first seen."""
     if not nodes:
         return {}
     rows = Transition.objects.filter(pk__in=_newest(changes.filter(key__in=nodes), "key", "id"))
-    found = {row.key: _departure(row) for row in rows}
+    found = {row.key: _departure_of_node(row) for row in rows.select_related("operation")}
     if others := set(nodes).difference(found):
         stored = Change.objects.filter(cluster_id=cluster_id, kind=Node.kind, key__in=others)
         found |= {node: Departure(at) for node, at in stored.order_by().values_list("key").annotate(Min("at"))}

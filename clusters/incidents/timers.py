@@ -12,6 +12,7 @@ from clusters.domain.incidents.conditions.lasting import has_all_nodes
 from clusters.domain.incidents.evaluation import Waiting
 from clusters.domain.incidents.incident import ObjectProblem, Standing
 from clusters.domain.incidents.problems import Thresholds
+from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Item, Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.changes import between
@@ -54,15 +55,13 @@ class Timers:
     def _backdated(self, problems: list[ObjectProblem], last: Moment) -> list[ObjectProblem]:
         if not problems:
             return []
-        # A role is off for another reason after the cluster has started.
-        keys = {problem: [CLUSTER, *_keys_of_role(problem.subject)] for problem in problems}
+        keys = {problem: _deciding_objects(problem) for problem in problems}
         changed = history.unchanged_since(self._cluster_id, last.seq, {key for own in keys.values() for key in own})
         of_cluster = history.last_change(self._cluster_id, last.seq) or last.at
         found = []
         for problem in problems:
-            own = [changed[key] for key in keys[problem] if key in changed]
-            since = max(own) if problem.subject.kind == Role.kind and own else of_cluster
-            found.append(replace(problem, since=since))
+            own = (changed[key] for key in keys[problem] if key in changed)
+            found.append(replace(problem, since=max(own, default=of_cluster)))
         return found
 
     def notable_roles(self, state: State) -> Collection[Role]:
@@ -103,7 +102,11 @@ class Timers:
         return min(ends) - at if ends else None
 
 
-def _keys_of_role(subject: Key) -> list[Key]:
-    if subject.kind != Role.kind:
-        return []
-    return [subject, *(Key(kind, subject.id) for kind in HAS_LOST_HEARTBEAT)]
+def _deciding_objects(problem: ObjectProblem) -> list[Key]:
+    """Return the objects without whose change the problem cannot have begun; none if any object can begin it."""
+    subject = problem.subject
+    if problem.rule == RuleCode.ROLE_FAILED:  # a role is off for another reason once its cluster has started
+        return [subject, CLUSTER]
+    if problem.rule == RuleCode.ROLE_DEGRADED:
+        return [subject, *(Key(kind, subject.id) for kind in HAS_LOST_HEARTBEAT)]
+    return [subject] if problem.rule in (RuleCode.OUT_OF_SERVICE, RuleCode.HYPERVISOR_DOWN) else []

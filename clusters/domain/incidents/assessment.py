@@ -74,13 +74,19 @@ def _judged(problem: ObjectProblem, known: Circumstances, now: datetime) -> Obje
     """Return the problem with the time since which it is seen, and as due if its time is over."""
     if problem.standing is Standing.DUE:
         return problem
-    earlier = known.waiting.get(problem.identity)
     if problem.since is None and problem.wait is not None:
-        is_same = earlier is not None and (earlier.summary == problem.summary or not problem.restarts_on_progress)
-        problem = replace(problem, since=earlier.since if earlier and is_same else now)
+        problem = replace(problem, since=_first_seen(problem, known) or now)
     if _is_over(problem, now) or _continues_incident(problem, known):
         return replace(problem, standing=Standing.DUE)
     return problem
+
+
+def _first_seen(problem: ObjectProblem, known: Circumstances) -> datetime | None:
+    """One rule can have several conditions, which do not inherit each other's time."""
+    earlier = known.waiting.get(problem.identity)
+    if earlier is None or earlier.wait != problem.wait:
+        return None
+    return None if problem.restarts_on_progress and earlier.summary != problem.summary else earlier.since
 
 
 def _is_over(problem: ObjectProblem, now: datetime) -> bool:

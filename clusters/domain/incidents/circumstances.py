@@ -26,6 +26,7 @@ class Departure:
 
     at: datetime
     operation: str = ""
+    is_restart: bool = False  # the operation expects it back
 
 
 @dataclass(frozen=True, slots=True)

@@ -38,6 +38,7 @@ ROLE_OFF = lazy("%(name)s is off for other work")
 TITLES: Mapping[str, Promise] = {
     plans.CLUSTER_OFF: lazy("%(name)s is shut down"),
     plans.NODE_OFF: lazy("%(name)s is out of service"),
+    plans.NOT_RESTARTED: RESTARTING,
     plans.NODE_PAUSED: lazy("%(name)s is paused"),
     plans.NODE_JOINING: lazy("%(name)s is joining the cluster"),
     plans.NOT_JOINED: lazy("%(name)s has not joined the cluster yet"),
@@ -107,9 +108,6 @@ def _operations(cluster: Cluster, problems: Sequence[ObjectProblem]) -> dict[Key
 def _work(cluster: Cluster, problem: ObjectProblem, operation: Operation | None) -> Work:
     has_beginning = bool(problem.operation) or problem.since != assessed_at(cluster)
     is_restart = operation is not None and operation.status in OPEN and _restarts(operation)
-    until = problem.due_at if has_beginning else None
-    if is_restart and operation and operation.deadline and until:  # a restart that is lost ends the plan
-        until = min(until, operation.deadline)
     is_brief = problem.wait == plans.FROM_OUTSIDE and problem.rule == RuleCode.OUT_OF_SERVICE
     return Work(
         subject=problem.subject,
@@ -119,7 +117,7 @@ def _work(cluster: Cluster, problem: ObjectProblem, operation: Operation | None)
         who=operation.requested_by_name if operation else "",
         reason=operation.reason if operation else "",
         since=problem.since if has_beginning else None,
-        until=until,
+        until=problem.due_at if has_beginning else None,
         is_from_outside=is_brief and operation is None and problem.summary.code != plans.NODE_JOINING,
         is_restart=is_restart,
     )

@@ -27,7 +27,7 @@ from clusters.domain.items import Node
 from clusters.domain.messages import say
 from clusters.domain.states import NodeState
 from clusters.ledger import lease
-from clusters.models import Incident, Operation
+from clusters.models import Incident
 from clusters.operations import services
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.attention import attention_lines
@@ -199,7 +199,7 @@ def test_a_node_that_the_console_restarts_is_blue_and_the_state_of_the_api_stays
     night.request(ShutDownNode("N2", restart=True), seconds=20)
     summary, described = summarize(night.cluster), describe_cluster(night.cluster)
     assert [work.title for work in summary.work] == ["N2 is restarting"]
-    assert summary.work[0].until == Operation.objects.latest("pk").deadline
+    assert summary.work[0].until - summary.work[0].since == 30 * MINUTE
     assert summary.excused_nodes["N2"].word == "Restarting"
     assert (described["level"], described["state"]) == ("planned", "critical")
 

@@ -30,14 +30,14 @@ HAS_LOST_HEARTBEAT: Registry[str, Callable[[Item], bool]] = Registry()
 
 def degradation(role: Role, state: State) -> ObjectProblem | None:
     """Return what is wrong with a role that runs or changes. Much of that is usual for some minutes."""
+    runs = role.status in (RoleStatus.RUNNING, RoleStatus.ONLINE)
+    if (runs or role.status in LIVE_STATUSES) and _has_lost_heartbeat(role, state):
+        return _problem(role, Standing.USUAL, HANGS_AFTER, say("incident-heartbeat-lost"))
     if _is_pending(role):
         stuck = _problem(role, Standing.USUAL, STUCK_AFTER, say(STUCK, status=role.status, progress=role.progress or 0))
         return replace(stuck, restarts_on_progress=True)
-    if role.status in (RoleStatus.RUNNING, RoleStatus.ONLINE):
-        if _has_lost_heartbeat(role, state):
-            return _problem(role, Standing.USUAL, HANGS_AFTER, say("incident-heartbeat-lost"))
-        if role.severity == WARNING and role.information and not is_unmanaged(role):
-            return _problem(role, Standing.EARLY, WARNS_AFTER, role.information)
+    if runs and role.severity == WARNING and role.information and not is_unmanaged(role):
+        return _problem(role, Standing.EARLY, WARNS_AFTER, role.information)
     if role.replication_health is ReplicationHealth.WARNING and not has_old_copy(role):
         return _problem(role, Standing.EARLY, WARNS_AFTER, say("incident-replication-warns"))
     return None

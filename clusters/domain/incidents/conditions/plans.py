@@ -24,6 +24,8 @@ REQUESTED = timedelta(hours=24)
 FROM_OUTSIDE = timedelta(minutes=30)
 """For any other, such as the restart of a drained node by its updates."""
 PAUSE = timedelta(days=7)
+RESTART = timedelta(minutes=30)
+"""For a node that the console restarts. Its operation waits much longer."""
 JOINING = timedelta(minutes=10)
 """For a node that is missing after the cluster has started."""
 ROLE_STOPPED = timedelta(minutes=30)
@@ -35,9 +37,11 @@ CLUSTER_OFF = "incident-cluster-left-off"
 NODE_OFF = "incident-node-left-off"
 NODE_PAUSED = "incident-left-paused"
 NODE_JOINING = "incident-node-joining"
+NOT_RESTARTED = "incident-node-not-restarted"
 NOT_JOINED = "incident-node-not-joined"
 DOWN_AFTER_FAILURE = "incident-down-after-failure"
 NODE_MAINTENANCE = "node-maintenance"
+FAILED_PLANS = frozenset({NOT_RESTARTED, NOT_JOINED, DOWN_AFTER_FAILURE})
 
 
 def planned(item: Item, summary: Message, departure: Departure | None, limit: timedelta | None = None) -> ObjectProblem:
@@ -113,7 +117,7 @@ def _has_failed(node: Node, known: Circumstances) -> bool:
 def with_failed_plan(problem: ObjectProblem, known: Circumstances) -> ObjectProblem:
     """Return the problem of a node with the summary of its incident, if that says how its plan has ended."""
     incident = known.open.get(problem.identity)
-    if incident and problem.rule == RuleCode.NODE_DOWN and incident.summary.code in (NOT_JOINED, DOWN_AFTER_FAILURE):
+    if incident and problem.rule == RuleCode.NODE_DOWN and incident.summary.code in FAILED_PLANS:
         return replace(problem, summary=incident.summary)
     return problem
 
@@ -132,6 +136,9 @@ def _of_node_that_is_down(node: Node, known: Circumstances, now: datetime) -> Ob
     if departure and _left_with_cluster(departure, records.past):
         missing = problem_of(RuleCode.NODE_DOWN, node, say(NOT_JOINED))
         return replace(missing, standing=Standing.PLANNED, since=records.past.formed_at, wait=JOINING)
+    if departure and departure.is_restart and not is_patched:
+        restart = planned(node, say(NOT_RESTARTED), departure, RESTART)
+        return replace(restart, rule=RuleCode.NODE_DOWN.value, level=IncidentLevel.CRITICAL)
     return planned(node, say(NODE_OFF), departure, REQUESTED if is_patched else None)
 
 

@@ -84,6 +84,7 @@ SENTENCES = Sentences(
         "incident-needs-operator": lazy("Its priority is No Auto Start. Start the role manually if it is needed."),
         "incident-patching-drained": lazy("%(node)s is drained. Install its updates, then confirm that it is patched."),
         "incident-down-after-failure": lazy("The node is down, and an operation has failed: %(action)s. %(why)s"),
+        "incident-node-not-restarted": lazy("The node has not returned from its restart within 30 minutes."),
         "incident-node-not-joined": lazy("The node has not joined the cluster since the cluster was started."),
         "incident-node-left-off": lazy("The node was taken out of service, and has not returned."),
         "incident-cluster-left-off": lazy("The cluster was shut down, and has not been started again."),

@@ -12,7 +12,18 @@ from clusters.domain.incidents.conditions.degraded_roles import repeated_restart
 from clusters.domain.incidents.incident import Standing, problem_of
 from clusters.domain.incidents.problems import is_healthy
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
-from clusters.domain.items import ClusterInfo, Disk, Interface, Network, Node, Resource, Role, VolumeAccess, key_of
+from clusters.domain.items import (
+    ClusterInfo,
+    Disk,
+    Interface,
+    Network,
+    Node,
+    Resource,
+    Role,
+    VolumeAccess,
+    Witness,
+    key_of,
+)
 from clusters.domain.log import Cause, Transition
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -27,6 +38,8 @@ from clusters.domain.states import (
     ResourceState,
     RoleState,
     RoleType,
+    WitnessKind,
+    WitnessState,
 )
 from clusters.domain.values.replication import ReplicationHealth
 from clusters.domain.values.traits import Trait
@@ -152,6 +165,10 @@ def left(ago=MINUTE, operation="", **more):
     return Records(past, changes=(change(N2, ago=max(ago, MINUTE), operation=operation),), **more)
 
 
+def restart(ago, **more):
+    return Records(Past({key_of(N2): Departure(NOW - ago, "7", is_restart=True)}), changes=(change(N2),), **more)
+
+
 def after_start(node_left_ago, formed_ago=2 * MINUTE):
     departures = {CLUSTER: Departure(NOW - HOUR, "7"), key_of(N2): Departure(NOW - node_left_ago, "7")}
     return Records(Past(departures, NOW - formed_ago), changes=(change(N2),))
@@ -169,6 +186,11 @@ def after_start(node_left_ago, formed_ago=2 * MINUTE):
         (DOWN, left(failed={key_of(N2): failure(HOUR)}), ["out-of-service N2 planned 29"]),
         (DOWN, left(failed={key_of(N2): failure(-HOUR)}), ["out-of-service N2 planned 29"]),
         (DOWN, left(failed={key_of(N2): failure()}, patched=("N2",)), ["out-of-service N2 planned 1439"]),
+        (DOWN, restart(MINUTE), ["node-down N2 planned 29"]),
+        (DOWN, restart(30 * MINUTE), ["node-down N2"]),
+        (DOWN, restart(30 * MINUTE, patched=("N2",)), ["out-of-service N2 planned 1410"]),
+        (DOWN, Records(changes=(change(N2, operation="7", cause=Cause.UNKNOWN),)), ["out-of-service N2 planned 1439"]),
+        (replace(DOWN, information=say("node-left")), Records(), ["out-of-service N2 planned 30"]),
         (DOWN, after_start(HOUR), ["node-down N2 planned 8"]),
         (DOWN, after_start(HOUR, 10 * MINUTE), ["node-down N2"]),
         (DOWN, after_start(MINUTE), ["out-of-service N2 planned 1439"]),
@@ -201,6 +223,28 @@ def test_a_node_that_loses_its_roles_or_has_failed_before_is_not_excused():
     assert found(paused, left(), open=failed) == ["node-down N2"]
     assert found(cluster(AT_RISK, replace(N2, state=NodeState.JOINING)), open=failed) == ["quorum LAB"]
     assert found(cluster(replace(N2, paused=True)), open=failed) == ["out-of-service N2 planned 10080"]
+
+
+def test_a_plan_excuses_neither_what_a_run_reports_nor_a_quorum_that_is_short_anyway():
+    given_up = problem_of(RuleCode.NODE_DOWN, N2, say("patching-node-not-returned"))
+    assert found(cluster(DOWN), Records(patched=("N2",)), reported=(given_up,)) == ["node-down N2"]
+    assert "quorum LAB" in found(State.of([AT_RISK, N1, DOWN]), left())
+    assert "quorum LAB" in found(cluster(replace(AT_RISK, forced=True), DOWN), left())
+
+
+def test_only_a_run_explains_a_drain_that_has_left_a_role_that_is_off():
+    stopped = replace(N1, paused=True, drain=DrainState.FAILED)
+    off = replace(OFF, persistent_online=False)
+    assert found(cluster(stopped, off), Records(patched=("N1",))) == ["out-of-service N1 planned 10080"]
+    assert found(cluster(stopped, off)) == ["drain-stuck N1", "out-of-service N1 planned 10080"]
+    assert "drain-stuck N1" in found(cluster(stopped), Records(patched=("N1",)))
+
+
+def test_fencing_by_hand_is_a_failure_only_if_it_stops_roles():
+    fenced = replace(change(N2, operation="7"), evidence=say("by-operation", action="fence-node"))
+    assert found(cluster(DOWN), Records(changes=(fenced,)), losing=("N2",)) == ["node-down N2"]
+    assert found(cluster(DOWN), Records(changes=(fenced,))) == ["out-of-service N2 planned 1439"]
+    assert found(cluster(DOWN), left(), losing=("N2",)) == ["out-of-service N2 planned 29"]
 
 
 def test_a_plan_does_not_end_the_incident_of_a_quorum_at_risk():
@@ -381,7 +425,30 @@ def test_a_node_that_has_left_explains_its_own_unknown_roles_only():
     assert found(cluster(replace(VOLUME, state=DiskState.UNKNOWN))) == ["state-unknown LAB usual 1"]
 
 
+def test_each_unknown_part_counts_once():
+    unknown = (
+        Network("lan", "lan", NetworkState.UNKNOWN),
+        Witness("witness", "share", WitnessKind.SHARE, WitnessState.UNKNOWN),
+    )
+    for part in unknown:
+        assert found(cluster(part)) == ["state-unknown LAB usual 1"]
+    assert found(cluster(Witness("witness", "none", WitnessKind.NONE, WitnessState.UNKNOWN))) == []
+    assert found(cluster(Witness("witness", "share", WitnessKind.SHARE))) == []
+    assert found(cluster(replace(INFO, has_quorum=None))) == ["state-unknown LAB early 1"]
+    assert found(cluster(replace(N2, state=NodeState.UNKNOWN, information=say("node-unclean")))) == [
+        "node-to-be-fenced N2"
+    ]
+
+
 # --- volumes and the margin ---
+
+
+def test_only_a_redirection_of_this_volume_by_a_user_is_planned():
+    redirected = replace(VOLUME, state=DiskState.REDIRECTED)
+    by_user = VolumeAccess("vol@N2", "vol", "vol", "N2", AccessState.FILE_SYSTEM_REDIRECTED, "UserRequest")
+    assert found(cluster(redirected, by_user)) == ["out-of-service vol planned 30"]
+    assert found(cluster(redirected, replace(by_user, disk="other"))) == []
+    assert found(cluster(redirected, replace(by_user, reason="NoDiskConnectivity"))) == ["volume-redirected vol"]
 
 
 def test_a_node_at_work_needs_the_volumes_that_others_reach():

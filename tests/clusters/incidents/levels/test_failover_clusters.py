@@ -107,6 +107,15 @@ def test_what_is_off_on_purpose_and_unused_is_no_problem(watch, lines):
     watch.assert_calm()
 
 
+def test_a_guest_hangs_on_through_a_restart_of_the_console_and_a_live_migration(watch):
+    watch.run("fail guest-hang web", 4 * MINUTE)
+    watch.run("fail witness\nset node N3 vote=0", MINUTE)  # the cluster changes, but not the machine
+    watch.restart()
+    watch.wait(MINUTE)
+    watch.run("live-migrate web to=N1", 5 * MINUTE)
+    assert "role-degraded web" in watch.incidents
+
+
 def test_a_failed_witness_is_one_warning(watch):
     watch.run("fail witness", 30 * MINUTE)
     assert (watch.level, len(watch.lines), watch.alerts) == ("warning", 1, ["witness"])
