@@ -11,8 +11,8 @@ from clusters.domain import codec
 from clusters.domain.incidents.circumstances import Records
 from clusters.domain.incidents.conditions.degraded_roles import RESTARTS, RESTARTS_WITHIN, repeated_restarts
 from clusters.domain.incidents.conditions.drains import draining_nodes, stuck_drains
+from clusters.domain.incidents.conditions.problems import Thresholds
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.problems import Thresholds
 from clusters.domain.incidents.requests import FailedOperation, failed_requests, without_incident
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, RuleCode
 from clusters.domain.incidents.trials import is_trial

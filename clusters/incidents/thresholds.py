@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from clusters.domain.incidents.problems import Thresholds
+from clusters.domain.incidents.conditions.problems import Thresholds
 from clusters.domain.values.registries import ListRegistry
 
 

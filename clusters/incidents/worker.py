@@ -9,7 +9,7 @@ from time import thread_time
 
 from django.utils import timezone
 
-from clusters.domain.incidents.problems import Thresholds
+from clusters.domain.incidents.conditions.problems import Thresholds
 from clusters.incidents.evaluator import Evaluator
 from clusters.incidents.thresholds import ChangedThresholds
 from clusters.ledger import notify, processes

@@ -16,7 +16,7 @@ from clustermgr.maintenance.services import patching, scheduled_runs
 from clustermgr.server.demo_schedule import repetition_from
 from clusters.domain.commands import ClearFault, InjectFault, MoveRole, PauseNode, ResumeNode
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.incidents.problems import find_problems
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.items import Disk
 from clusters.domain.operations import Status
 from clusters.domain.placement.apart import meetings

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from clusters.domain.commands import PauseNode
-from clusters.domain.incidents.problems import find_problems
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.items import key_of
 from clusters.domain.messages import NOTHING
 from clusters.domain.placement.apart import lasting_meetings, meeting_roles

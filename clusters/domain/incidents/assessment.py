@@ -10,9 +10,9 @@ from clusters.domain.incidents.circumstances import Circumstances
 from clusters.domain.incidents.conditions import lasting, modes, plans
 from clusters.domain.incidents.conditions.core_resources import core_problems
 from clusters.domain.incidents.conditions.degraded_roles import degradation
+from clusters.domain.incidents.conditions.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.conditions.unknowns import unknown_problems
 from clusters.domain.incidents.incident import Identity, ObjectProblem, Standing
-from clusters.domain.incidents.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
 from clusters.domain.incidents.trials import is_test_role
 from clusters.domain.items import Role

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
+from clusters.domain.incidents.conditions.problems import find_causes
 from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.interruptions import QUORUM
 from clusters.domain.incidents.outcomes import as_in_state, is_running, level_of, outcome_of
-from clusters.domain.incidents.problems import find_causes
 from clusters.domain.incidents.rules import STATE_RULES, IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role
 from clusters.domain.messages import Message

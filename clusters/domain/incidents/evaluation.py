@@ -12,6 +12,7 @@ from typing import NamedTuple
 from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Last, Latest, OpenProblem, Records, Transitions
+from clusters.domain.incidents.conditions.problems import Thresholds, is_healthy, partners
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import (
     SETTLED,
@@ -23,7 +24,6 @@ from clusters.domain.incidents.incident import (
     Standing,
 )
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
-from clusters.domain.incidents.problems import Thresholds, is_healthy, partners
 from clusters.domain.incidents.questions import with_waiting_time
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from clusters.domain.commands import PatchNode
+from clusters.domain.incidents.conditions.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.incident import ObjectProblem
-from clusters.domain.incidents.problems import Thresholds, find_causes, role_problems
 from clusters.domain.incidents.rules import NO_FAILURES, RULES, IncidentLevel, RuleCode
 from clusters.domain.items import Role
 from clusters.domain.keys import Key

@@ -23,7 +23,8 @@ from clusters.models import Cluster
 from clusters.presenters.actions.links import action_title, action_url
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.step_list import NextStep, subject_href
+from clusters.presenters.incidents.step_list import NextStep
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.sentences import sentence
 

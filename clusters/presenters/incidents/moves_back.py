@@ -46,7 +46,7 @@ def moves_back(cluster: Cluster) -> dict[Row, tuple[NextStep, ...]]:
     if not waiting:
         return {}
     numbers = {one.incident for one in waiting if one.incident}
-    rows = Row.objects.filter(pk__in=numbers).defer("roles", "earlier").order_by("began_at")
+    rows = Row.objects.filter(cluster=cluster, pk__in=numbers).defer("roles", "earlier").order_by("began_at")
     return {row: steps for row in rows if (steps := tuple(_steps(cluster, waiting, row.pk)))}
 
 

@@ -13,7 +13,7 @@ from clusters.domain.keys import Key
 from clusters.models import Cluster
 from clusters.presenters.incidents.failed_nodes import FailedNode, stop_code_text
 from clusters.presenters.incidents.phrases import Phrase, PhrasePart, joined, phrase, plain
-from clusters.presenters.incidents.step_list import subject_href
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 

@@ -16,7 +16,7 @@ from clusters.domain.items import Node, Role
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.incidents.failed_nodes import FailedNode
-from clusters.presenters.incidents.step_list import subject_href
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.durations import duration, upper_limit
 from clusters.presenters.words.incident_texts import BY_SEVERITY, count_outcomes, role_outcome
 from clusters.presenters.words.names import Names

@@ -31,8 +31,9 @@ from clusters.presenters.incidents.cause_steps import (
     unblocking_steps,
 )
 from clusters.presenters.incidents.moves_back import moves_back, repaired_steps
-from clusters.presenters.incidents.step_list import SHOWN_STEPS, NextStep, subject_href
+from clusters.presenters.incidents.step_list import SHOWN_STEPS, NextStep
 from clusters.presenters.lists.summary import shown_roles
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.names import Names
 from clusters.presenters.words.sentences import sentence
 

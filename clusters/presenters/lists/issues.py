@@ -10,10 +10,10 @@ from django.urls import reverse
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.causes import by_cause, cause_of, lost_paths
+from clusters.domain.incidents.conditions.problems import is_down
 from clusters.domain.incidents.failures import new
 from clusters.domain.incidents.harm import Harm, Rank, harm_of, rank, rank_of_lost_quorum
 from clusters.domain.incidents.incident import Incident, ObjectProblem, Standing
-from clusters.domain.incidents.problems import is_down
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Role
 from clusters.domain.state import State
@@ -21,11 +21,11 @@ from clusters.incidents.contact import NOT_READ
 from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
-from clusters.presenters.incidents.step_list import subject_href
 from clusters.presenters.lists.causes import CommonCause, open_causes, spare_nodes
 from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.problems import NEVER, identity_of, problems_of
 from clusters.presenters.page_urls import page_url
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.incident_texts import cause_text, paths_title
 from clusters.presenters.words.names import Names, names_of
 from clusters.presenters.words.sentences import changes_text

@@ -23,10 +23,10 @@ from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import cached_until_change, state_of
-from clusters.presenters.incidents.step_list import subject_href
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.problems import assessed_at, identity_of, is_shut_down, problems_of
 from clusters.presenters.past_records import open_operations, operation_then, requested
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.states import StateMark
 
 MAX_WORK = 70

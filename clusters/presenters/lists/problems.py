@@ -7,9 +7,9 @@ from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, OpenProblem
 from clusters.domain.incidents.conditions.lasting import has_all_nodes
 from clusters.domain.incidents.conditions.plans import CLUSTER_OFF
+from clusters.domain.incidents.conditions.problems import Thresholds, is_down, threshold
 from clusters.domain.incidents.harm import is_unknown
 from clusters.domain.incidents.incident import Identity, ObjectProblem, Standing
-from clusters.domain.incidents.problems import Thresholds, is_down, threshold
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
 from clusters.domain.items import Role
 from clusters.domain.keys import Key

@@ -1,7 +1,7 @@
 """How bad the states of a cluster's objects look, whatever their causes. That is the `state` of the API."""
 
 from clusters.domain.incidents.conditions.pools import pool_problems
-from clusters.domain.incidents.problems import is_down
+from clusters.domain.incidents.conditions.problems import is_down
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import Disk, Network
 from clusters.domain.pools.items import StoragePool

@@ -17,9 +17,10 @@ from clusters.presenters.incidents.failed_nodes import failed_nodes_of
 from clusters.presenters.incidents.listing import earlier_incidents_href
 from clusters.presenters.incidents.node_advice import advice_step
 from clusters.presenters.incidents.role_table import RoleTable, present_role_table
-from clusters.presenters.incidents.step_list import NextStep, StepList, subject_href
+from clusters.presenters.incidents.step_list import NextStep, StepList
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.incidents.timeline import Happening, timeline
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.incident_texts import incident_title
 from clusters.presenters.words.names import names_of

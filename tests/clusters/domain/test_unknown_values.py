@@ -7,7 +7,7 @@ import pytest
 
 from clustermgr.maintenance.domain.validation.definition import ValidationVerdict
 from clusters.domain import codec, forecast
-from clusters.domain.incidents.problems import find_causes, is_healthy
+from clusters.domain.incidents.conditions.problems import find_causes, is_healthy
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Node, Resource, Role, key_of
 from clusters.domain.placement import choice as placement

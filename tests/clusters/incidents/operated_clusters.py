@@ -182,7 +182,8 @@ class OperatedWindows(OperatedCluster):
         console = self._console
         self.lab.advance(seconds)
         self._run(tick(5 * TICK_SECONDS))
-        self._run(self._look())
+        # The regular reads do not follow the lab's clock, but a whole minute has them all.
+        self._run(console.read_everything() if seconds >= 50 else self._look())
         if console.error:
             known = snapshots.current(self.cluster.pk)
             return Observation(known.at, known.state, sources=(Source(MAIN_SOURCE, None, console.error),)), False

@@ -72,4 +72,4 @@ def test_an_alert_does_not_say_that_unknown_roles_are_not_running(console):
     console.evaluate(61)
     message = report(Row.objects.get(), AlertStage.BEGAN)
     assert message.subject == "Lab has lost its quorum: 1 role unknown"
-    assert message.sections[0].title == "Down or unknown: 1 role"
+    assert message.sections[0].title == "Unknown: 1 role"

@@ -132,8 +132,10 @@ def operated(kind, setup, monkeypatch):
 
 def assert_calm(cluster, after):
     cluster.wait_an_hour()
-    assert cluster.alarms() == [], after
-    assert CRITICAL not in cluster.severities or "force-quorum" in str(after), after
+    if "force-quorum" in after:  # which is critical until the other nodes have joined
+        assert cluster.alarms()[0] == "quorum LAB: incident-forced-quorum"
+    else:
+        assert (cluster.alarms(), CRITICAL in cluster.severities) == ([], False), after
     assert cluster.severities[-1] < WARNING, after
     cluster.severities.clear()
 

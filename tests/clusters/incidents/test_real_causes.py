@@ -215,7 +215,7 @@ def test_a_failed_fencing_is_not_announced_as_coming_and_its_roles_are_unknown()
     assert [step.href.partition("?")[0].rpartition("/")[2] for step in page.steps if step.is_action] == ["confirm-off"]
     assert titles(page.steps).index("Check the fencing device") == 0
     message = report(watched.incidents().get(rule="node-to-be-fenced"), AlertStage.BEGAN)
-    assert message.subject.endswith("0 of 2 roles restarted, 2 unknown")
+    assert message.subject.endswith(": 2 roles unknown")
     assert message.sections[0].title == "Unknown: 2 roles"
 
 

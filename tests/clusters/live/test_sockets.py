@@ -14,6 +14,7 @@ from django.test import Client
 from pytest_django.fixtures import Settings
 
 from clustermgr.asgi import application
+from clusters.domain.items import ClusterInfo
 from clusters.ledger import notify
 from clusters.live import consumers
 from clusters.live.hub import local_hub
@@ -116,7 +117,7 @@ async def test_lines_below_closed_clusters_are_not_sent(reader: User, browser: B
     other = await sync_to_async(LedgerWriter)("other", role("alpha"))
     await Grant.objects.acreate(user=reader, cluster=other.cluster, tier=Grant.Tier.READER)
     await sync_to_async(browser.load)()
-    await sync_to_async(other.write)(role("alpha", status="failed", severity=4))
+    await sync_to_async(other.write)(ClusterInfo("self", "other"), role("alpha", status="failed", severity=4))
     socket = await connect(browser, **query)
     await socket.connect(PATIENCE_SECONDS)
     html = await next_message(socket, 'id="tree-other"')

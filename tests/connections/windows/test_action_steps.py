@@ -15,7 +15,7 @@ from clustermgr.connections.domain.step_results import (
     with_result,
 )
 from clusters.domain.commands import Command
-from clusters.domain.incidents.problems import role_problems
+from clusters.domain.incidents.conditions.problems import role_problems
 from clusters.domain.items import ClusterInfo, Role, key_of
 from clusters.domain.messages import NOTHING, say
 from clusters.domain.operations import Status

@@ -14,7 +14,7 @@ from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.options import transports
 from clustermgr.backends.pacemaker.parsing.cib import read_cib
 from clustermgr.backends.pacemaker.state import moves
-from clusters.domain.incidents.problems import role_problems
+from clusters.domain.incidents.conditions.problems import role_problems
 from clusters.domain.items import Role
 from clusters.domain.log import Level
 from clusters.domain.messages import NOTHING

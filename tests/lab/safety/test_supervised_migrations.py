@@ -6,7 +6,7 @@ import pytest
 
 from clustermgr.backends.pacemaker.state import moves
 from clusters.domain.commands import Failback, MoveRole, PauseNode, ResumeNode
-from clusters.domain.incidents.problems import find_problems
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.operations import Phase
 from tests.lab.cluster.files import AGENT
 from tests.lab.cluster.plan import HOSTS

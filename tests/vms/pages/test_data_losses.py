@@ -3,8 +3,8 @@
 import pytest
 from asgiref.sync import async_to_sync
 
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.incidents.incident import Incident
-from clusters.domain.incidents.problems import find_problems
 from clusters.models import Operation
 from clusters.operations import services
 from clusters.presenters.incidents.steps import next_steps

@@ -7,7 +7,7 @@ import pytest
 
 from clustermgr.server.metrics.definitions import REPLICATIONS, values_of
 from clustermgr.server.metrics.figures import Contact, Figures
-from clusters.domain.incidents.problems import role_problems
+from clusters.domain.incidents.conditions.problems import role_problems
 from clusters.domain.values.replication import LastCopy
 from clusters.models import Cluster
 from tests.vms.replicas.roles import AT, TEST, TEST_ROLE, TEST_VM, UNDER_TEST, having, side

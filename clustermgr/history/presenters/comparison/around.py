@@ -17,8 +17,8 @@ from clusters.ledger.past.last_changes import Span, origins
 from clusters.ledger.past.later_changes import LaterChange, steps_around
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSpec, TabSubject
-from clusters.presenters.incidents.step_list import subject_href
 from clusters.presenters.person_zone import shown_zone
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words import states
 from clusters.presenters.words.comparison import Wording
 from clusters.presenters.words.durations import duration

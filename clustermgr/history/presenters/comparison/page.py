@@ -17,8 +17,8 @@ from clustermgr.maintenance.models import PatchingRun
 from clusters.domain.times.comparison.fields import Topic
 from clusters.domain.times.moments import with_moment, write_moment
 from clusters.models import Cluster
-from clusters.presenters.incidents.step_list import subject_href
 from clusters.presenters.person_zone import shown_zone
+from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.comparison import TOPICS
 
 MAX_IN_TOPIC = 50

@@ -6,9 +6,9 @@ from datetime import datetime, timedelta
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, Past
+from clusters.domain.incidents.conditions.problems import is_down, is_failed, lost_quorum
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.maintenance import is_planned
-from clusters.domain.incidents.problems import is_down, is_failed, lost_quorum
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
 from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key

@@ -27,7 +27,7 @@ from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.domain.verdicts.margin import Margin
 from clusters.domain.verdicts.recovery import UNCLEAN
 
-OPENS_AFTER = timedelta(minutes=1)
+OPENS_AFTER = {Standing.EARLY: timedelta(minutes=1), Standing.USUAL: timedelta(minutes=3)}
 QUORUM_UNKNOWN = "incident-quorum-unknown"
 STATE_UNKNOWN = "incident-state-unknown"
 HIDES_ROLES = frozenset({QUORUM_UNKNOWN, STATE_UNKNOWN})
@@ -71,4 +71,5 @@ def _parts(state: State) -> Sequence[Item]:
 
 
 def _problem(state: State, summary: Message, standing: Standing) -> ObjectProblem:
-    return replace(problem_of(RuleCode.STATE_UNKNOWN, state.cluster, summary), standing=standing, wait=OPENS_AFTER)
+    problem = problem_of(RuleCode.STATE_UNKNOWN, state.cluster, summary)
+    return replace(problem, standing=standing, wait=OPENS_AFTER[standing])

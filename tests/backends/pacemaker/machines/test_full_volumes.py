@@ -10,8 +10,8 @@ from clusters.contract.backend import Refused
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.actions import admission
 from clusters.domain.actions.definition import ActionContext
+from clusters.domain.incidents.conditions.problems import role_problems
 from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
-from clusters.domain.incidents.problems import role_problems
 from clusters.domain.items import Role
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster, machine_statistics
 from vms.domain.commands import LiveMigrate, ResumeMachine, ShutDownMachine

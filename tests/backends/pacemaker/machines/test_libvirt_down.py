@@ -15,7 +15,7 @@ from clusters.contract.ssh.errors import TimedOut
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import InjectFault, MoveRole, PauseNode, StopRole
 from clusters.domain.faults import Fault, FaultType
-from clusters.domain.incidents.problems import is_healthy
+from clusters.domain.incidents.conditions.problems import is_healthy
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.placement import choice, hypervisors

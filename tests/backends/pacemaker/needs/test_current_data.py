@@ -8,7 +8,7 @@ from clustermgr.backends.pacemaker.libvirt.own_changes import OwnChanges
 from clustermgr.maintenance.domain.patching.tied_machines import named_machine, plan_for_node
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.commands import FenceNode, PauseNode, StopCluster, StopRole
-from clusters.domain.incidents.problems import find_problems
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.items import key_of
 from clusters.domain.requests import out_of_service
 from clusters.domain.requests.confirmed import beyond

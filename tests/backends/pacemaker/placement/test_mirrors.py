@@ -10,7 +10,7 @@ from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.domain.patching.steps import continue_run
 from clusters.domain.commands import Failback, PauseNode, ResumeNode, StopNode
-from clusters.domain.incidents.problems import is_healthy
+from clusters.domain.incidents.conditions.problems import is_healthy
 from clusters.domain.items import Node, Role
 from clusters.domain.verdicts.can_run import can_run
 from clusters.domain.verdicts.loses import loses

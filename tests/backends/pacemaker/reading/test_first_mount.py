@@ -9,7 +9,7 @@ import pytest
 from clustermgr.backends.pacemaker.observing.reuse import inputs_of_state
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView
 from clustermgr.backends.pacemaker.state.snapshot import build_state
-from clusters.domain.incidents.problems import is_failed
+from clusters.domain.incidents.conditions.problems import is_failed
 from clusters.domain.items import Role
 from clusters.domain.state import State
 from tests.backends.pacemaker.pacemaker_programs import (

@@ -24,7 +24,7 @@ def short_limits(monkeypatch):
     """The lab's clock runs much faster than that of the console."""
     monkeypatch.setattr("tests.connections.windows.acting_console.QUICK", replace(QUICK, restart_s=2.0))
     monkeypatch.setattr(plans, "JOINING", timedelta(seconds=2))
-    monkeypatch.setattr(evaluator, "CHECK_PLANS", timedelta(seconds=1))
+    monkeypatch.setattr(evaluator, "CHECK_SOON", timedelta(seconds=1))
 
 
 def node(console, name):

@@ -9,8 +9,8 @@ from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, OpenProblem, Past
 from clusters.domain.incidents.conditions.degraded_roles import repeated_restarts
+from clusters.domain.incidents.conditions.problems import is_healthy
 from clusters.domain.incidents.incident import Standing, problem_of
-from clusters.domain.incidents.problems import is_healthy
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
 from clusters.domain.items import (
     ClusterInfo,
@@ -422,7 +422,7 @@ def test_a_node_that_has_left_explains_its_own_unknown_roles_only():
         assert len(found(cluster(isolated, replace(unknown, owner=owner)))) == count
     assert found(cluster(replace(unknown, owner=""))) == ["state-unknown LAB early 1"]
     assert found(cluster(replace(N2, state=NodeState.UNKNOWN))) == ["state-unknown LAB early 1"]
-    assert found(cluster(replace(VOLUME, state=DiskState.UNKNOWN))) == ["state-unknown LAB usual 1"]
+    assert found(cluster(replace(VOLUME, state=DiskState.UNKNOWN))) == ["state-unknown LAB usual 3"]
 
 
 def test_each_unknown_part_counts_once():
@@ -431,7 +431,7 @@ def test_each_unknown_part_counts_once():
         Witness("witness", "share", WitnessKind.SHARE, WitnessState.UNKNOWN),
     )
     for part in unknown:
-        assert found(cluster(part)) == ["state-unknown LAB usual 1"]
+        assert found(cluster(part)) == ["state-unknown LAB usual 3"]
     assert found(cluster(Witness("witness", "none", WitnessKind.NONE, WitnessState.UNKNOWN))) == []
     assert found(cluster(Witness("witness", "share", WitnessKind.SHARE))) == []
     assert found(cluster(replace(INFO, has_quorum=None))) == ["state-unknown LAB early 1"]
@@ -500,7 +500,7 @@ def test_fencing_that_cannot_work_is_not_excused_by_planned_work():
     assert "no-failover LAB early 60" in found(cluster(unfenceable, replace(N2, paused=True)))
 
 
-def test_a_failed_read_makes_the_margin_unknown_after_a_minute():
+def test_a_failed_read_makes_the_margin_unknown_after_a_while():
     unread = Margin(1, missing=(Reason(Limit.STORAGE, say("volume-access-unknown")),))
-    assert found(cluster(), margin=unread) == ["state-unknown LAB usual 1"]
+    assert found(cluster(), margin=unread) == ["state-unknown LAB usual 3"]
     assert found(cluster(DOWN), margin=unread) == ["node-down N2"]

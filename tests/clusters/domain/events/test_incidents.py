@@ -6,11 +6,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clusters.domain.incidents.conditions.problems import find_problems
 from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.evaluation import RETURNS_WITHIN, ObservedStep, continue_incidents
 from clusters.domain.incidents.failures import MAX_EARLIER_ROLES
 from clusters.domain.incidents.incident import Incident, IncidentOutcome
-from clusters.domain.incidents.problems import find_problems
 from clusters.domain.incidents.rules import RULES, RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
