@@ -23,13 +23,14 @@ MAX_PIPS = 20
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """With `age_of`, the value is the time since then. The last line has the `note`, `since` or the `progress`."""
+    """With `age_of`, the value is the time since then. The last line has the `note`, a time or the `progress`."""
 
     label: str
     value: str = ""
     note: str = ""
     age_of: datetime | None = None
     since: datetime | None = None
+    until: datetime | None = None
     progress: Progress | None = None
     is_open: bool = False  # nobody is on it
 
@@ -79,7 +80,7 @@ def _who(finding: Finding) -> Iterator[Fact]:
     elif finding.cause:
         yield Fact(_("Who is on it"), _("Nobody"), _("so far"), is_open=True)
     elif finding.who:
-        yield Fact(_("Started by"), finding.who, _("planned work"))
+        yield Fact(_("Started by"), finding.who, _("planned work"), until=finding.until)
 
 
 def _last_outage(clusters: Sequence[Cluster]) -> Fact:

@@ -38,6 +38,7 @@ class Finding:
     detail: str = ""
     where: str = ""
     since: datetime | None = None
+    until: datetime | None = None  # the time limit of planned work
     cause: int | None = None
     who: str = ""
     acknowledged_at: datetime | None = None

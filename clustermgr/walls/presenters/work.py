@@ -66,9 +66,7 @@ def _finding(cluster: Cluster, work: Work, settings: WallSettings) -> Finding:
     names = settings.names(cluster)
     item = state_of(cluster).get(work.subject)
     detail, progress = _about_roles(cluster, item) if isinstance(item, Node) else ("", None)
-    if work.reason and not settings.masked:
-        detail = f"{work.reason.rstrip('.')}. {detail}".strip()
-    elif work.is_from_outside:
+    if work.is_from_outside:
         detail = f"{_('Not requested in the console')}. {detail}".strip()
     since = wall_time(cluster, work.since) if work.since else None
     title = work.wording % {"name": names.of_subject(work.subject, work.name)}
@@ -76,13 +74,18 @@ def _finding(cluster: Cluster, work: Work, settings: WallSettings) -> Finding:
         cluster=cluster.pk,
         rank=rank(Harm.PLANNED, 0, 0, progress is None, since),
         title=title,
-        detail=detail,
+        detail=_with_reason(detail, work.reason, settings),
         where="" if work.subject.kind == "cluster" else names.of_cluster,
         since=since,
+        until=wall_time(cluster, work.until) if work.until else None,
         who=settings.account(work.who),
         progress=progress,
         progress_label=_("Moved"),
     )
+
+
+def _with_reason(detail: str, reason: str, settings: WallSettings) -> str:
+    return f"{reason.rstrip('.')}. {detail}".strip() if reason and not settings.masked else detail
 
 
 def _about_roles(cluster: Cluster, node: Node) -> tuple[str, Progress | None]:
@@ -112,7 +115,7 @@ def _of_run(cluster: Cluster, settings: WallSettings) -> Iterator[Finding]:
     yield Finding(
         cluster=cluster.pk,
         rank=rank(Harm.PLANNED, 0, 0, True, since),
-        detail=_present_step(run, names),
+        detail=_with_reason(_present_step(run, names), row.reason, settings),
         since=since,
         title=_("Patching %(cluster)s") % {"cluster": names.of_cluster},
         who=settings.account(row.requested_by_name),

@@ -137,7 +137,7 @@ def _words(cluster: Cluster, incident: Incident, subjects: Sequence[str], names:
 
 def is_said_by_title(incident: Incident) -> bool:
     summary = incident.summary
-    return not summary.params and summary.code in (f"incident-{incident.rule}", NOT_READ)
+    return not summary.params and summary.code in (f"incident-{incident.rule}", NOT_READ, "incident-heartbeat-lost")
 
 
 def _href(cluster: Cluster, incident: Incident) -> str:

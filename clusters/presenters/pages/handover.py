@@ -20,6 +20,7 @@ from clusters.presenters.incidents.answer import IncidentAnswer
 from clusters.presenters.incidents.phrases import named
 from clusters.presenters.incidents.shift import Shift, present_shift
 from clusters.presenters.incidents.step_list import StepList
+from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
@@ -35,7 +36,7 @@ MAX_LINES = 100
 
 @dataclass(frozen=True, slots=True)
 class HandoverLine:
-    """One subject. `until` is the end of a silence."""
+    """One subject. `until` is the end of a silence or a plan."""
 
     name: str
     href: str
@@ -136,6 +137,7 @@ def _sections(clusters: Sequence[Cluster], listed: Container[str]) -> tuple[Hand
     return (
         observed("failed", _("Other failed roles, and clusters without quorum"), "", other_failures),
         observed("nodes", _("Unavailable and paused nodes"), _("paused nodes"), _nodes),
+        observed("work", _("Other planned work"), "", _other_work),
         section("operations", _("Open operations"), _("open operations"), in_progress),
         *(present(clusters) for present in FURTHER_SECTIONS),
         observed("roles", _("Roles away from their preferred node"), _("roles away from their preferred node"), _roles),
@@ -182,6 +184,17 @@ def _nodes(cluster: Cluster) -> Iterator[HandoverLine]:
             text = summary.mark_if_old(sentence(node.information, names))
             href = reverse("node", args=[cluster.slug, node.id])
             yield HandoverLine(node.name, href, cluster.name, summary.unseen_mark(node), text)
+
+
+def _other_work(cluster: Cluster) -> Iterator[HandoverLine]:
+    """Yield the planned work that is not about a node. The page has the clock of the console."""
+    for work in summarize(cluster).work:
+        if work.subject.kind != Node.kind:
+            text = _("Not requested in the console") if work.is_from_outside else ""
+            since = wall_time(cluster, work.since) if work.since else None
+            until = wall_time(cluster, work.until) if work.until else None
+            mark = StateMark("maint", "work", work.title)
+            yield HandoverLine(work.name, work.href, cluster.name, mark, text, work.who, work.reason, since, until)
 
 
 def _operation(cluster: Cluster, operation: Operation) -> HandoverLine:

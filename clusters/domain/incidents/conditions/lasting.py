@@ -7,13 +7,15 @@ from datetime import timedelta
 
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import Disk, Item, Node, Role, VolumeAccess, key_of
+from clusters.domain.items import Disk, Item, Node, Role, VolumeAccess, Witness, key_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import hypervisors
 from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.pools.mirrors import CopyState, mirrors_of
+from clusters.domain.pools.settling import settling
+from clusters.domain.quorum import adjust, ballot_of
 from clusters.domain.state import State
-from clusters.domain.states import AccessState, DiskState, DrainState, NodeState
+from clusters.domain.states import AccessState, DiskState, DrainState, NodeState, QuorumModel, WitnessKind, WitnessState
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
@@ -28,6 +30,7 @@ OPENS_AFTER: Mapping[str, tuple[timedelta, Standing]] = {
     RuleCode.NO_FAILOVER: (timedelta(hours=1), Standing.EARLY),
 }
 """By rule: the time, and the standing until then. The first three are usual after a node has started."""
+VOTES_SETTLE = timedelta(minutes=1)
 WITHOUT_FENCING = frozenset({"fencing-disabled", "no-fencing-device"})
 NO_FAILOVER = "incident-no-failover"
 
@@ -37,8 +40,13 @@ def lasting_problems(state: State, margin: Margin | None) -> Iterator[ObjectProb
     yield from _hypervisor_problems(state)
     yield from _mirror_problems(state)
     yield from _access_problems(state)
-    if summary := _without_fencing(state) or _without_margin(state, margin):
+    yield from _witness_problems(state)
+    if summary := _without_fencing(state):
         yield _problem(RuleCode.NO_FAILOVER, state.cluster, summary)
+    elif summary := _without_margin(state, margin):
+        problem = _problem(RuleCode.NO_FAILOVER, state.cluster, summary)
+        # Storage Spaces Direct repairs its copies after every restart of a node.
+        yield problem if settling(state).is_settled else replace(problem, standing=Standing.USUAL)
 
 
 def is_lasting_problem_over(rule: str, item: Item, state: State) -> bool:
@@ -73,6 +81,17 @@ def _mirror_problems(state: State) -> Iterator[ObjectProblem]:
                 yield _problem(RuleCode.MIRROR_DEGRADED, nodes[copy.node], copy.remark)
             elif are_all_active and len(mirror.copies) == 1:
                 yield _problem(RuleCode.MIRROR_DEGRADED, nodes[copy.node], mirror.only_copy(copy.node))
+
+
+def _witness_problems(state: State) -> Iterator[ObjectProblem]:
+    """Windows takes the vote from a witness that it cannot reach, long before it checks the witness's resource."""
+    witness, info = state.find(Witness, "witness"), state.cluster
+    if witness is None or witness.state is not WitnessState.ONLINE or witness.vote:
+        return
+    has_dynamic_vote = info.dynamic_quorum and info.quorum_model is QuorumModel.MAJORITY
+    if has_dynamic_vote and witness.type is not WitnessKind.DEVICE and adjust(ballot_of(state)).witness.vote:
+        problem = problem_of(RuleCode.WITNESS, witness, say("incident-witness-without-vote"))
+        yield replace(problem, standing=Standing.USUAL, wait=VOTES_SETTLE)
 
 
 def _access_problems(state: State) -> Iterator[ObjectProblem]:

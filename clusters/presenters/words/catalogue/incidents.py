@@ -26,6 +26,7 @@ SENTENCES = Sentences(
             "count",
         ),
         "incident-witness": lazy("The witness does not respond."),
+        "incident-witness-without-vote": lazy("The cluster needs the vote of the witness, but does not count it."),
         "incident-node-down": lazy("The node is down."),
         "incident-node-unobserved": lazy(
             "The cluster fenced the node while the console was not observing the cluster. The end is the time at which "

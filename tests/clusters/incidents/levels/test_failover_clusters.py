@@ -3,6 +3,7 @@
 import pytest
 
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.handover import present_handover
 from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE, LabWatch
 from tests.winlab.disagreeing.distortions import rows_changed
 
@@ -19,6 +20,7 @@ vm web on=N2 memory=4g csv=vol1 heartbeat=off
 vm db on=N1 memory=4g csv=vol1
 role files on=N1
 """
+POOL = "cluster name=LAB profile=2025 nodes=3 witness=share\npool S2D\ncsv vol1\nvm web on=N2\n"
 SMALL = "cluster name=LAB profile=2022 nodes=2 witness=share memory=16g\ncsv vol1\nvm web on=N1 memory=10g\n"
 
 
@@ -119,6 +121,30 @@ def test_a_guest_hangs_on_through_a_restart_of_the_console_and_a_live_migration(
 def test_a_failed_witness_is_one_warning(watch):
     watch.run("fail witness", 30 * MINUTE)
     assert (watch.level, len(watch.lines), watch.alerts) == ("warning", 1, ["witness"])
+
+
+@pytest.mark.parametrize("witness", ["share", "disk"])
+def test_a_plan_does_not_hide_a_witness_that_fails_while_it_is_needed(watch_of, witness):
+    watch = watch_of(SETUP.replace("witness=share", f"witness={witness}"))
+    watch.run("pause N2 drain\nsettle\nstop-node N2", 3 * MINUTE)
+    watch.assert_calm("planned")
+    watch.run("fail witness", 3 * MINUTE)
+    assert (watch.level, [incident.split()[0] for incident in watch.incidents]) == ("warning", ["witness"])
+
+
+def test_the_handover_names_a_volume_that_is_offline(watch):
+    watch.run("take-offline vol1")
+    (section,) = (one for one in present_handover([watch.loaded()]).sections if one.name == "work")
+    assert [(line.mark.word, line.text) for line in section.lines] == [
+        ("The volume vol1 is offline", "Not requested in the console")
+    ]
+
+
+def test_the_repair_after_the_restart_of_a_node_is_no_warning(watch_of):
+    watch = watch_of(POOL)
+    watch.run("pause N2 drain\nsettle\nshut-down-node N2 restart", 3 * MINUTE)
+    watch.run("resume N2", HOUR)
+    assert (watch.levels, watch.incidents) == ({"ok", "planned"}, [])
 
 
 def test_a_plan_does_not_excuse_the_failure_of_another_node(watch):
