@@ -1,6 +1,7 @@
 """A night on the real cluster, with a wall and a webhook: planned work raises no alarm, and every failure does."""
 
 import time
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 
 import pytest
@@ -30,6 +31,12 @@ AlertRule.objects.create(rule="role-failed", only_after_min=0)
 AlertRule.objects.create(rule="no-response", only_after_min=0)
 address = AlertAddress(name="Desk", service="webhook", created_at=timezone.now())
 addresses.store(address, SERVICES["webhook"].read({url!r}))
+"""
+WAIT_ONE_MINUTE = """
+from dataclasses import replace
+from clustermgr.maintenance.models import PatchingRun
+from clustermgr.maintenance.services.patching import RUNS
+RUNS.change(PatchingRun.objects.get(), lambda run, replace=replace: replace(run, return_minutes=1))
 """
 RECORD_ANSWERS = """() => {
   window.answers = [];
@@ -65,7 +72,7 @@ def night(lab, reset_machines, repaired, chromium, tmp_path):
         wall.goto("/wall/room/")
         says(wall, "Nothing is down")
         wall.evaluate(RECORD_ANSWERS)
-        yield SimpleNamespace(api=api, wall=wall, webhook=webhook, page=context.new_page())
+        yield SimpleNamespace(console=console, api=api, wall=wall, webhook=webhook, page=context.new_page())
         print(*wall.evaluate("answers"), *alerts(webhook), sep="\n")
         print(*((one["rule"], one["title"]) for one in api.items("incidents")), sep="\n")
         context.close()
@@ -105,7 +112,9 @@ def test_a_patching_run_of_all_nodes_is_no_alarm(lab, night):
 
 def test_a_node_that_does_not_return_is_red_and_sends_an_alert(lab, night):
     lab.run("exec", "node2", "touch", "/root/stay")
-    night.api.send("patching", {"method": "command", "nodes": ["node2"], "return_minutes": 1})
+    begins_at = datetime.now(UTC) + timedelta(seconds=20)
+    night.api.send("patching", {"method": "command", "nodes": ["node2"], "begins_at": begins_at.isoformat()})
+    night.console.manage("shell", "-c", WAIT_ONE_MINUTE)
     try:
         says(night.wall, "1 node down", minutes=5)
         wait_for_alert(lab, night, "node2 is down")
@@ -116,17 +125,19 @@ def test_a_node_that_does_not_return_is_red_and_sends_an_alert(lab, night):
 
 def test_a_full_volume_offers_to_resume_its_machine(lab, night):
     lab.run("add-volume", "Small")
-    fill = f"qemu-img create -q -f qcow2 {SMALL}/writer.qcow2 16M; head -c 16M /dev/zero >{SMALL}/filler"
+    fill = f"qemu-img create -q -f qcow2 {SMALL}/writer.qcow2 16M; cat /dev/zero >{SMALL}/filler; true"
     lab.run("exec", "node1", "sh", "-c", f"mount -t tmpfs -o size=20m small {SMALL}; {fill}")
     try:
         lab.run("add-vm", "writer", "--node", "node1", "--volume", "Small", "--writes")
         says(night.wall, "1 role down")
         wait_for_alert(lab, night, "writer")
-        lab.wait_until(lambda: any(one["rule"] == "volume-full" for one in night.api.items("incidents")))
-        expect(open_incident(night, "role-failed")).to_contain_text("Small")
-        print(night.page.locator("main").inner_text())
+        story = open_incident(night, "role-failed")
+        expect(story).to_contain_text("Make room on Small", timeout=2 * MINUTE_MS)
+        resume = story.get_by_role("button", name="Resume")
+        expect(resume).to_have_count(0)
         lab.run("exec", "node1", "rm", f"{SMALL}/filler")
-        night.page.get_by_role("button", name="Resume").first.click(timeout=2 * MINUTE_MS)
+        resume.click(timeout=2 * MINUTE_MS)
+        night.page.locator("#dialog").get_by_role("button", name="Resume").click()
         lab.wait_until(lambda: "WROTE" in lab.run("console", "writer"))
         says(night.wall, "Nothing is down")
     finally:
