@@ -113,7 +113,7 @@ def test_a_patching_run_of_all_nodes_is_no_alarm(lab, night):
 def test_a_node_that_does_not_return_is_red_and_sends_an_alert(lab, night):
     lab.run("exec", "node2", "touch", "/root/stay")
     begins_at = datetime.now(UTC) + timedelta(seconds=20)
-    night.api.send("patching", {"method": "command", "nodes": ["node2"], "begins_at": begins_at.isoformat()})
+    night.api.send("patching", {"method": "command", "nodes": ["node2"], "at": begins_at.isoformat()})
     night.console.manage("shell", "-c", WAIT_ONE_MINUTE)
     try:
         says(night.wall, "1 node down", minutes=5)
