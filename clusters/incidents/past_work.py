@@ -20,6 +20,7 @@ from clusters.domain.commands import (
     SetDisk,
     ShutDownNode,
     StartRole,
+    StopCluster,
     TakeDiskOffline,
 )
 from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past
@@ -29,6 +30,7 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.states import NodeState
+from clusters.domain.values.impact import ANY_ROLE
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.incidents import history
 from clusters.incidents.history import Moment
@@ -72,7 +74,11 @@ class StoredRecords:
         return self._present._starting
 
     def latest(self, keys: Collection[Key]) -> Last:
-        return history.latest(self._changes(), keys) if keys else {}
+        last = dict(history.latest(self._changes(), keys)) if keys else {}
+        change = last.get(CLUSTER)
+        if change and change.operation and not _announces_stop(self._operations().filter(pk=change.operation).first()):
+            last[CLUSTER] = replace(change, operation="")
+        return last
 
     def failures(self, keys: Collection[Key]) -> Mapping[Key, Failure]:
         if not keys:
@@ -182,7 +188,16 @@ def _last_stop(of_quorum: QuerySet[Transition]) -> tuple[Departure | None, datet
     running = known.filter(after="true", id__lt=latest.pk).last()
     stop = known.filter(id__gt=running.pk if running else 0).first() or latest
     formed = known.filter(id__gt=latest.pk).first()
-    return _departure(stop), formed.at if formed else None
+    departure = _departure(stop) if _announces_stop(stop.operation) else Departure(stop.at)
+    return departure, formed.at if formed else None
+
+
+def _announces_stop(operation: Operation | None) -> bool:
+    """If a node fails while another one is being stopped, the lost quorum is attributed to that operation as well."""
+    if operation is None:
+        return False
+    is_confirmed = ANY_ROLE in (operation.impact or {}).get("objects", ())
+    return is_confirmed or operation.action == StopCluster.name or bool(operation.command.get("stops_cluster"))
 
 
 def _newest(rows: QuerySet[Any], group: str, number: str) -> QuerySet[Any]:

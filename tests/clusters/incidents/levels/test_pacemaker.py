@@ -2,6 +2,7 @@
 
 import asyncio
 import re
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -13,7 +14,9 @@ from clustermgr.backends.windows.outage import during_outage
 from clustermgr.backends.windows.remoting.errors import ServiceStopped
 from clustermgr.walls.presenters.answer import present_answer
 from clusters.contract.backend import MAIN_SOURCE, Source
-from clusters.domain.commands import MaintainCluster, MaintainNode, ManageRole
+from clusters.domain import codec
+from clusters.domain.commands import CLUSTER, MaintainCluster, MaintainNode, ManageRole, StopNode
+from clusters.domain.log import Cause, Transition
 from clusters.domain.messages import say
 from clusters.models import Ledger, Operation
 from clusters.operations import services
@@ -128,6 +131,26 @@ def test_a_mode_that_was_requested_in_the_console_is_planned_for_a_day_and_says_
     assert (line.text, line.until - line.since) == ("By eva: new firmware", DAY)
     watch.wait(2 * HOUR)
     assert (watch.level, watch.alerts) == ("warning", ["out-of-service"])
+
+
+@pytest.mark.parametrize(
+    ("command", "objects", "level"),
+    [
+        (StopNode("2"), {}, "critical"),
+        (StopNode("2", stops_cluster=True), {}, "planned"),
+        (StopNode("2"), {"any-role": {"down": 5}}, "planned"),
+    ],
+)
+def test_a_quorum_that_is_lost_during_a_stop_is_planned_only_if_that_was_announced(watch, command, objects, level):
+    operation = Operation.objects.create(
+        cluster=watch.cluster, key="stop", subject_kind="node", subject="2", action=command.name, seq=0,
+        command=codec.encode(command), impact={"version": 1, "objects": objects}, status="succeeded",
+        requested_at=watch.now, ended_at=watch.now,
+    )  # fmt: skip
+    lost = Transition(watch.now, CLUSTER, "has_quorum", "true", "false", Cause.USER, operation=operation.key)
+    watch.see(watch.state.with_changes([(CLUSTER, replace(watch.state.cluster, has_quorum=False))]), transitions=[lost])
+    watch.wait(5 * MINUTE)
+    assert (watch.level, watch.alerts) == (level, ["quorum"] if level == "critical" else [])
 
 
 def test_fencing_that_is_off_shows_at_once_and_is_an_incident_after_an_hour(watch):
