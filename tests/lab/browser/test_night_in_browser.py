@@ -121,12 +121,14 @@ def test_a_node_that_does_not_return_is_red_and_sends_an_alert(lab, night):
     finally:
         lab.run("exec", "node2", "systemctl", "start", "corosync", "pacemaker")
         lab.run("exec", "node1", "crm_standby", "--node", "node2", "--delete")
+        lab.run("exec", "node1", "crm_attribute", "--node", "node2", "--name", "console-drained", "--delete")
 
 
 def test_a_full_volume_offers_to_resume_its_machine(lab, night):
     lab.run("add-volume", "Small")
     fill = f"qemu-img create -q -f qcow2 {SMALL}/writer.qcow2 16M; cat /dev/zero >{SMALL}/filler; true"
-    lab.run("exec", "node1", "sh", "-c", f"mount -t tmpfs -o size=20m small {SMALL}; {fill}")
+    for node in HOSTS:  # any of them may be asked for the free space
+        lab.run("exec", node, "sh", "-c", f"mount -t tmpfs -o size=20m small {SMALL}; {fill}")
     try:
         lab.run("add-vm", "writer", "--node", "node1", "--volume", "Small", "--writes")
         says(night.wall, "1 role down")
@@ -135,15 +137,17 @@ def test_a_full_volume_offers_to_resume_its_machine(lab, night):
         expect(story).to_contain_text("Make room on Small", timeout=2 * MINUTE_MS)
         resume = story.get_by_role("button", name="Resume")
         expect(resume).to_have_count(0)
-        lab.run("exec", "node1", "rm", f"{SMALL}/filler")
-        resume.click(timeout=2 * MINUTE_MS)
+        for node in HOSTS:
+            lab.run("exec", node, "rm", f"{SMALL}/filler")
+        resume.click(timeout=6 * MINUTE_MS)
         night.page.locator("#dialog").get_by_role("button", name="Resume").click()
         lab.wait_until(lambda: "WROTE" in lab.run("console", "writer"))
         says(night.wall, "Nothing is down")
     finally:
         lab.run("exec", "node1", "virsh", "destroy", "writer", exit_codes=(0, 1))
         lab.run("rm-vm", "writer")
-        lab.run("exec", "node1", "umount", SMALL)
+        for node in HOSTS:
+            lab.run("exec", node, "umount", SMALL)
         lab.run("rm-volume", "Small")
 
 
