@@ -127,7 +127,8 @@ class Gaps:
         earlier = Change.objects.filter(cluster_id=self._cluster_id, recorded_at__lt=outage.ended_at)
         seq = earlier.order_by("-seq").values_list("seq", flat=True).first()
         since = cluster_time(snapshot, outage.failing_since)
-        is_told = any(one.gap and (one.gap.until or now) > since + REVIEW_EVERY for one in known)
+        ends = (one.gap.until or now for one in known if one.gap)
+        is_told = any(end > since + REVIEW_EVERY for end in ends)
         if seq is not None and not is_told:
             rule = RULES[RuleCode.UNOBSERVED_FAILURE]
             name = Cluster.objects.values_list("name", flat=True).get(pk=self._cluster_id)

@@ -65,4 +65,8 @@ def were_all_off(nodes: Sequence[NodeInGap]) -> bool:
 def _last_signs(nodes: Iterable[NodeInGap]) -> list[datetime]:
     """Return the times that show a node running before its last boot."""
     kinds = (*ENDS, NodeEventKind.LAST_ENTRY, NodeEventKind.BOOT)
-    return [event.at for node in nodes if (boot := node.boot) for event in node.events(*kinds) if event.at < boot.at]
+    times = []
+    for node in nodes:
+        if boot := node.boot:
+            times += [event.at for event in node.events(*kinds) if event.at < boot.at]
+    return times

@@ -124,8 +124,9 @@ def _has_failures(role: Role, state: State) -> bool:
         return False
     if role.state is RoleState.FAILED or role.status in (RoleStatus.FAILED, RoleStatus.MOVE_BLOCKED):
         return True
-    is_counted = any(message.code in COUNTED_FAILURES for message in role.failing)
-    return is_counted or any(one.state is ResourceState.FAILED or one.restarts for one in state.resources_of(role.id))
+    if any(message.code in COUNTED_FAILURES for message in role.failing):
+        return True
+    return any(one.state is ResourceState.FAILED or one.restarts for one in state.resources_of(role.id))
 
 
 def cures_for_data(state: State, slug: str, losses: Iterable[DataLoss]) -> Iterator[Cure]:

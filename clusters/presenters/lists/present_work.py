@@ -81,7 +81,9 @@ class Work:
 def planned_problems(cluster: Cluster) -> list[ObjectProblem]:
     """Return the plans that have not ended, those of roles last."""
     planned = [problem for problem in problems_of(cluster) if problem.standing is Standing.PLANNED]
-    recorded = {identity_of(row) for cause in open_causes(cluster) for row in cause.rows} if planned else set()
+    if not planned:
+        return []
+    recorded = {identity_of(row) for cause in open_causes(cluster) for row in cause.rows}
     present = (problem for problem in planned if problem.identity not in recorded)
     return sorted(present, key=lambda problem: (problem.subject.kind == "role", problem.name))
 

@@ -76,9 +76,10 @@ def _is_impaired(network: Network, state: State) -> bool:
 
 def _is_certain(network: Network, state: State) -> bool:
     """Return whether the network failed, and not the nodes on it: then they do not answer each other either."""
-    return any(node.state is NodeState.ISOLATED for node in state.nodes()) or any(
-        adapter.state is NetworkState.FAILED for adapter in state.all(Interface) if adapter.network == network.id
-    )
+    if any(node.state is NodeState.ISOLATED for node in state.nodes()):
+        return True
+    adapters = (adapter for adapter in state.all(Interface) if adapter.network == network.id)
+    return any(adapter.state is NetworkState.FAILED for adapter in adapters)
 
 
 def _cut_nodes(network: Network, others: set[str], state: State) -> list[str]:
