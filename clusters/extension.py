@@ -30,6 +30,7 @@ from clusters.presenters.dashboard.shares import OF_DISKS
 from clusters.presenters.details import places, roles
 from clusters.presenters.lists import moves, role_counts
 from clusters.presenters.lists.extras import EXTRAS
+from clusters.presenters.lists.present_work import OF_NODES
 from clusters.presenters.operations import details as operations
 from clusters.presenters.words import catalogue, impacts, of_actions, setting_limits
 from clusters.presenters.words.actions import ACTIONS
@@ -59,7 +60,7 @@ EXTENSION = Extension(
     pages=(
         REGIONS.register_unique(CORE_REGIONS),
         REGIONS.register_unique(BOARD_REGIONS),
-        EXTRAS.register_unique({"disk": OF_DISKS}),
+        EXTRAS.register_unique({"disk": OF_DISKS, "node": OF_NODES}),
         *roles.TABS,
         *places.TABS,
         *operations.TABS,

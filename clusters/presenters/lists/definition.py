@@ -61,7 +61,8 @@ class Column:
     that the cell depends on, if many objects have the same values there: such a cell is computed only once.
 
     With `of_extras`, the functions get the value from `extras` instead of the object. Such a column is sorted by
-    `rank`, which returns None for an unknown value, or by its readings. Its `order` is then only "+" or "-"."""
+    `rank`, which returns None for an unknown value, or by its readings. Its `order` is then only "+" or "-".
+    With `prefers_extra`, an extra is the mark that replaces that of its object."""
 
     name: str
     label: Promise
@@ -71,6 +72,7 @@ class Column:
     fields: tuple[str, ...] = ()
     is_measured: bool = False  # its figures are readings, which rows do not contain
     of_extras: bool = False
+    prefers_extra: bool = False
     rank: Callable[[Any, Names], Any] | None = None
     part_of: str = ""  # the column of released versions that it was split from
     width: Width = ANY_WIDTH  # tables in details do not use it

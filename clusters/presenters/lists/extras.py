@@ -1,4 +1,4 @@
-"""What rows show beside the fields of their own object: the machine of a role, and how full a volume is."""
+"""What rows show beside the fields of their own object: a role's machine, a volume's space, a node's plan."""
 
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass

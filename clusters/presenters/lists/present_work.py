@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext
 
-from clusters.domain.commands import PatchNode, PauseNode, ShutDownNode, StopNode
+from clusters.domain.commands import CLUSTER, PatchNode, PauseNode, ShutDownNode, StopNode
 from clusters.domain.incidents.conditions import modes, plans
 from clusters.domain.incidents.conditions.core_resources import CORE_OFFLINE
 from clusters.domain.incidents.incident import ObjectProblem, Standing
@@ -24,6 +24,7 @@ from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.extras import Extras, Find
 from clusters.presenters.lists.problems import assessed_at, identity_of, is_shut_down, problems_of
 from clusters.presenters.past_records import open_operations, operation_then, requested
 from clusters.presenters.subject_urls import subject_href
@@ -161,3 +162,11 @@ def excused_nodes(cluster: Cluster) -> Mapping[str, StateMark]:
         elif node.information.code == SERVICE_STOPPED:  # it still has power, unlike those that do not respond
             marks[node.id] = StateMark("warn", "warn", _("Service stopped"))
     return marks
+
+
+def _mark_finder(cluster: Cluster) -> Find:
+    marks = excused_nodes(cluster)
+    return lambda node: marks.get(node.id)
+
+
+OF_NODES = Extras(_mark_finder, shared=("incident", CLUSTER.kind))

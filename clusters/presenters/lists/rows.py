@@ -4,11 +4,11 @@ A row depends only on the object, its extra, the names of the nodes and the lang
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from clusters.domain.keys import Key, dom_id
-from clusters.presenters.lists.definition import Cell
+from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.words.names import Names
@@ -36,7 +36,7 @@ def present_row(kind: str, item: Any, names: Names, slug: str, extra: Any = None
 def present_rows(kind: str, items: Sequence[Any], names: Names, slug: str, extras: Sequence[Any]) -> tuple[Row, ...]:
     """Return the rows of several objects, each with its extra."""
     list_kind = KINDS[kind]
-    by_column = [column.cells(extras if column.of_extras else items, names) for column in list_kind.columns]
+    by_column = [_cells(column, items, extras, names) for column in list_kind.columns]
     rows = []
     for item, cells in zip(items, zip(*by_column, strict=True), strict=True):
         key = str(getattr(item, list_kind.key))
@@ -44,6 +44,13 @@ def present_rows(kind: str, items: Sequence[Any], names: Names, slug: str, extra
         is_calm = list_kind.is_calm(item)
         rows.append(Row(dom_id(Key(kind, key)), kind, key, name, href(kind, slug, key), is_calm, cells, slug))
     return tuple(rows)
+
+
+def _cells(column: Column, items: Sequence[Any], extras: Sequence[Any], names: Names) -> list[Cell]:
+    cells = column.cells(extras if column.of_extras else items, names)
+    if not column.prefers_extra:
+        return cells
+    return [replace(cell, mark=extra) if extra else cell for cell, extra in zip(cells, extras, strict=True)]
 
 
 def href(kind: str, slug: str, key: str) -> str:

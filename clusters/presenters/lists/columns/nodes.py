@@ -1,5 +1,7 @@
 """The columns of the list of nodes."""
 
+from dataclasses import replace
+
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
@@ -26,7 +28,7 @@ def _processor_use(node: items.Node, names: Names) -> Cell:
 
 NODE_FILE_COLUMNS = (
     name_column("server", Width("minmax(118px, 0.4fr)")),
-    status_column(states.node_mark, Width("minmax(142px, 170px)")),
+    replace(status_column(states.node_mark, Width("minmax(142px, 170px)")), prefers_extra=True),
     Column(
         "assigned",
         lazy("Assigned Vote"),
