@@ -23,12 +23,13 @@ MAX_PIPS = 20
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """With `age_of`, the value is the time since then. The last line has the `note`, a time or the `progress`."""
+    """The value can be the time since `age_of`, or the time `at`. The last line has a note, a time or the progress."""
 
     label: str
     value: str = ""
     note: str = ""
     age_of: datetime | None = None
+    at: datetime | None = None
     since: datetime | None = None
     until: datetime | None = None
     progress: Progress | None = None
@@ -81,6 +82,8 @@ def _who(finding: Finding) -> Iterator[Fact]:
         yield Fact(_("Who is on it"), _("Nobody"), _("so far"), is_open=True)
     elif finding.who:
         yield Fact(_("Started by"), finding.who, _("planned work"), until=finding.until)
+    elif finding.until:
+        yield Fact(_("Planned until"), note=_("time limit"), at=finding.until)
 
 
 def _last_outage(clusters: Sequence[Cluster]) -> Fact:

@@ -9,9 +9,11 @@ from datetime import timedelta
 import pytest
 from django.contrib.auth.models import User
 from django.utils import timezone
+from django.utils.html import strip_tags
 
 from clustermgr.alerts.models import AlertMessage
 from clustermgr.alerts.services import composing
+from clustermgr.walls.models import Wall
 from clusters.api.reading.clusters import describe_cluster
 from clusters.domain.commands import (
     PauseNode,
@@ -29,6 +31,8 @@ from clusters.domain.states import NodeState
 from clusters.ledger import lease
 from clusters.models import Incident
 from clusters.operations import services
+from clusters.presenters.lists.page import list_page
+from clusters.presenters.lists.specification import parse_spec
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.attention import attention_lines
 from tests.alerts.delivery.conftest import add_address
@@ -202,6 +206,34 @@ def test_a_node_that_the_console_restarts_is_blue_and_the_state_of_the_api_stays
     assert summary.work[0].until - summary.work[0].since == 30 * MINUTE
     assert summary.excused_nodes["N2"].word == "Restarting"
     assert (described["level"], described["state"]) == ("planned", "critical")
+
+
+@pytest.mark.slow
+def test_the_list_of_nodes_shows_a_plan_until_it_fails(night):
+    def status():
+        rows = list_page(night.cluster, parse_spec("node", {})).rows
+        return [(cell.mark.word, cell.mark.tone) for row in rows for cell in row.cells if cell.mark][1]
+
+    night.request(PauseNode("N2"))
+    night.request(ShutDownNode("N2", restart=True), seconds=20)
+    assert status() == ("Restarting", "work")
+    night.outside("fail power N2")
+    assert status() == ("Down", "crit")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("shows_accounts", "fact"), [(True, "Started by root planned until"), (False, "Planned until")]
+)
+def test_a_wall_says_why_work_is_planned_and_until_when(night, client, shows_accounts, fact):
+    Wall.objects.create(name="Wall", slug="wall", shows_accounts=shows_accounts)
+    services.request(night.cluster, PauseNode("N2"), night.user, "new memory")
+    night.after(timedelta())
+    night.after(2 * MINUTE, steps=4)
+    client.force_login(night.user)
+    page = " ".join(strip_tags(text(client.get("/wall/wall/")).replace("<", " <")).split())
+    assert "N2 is paused. new memory." in page
+    assert f"{fact} {night.now + 7 * DAY:%Y-%m-%d}" in page
 
 
 @pytest.fixture
