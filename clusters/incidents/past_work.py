@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping
 from copy import copy
 from dataclasses import replace
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import cached_property
 from typing import Any
 
@@ -37,8 +37,10 @@ from clusters.incidents.history import Moment
 from clusters.ledger.past.states import PastMoment
 from clusters.ledger.snapshots import Snapshot, cluster_time
 from clusters.models import Change, Operation, Transition
+from clusters.models.query_internals import Prepared
 from clusters.operations.verdicts import NODES_IN_WORK
 
+END_OF_TIME = datetime(9999, 1, 1, tzinfo=UTC)
 FAILURES = (Status.FAILED, Status.LOST, Status.UNKNOWN)
 MODE_ACTIONS = tuple(
     command.name for command in (MaintainCluster, MaintainNode, ManageRole, SetDisk, TakeDiskOffline, BringDiskOnline)
@@ -112,20 +114,28 @@ class StoredRecords:
 
     @cached_property
     def _past(self) -> Past:
-        state, changes = self._snapshot.state, self._changes()
+        state = self._snapshot.state
         nodes = state.nodes() if state.cluster.has_quorum else ()
         down = [node.id for node in nodes if node.state is NodeState.DOWN]
         paused = [node.id for node in nodes if node.paused and node.id not in down]
-        of_nodes = changes.filter(kind=Node.kind)
-        pauses = _last_of_nodes(self._cluster_id, paused, of_nodes.filter(what="paused"))
+        pauses = self._pauses(paused)
         if not down and state.cluster.has_quorum:
             return Past(pauses=pauses)
-        left = _last_of_nodes(self._cluster_id, down, of_nodes.filter(what="state", before__in=list(IN_SERVICE)))
+        changes = self._changes()
+        leavings = changes.filter(kind=Node.kind, what="state", before__in=list(IN_SERVICE))
+        left = _last_of_nodes(self._cluster_id, down, leavings)
         departures = {Key(Node.kind, node): departure for node, departure in left.items()}
         stop, formed_at = _last_stop(changes.filter(kind=CLUSTER.kind, key=CLUSTER.id, what="has_quorum"))
         if stop:
             departures[CLUSTER] = stop
         return Past(departures, formed_at, pauses)
+
+    def _pauses(self, nodes: Collection[str]) -> Mapping[str, Departure]:
+        if not nodes:
+            return {}
+        until = (self._earlier.last_seq, self._earlier.end) if self._earlier else (self._snapshot.seq, END_OF_TIME)
+        found = {row.key: _departure(row) for row in _last_pauses(self._cluster_id, *until) if row.key in nodes}
+        return _with_first_seen(self._cluster_id, nodes, found)
 
     def _changes(self) -> QuerySet[Transition]:
         return Transition.objects.filter(self._until, cluster_id=self._cluster_id)
@@ -168,11 +178,22 @@ def _departure_of_node(row: Transition) -> Departure:
 
 
 def _last_of_nodes(cluster_id: int, nodes: Collection[str], changes: QuerySet[Transition]) -> Mapping[str, Departure]:
-    """Without such a change, the time counts from when the node was first seen."""
     if not nodes:
         return {}
     rows = Transition.objects.filter(pk__in=_newest(changes.filter(key__in=nodes), "key", "id"))
     found = {row.key: _departure_of_node(row) for row in rows.select_related("operation")}
+    return _with_first_seen(cluster_id, nodes, found)
+
+
+@Prepared
+def _last_pauses(cluster_id: int, seq: int, before: datetime) -> QuerySet[Transition]:
+    """A node can stay paused for days, and every change of its cluster needs this."""
+    pauses = Transition.objects.filter(cluster_id=cluster_id, kind=Node.kind, what="paused")
+    return Transition.objects.filter(pk__in=_newest(pauses.filter(seq__lte=seq, at__lt=before), "key", "id"))
+
+
+def _with_first_seen(cluster_id: int, nodes: Collection[str], found: dict[str, Departure]) -> Mapping[str, Departure]:
+    """Without a change in the history, the time counts from when the node was first seen."""
     if others := set(nodes).difference(found):
         stored = Change.objects.filter(cluster_id=cluster_id, kind=Node.kind, key__in=others)
         found |= {node: Departure(at) for node, at in stored.order_by().values_list("key").annotate(Min("at"))}
