@@ -8,6 +8,7 @@ from clusters.domain.incidents.circumstances import Circumstances, OpenProblem
 from clusters.domain.incidents.conditions.lasting import has_all_nodes
 from clusters.domain.incidents.conditions.plans import CLUSTER_OFF
 from clusters.domain.incidents.conditions.problems import Thresholds, is_down, threshold
+from clusters.domain.incidents.conditions.unknowns import STATE_UNKNOWN, is_being_probed
 from clusters.domain.incidents.harm import is_unknown
 from clusters.domain.incidents.incident import Identity, ObjectProblem, Standing
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
@@ -101,7 +102,10 @@ def count_unknown_roles(cluster: Cluster, is_old: bool) -> int:
     """Return how many roles are not known to run, nor counted as down. In an old state, that is all that should run."""
     if is_shut_down(cluster):
         return 0
-    unknown = {role.id for role in role_counts(cluster).with_issues.values() if is_unknown(role) and role.is_workload}
+    found = [role for role in role_counts(cluster).with_issues.values() if is_unknown(role) and role.is_workload]
+    if found and all(problem.summary.code != STATE_UNKNOWN for problem in problems_of(cluster)):
+        found = [role for role in found if not is_being_probed(role)]
+    unknown = {role.id for role in found}
     if is_old:
         roles = state_of(cluster).all(Role)
         unknown.update(role.id for role in roles if role.persistent_online and role.is_workload)

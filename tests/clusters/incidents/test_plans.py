@@ -25,11 +25,12 @@ from clusters.domain.commands import (
     StopCluster,
     StopNode,
 )
-from clusters.domain.items import Node
+from clusters.domain.incidents.conditions.unknowns import NOT_PROBED
+from clusters.domain.items import Node, Role
 from clusters.domain.messages import say
-from clusters.domain.states import NodeState
+from clusters.domain.states import NodeState, RoleState
 from clusters.ledger import lease
-from clusters.models import Incident
+from clusters.models import Cluster, Incident
 from clusters.operations import services
 from clusters.presenters.lists.page import list_page
 from clusters.presenters.lists.specification import parse_spec
@@ -265,3 +266,12 @@ def test_a_node_that_is_down_when_it_is_first_seen_counts_from_then(books):
     assert console.evaluate(1700) == []
     console.restart()
     assert console.evaluate(1801) == ["out-of-service N2"]
+
+
+def test_a_role_that_pacemaker_is_probing_is_unknown_only_if_that_lasts(console):
+    new = Role("new", "new", state=RoleState.UNKNOWN, status="unknown", severity=3, information=say(NOT_PROBED))
+    console.see(new, at=60)
+    assert console.evaluate(61) == []
+    assert summarize(Cluster.objects.get()).headline == "Nothing is down"
+    assert console.evaluate(125) == [f"state-unknown {INFO.name}"]
+    assert summarize(Cluster.objects.get()).headline == "1 role unknown"

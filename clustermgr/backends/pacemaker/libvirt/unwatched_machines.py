@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from clustermgr.backends.pacemaker.libvirt.machines import UP, Host, Subject
+from clusters.domain.incidents.conditions.unknowns import NOT_PROBED
 from clusters.domain.incidents.paused_machines import PAUSED_BY_STORAGE
 from clusters.domain.items import key_of
 from clusters.domain.messages import say
@@ -15,8 +16,6 @@ from clusters.domain.state import State
 from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import CRITICAL, NORMAL, RoleStatus
 from vms.domain.items import Power
-
-NOT_PROBED = "resource-not-probed"
 
 
 def with_findings(subjects: list[Subject], hosts: Mapping[str, Host], state: State) -> tuple[list[Subject], State]:

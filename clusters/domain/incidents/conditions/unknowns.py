@@ -30,6 +30,7 @@ from clusters.domain.verdicts.recovery import UNCLEAN
 OPENS_AFTER = {Standing.EARLY: timedelta(minutes=1), Standing.USUAL: timedelta(minutes=3)}
 QUORUM_UNKNOWN = "incident-quorum-unknown"
 STATE_UNKNOWN = "incident-state-unknown"
+NOT_PROBED = "resource-not-probed"
 HIDES_ROLES = frozenset({QUORUM_UNKNOWN, STATE_UNKNOWN})
 """The summaries which leave it open whether roles run."""
 
@@ -41,12 +42,18 @@ def unknown_problems(state: State, roles: Iterable[Role], margin: Margin | None)
     elif not state.cluster.has_quorum:
         return
     elif found := _nodes_and_roles(state, roles):
-        yield _problem(state, say(STATE_UNKNOWN, names=listed(found)), Standing.EARLY)
+        problem = _problem(state, say(STATE_UNKNOWN, names=listed(found)), Standing.EARLY)
+        yield replace(problem, standing=Standing.USUAL) if all(map(is_being_probed, found)) else problem
     elif found := _parts(state):
         yield _problem(state, say("incident-parts-unknown", names=listed(found)), Standing.USUAL)
     elif margin and margin.severity == UNKNOWN:
         why = to_parameter([margin.missing[0].message])
         yield _problem(state, say("incident-margin-unknown", why=why), Standing.USUAL)
+
+
+def is_being_probed(item: Item) -> bool:
+    """Pacemaker looks for a role on all nodes after it was added or cleaned up, which usually takes a second."""
+    return isinstance(item, Role) and item.information.code == NOT_PROBED
 
 
 def _nodes_and_roles(state: State, roles: Iterable[Role]) -> Sequence[Item]:
