@@ -1,8 +1,10 @@
 """Finds the problems of storage pools. A node that is paused or away, and the repair after it, are none."""
 
 from collections.abc import Iterator
+from dataclasses import replace
+from datetime import timedelta
 
-from clusters.domain.incidents.incident import ObjectProblem
+from clusters.domain.incidents.incident import ObjectProblem, Standing
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Disk, Item, Node, key_of
 from clusters.domain.messages import NOTHING, Message, say
@@ -15,6 +17,8 @@ from clusters.domain.states import DiskState, NodeState, ResourceState
 
 DRIVE_RULES = frozenset({RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE})
 POOL_RULES = DRIVE_RULES | {RuleCode.POOL_FAILED, RuleCode.POOL_AT_RISK, RuleCode.VOLUME_UNHEALTHY}
+DRIVES_READ_WITHIN = timedelta(minutes=2)
+"""Windows reports the health of a volume before the drive that explains it, because reading the drives takes long."""
 
 
 def pool_problems(state: State) -> Iterator[ObjectProblem]:
@@ -102,7 +106,10 @@ def _volume_problems(state: State, away: set[str]) -> Iterator[ObjectProblem]:
         if volume.is_offline or volume.health is StorageHealth.UNHEALTHY:
             yield _problem(RuleCode.VOLUME_UNHEALTHY, volume, say("incident-copies-lost"), IncidentLevel.CRITICAL)
         elif volume.health is StorageHealth.WARNING and not (is_explained or StorageStatus.IN_SERVICE in volume.status):
-            yield _problem(RuleCode.VOLUME_UNHEALTHY, volume, say("incident-copies-not-repaired"))
+            problem = _problem(RuleCode.VOLUME_UNHEALTHY, volume, say("incident-copies-not-repaired"))
+            if StorageJobState.FAILED not in jobs:
+                problem = replace(problem, standing=Standing.EARLY, wait=DRIVES_READ_WITHIN)
+            yield problem
 
 
 def _problem(
