@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from clusters.domain.incidents.conditions.modes import is_unmanaged
+from clusters.domain.incidents.conditions.lasting import lacks_mount
+from clusters.domain.incidents.conditions.modes import has_failed_instance, is_unmanaged
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import Item, Role
@@ -37,6 +38,8 @@ def degradation(role: Role, state: State) -> ObjectProblem | None:
         stuck = _problem(role, Standing.USUAL, STUCK_AFTER, say(STUCK, status=role.status, progress=role.progress or 0))
         return replace(stuck, restarts_on_progress=True)
     if runs and role.severity == WARNING and role.information and not is_unmanaged(role):
+        return _problem(role, Standing.EARLY, WARNS_AFTER, role.information)
+    if has_failed_instance(role) and not lacks_mount(role, state):
         return _problem(role, Standing.EARLY, WARNS_AFTER, role.information)
     if role.replication_health is ReplicationHealth.WARNING and not has_old_copy(role):
         return _problem(role, Standing.EARLY, WARNS_AFTER, say("incident-replication-warns"))

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import Disk, Item, Node, Role, VolumeAccess, Witness, key_of
+from clusters.domain.items import Disk, Item, Node, Resource, Role, VolumeAccess, Witness, key_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.placement import hypervisors
 from clusters.domain.placement.guest_nodes import hosts_among
@@ -15,7 +15,16 @@ from clusters.domain.pools.mirrors import CopyState, mirrors_of
 from clusters.domain.pools.settling import settling
 from clusters.domain.quorum import adjust, ballot_of
 from clusters.domain.state import State
-from clusters.domain.states import AccessState, DiskState, DrainState, NodeState, QuorumModel, WitnessKind, WitnessState
+from clusters.domain.states import (
+    AccessState,
+    DiskState,
+    DrainState,
+    NodeState,
+    QuorumModel,
+    RoleState,
+    WitnessKind,
+    WitnessState,
+)
 from clusters.domain.text.name_lists import listed
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.traits import Trait
@@ -95,7 +104,19 @@ def _witness_problems(state: State) -> Iterator[ObjectProblem]:
 
 
 def _access_problems(state: State) -> Iterator[ObjectProblem]:
-    """Yield the nodes that cannot reach a volume which works on others."""
+    for node, disks in _unreachable_volumes(state):
+        yield _problem(RuleCode.VOLUME_UNREACHABLE, node, say("incident-volume-unreachable", volumes=listed(disks)))
+
+
+def lacks_mount(role: Role, state: State) -> bool:
+    """Return whether the role mounts a volume that a node at work cannot reach. That is a problem of the node."""
+    if role.is_workload:
+        return False
+    return any(_mounts(role, disk, state) for _node, disks in _unreachable_volumes(state) for disk in disks)
+
+
+def _unreachable_volumes(state: State) -> Iterator[tuple[Node, list[Disk]]]:
+    """Yield the nodes that cannot reach volumes which work on others."""
     volumes = defaultdict[str, list[Disk]](list)
     for access in state.all(VolumeAccess):
         if access.state is AccessState.UNAVAILABLE:
@@ -103,19 +124,25 @@ def _access_problems(state: State) -> Iterator[ObjectProblem]:
             if disk and disk.state in (DiskState.ONLINE, DiskState.REDIRECTED):
                 volumes[access.node].append(disk)
     for node in hosts_among(state.nodes()) if volumes else ():
-        expected = [disk for disk in volumes[node.id] if is_at_work(node) and not _is_placed_by_rules(disk, state)]
+        expected = [disk for disk in volumes[node.id] if is_at_work(node) and not _is_kept_from(node, disk, state)]
         if expected:
-            summary = say("incident-volume-unreachable", volumes=listed(expected))
-            yield _problem(RuleCode.VOLUME_UNREACHABLE, node, summary)
+            yield node, expected
 
 
-def _is_placed_by_rules(disk: Disk, state: State) -> bool:
-    """Constraints can keep a clone from some nodes. If it lacks an instance elsewhere, its role says so."""
+def _is_kept_from(node: Node, disk: Disk, state: State) -> bool:
+    """Constraints and limits can keep a clone from some nodes. It is partly online only if it lacks another one."""
     if Trait.PLACES_CONTINUOUSLY not in state.cluster.traits:
         return False
     clones = (role for role in state.all(Role) if not role.is_workload)
-    mounts = (resource for role in clones for resource in state.resources_of(role.id))
-    return any(resource.name.partition(":")[0] == disk.id for resource in mounts)
+    for role in clones:
+        if mounts := _mounts(role, disk, state):
+            allowed = mounts[0].possible_owners
+            return role.state is not RoleState.PARTIAL or (allowed is not None and node.id not in allowed)
+    return False
+
+
+def _mounts(role: Role, disk: Disk, state: State) -> list[Resource]:
+    return [resource for resource in state.resources_of(role.id) if resource.name.partition(":")[0] == disk.id]
 
 
 def _without_fencing(state: State) -> Message:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.circumstances import Departure, Records
+from clusters.domain.incidents.conditions.lasting import lacks_mount
 from clusters.domain.incidents.conditions.plans import (
     FROM_OUTSIDE,
     REQUESTED,
@@ -29,6 +30,7 @@ VOLUME_MAINTENANCE = "incident-volume-maintenance"
 VOLUME_REDIRECTED = "incident-redirected-by-user"
 ROLE_PARTIAL = "incident-role-partial"
 ROLE_LOCKED = "incident-role-locked"
+INSTANCE_FAILURES = frozenset({"resource-failed-because", "resource-blocked"})
 
 HOLDS_MACHINES: ListRegistry[Callable[[State, str], bool]] = ListRegistry()
 """Functions that return whether the volume with this id has disks of virtual machines. Other apps add theirs."""
@@ -40,6 +42,11 @@ def is_cluster_in_maintenance(state: State) -> bool:
 
 def is_unmanaged(role: Role) -> bool:
     return role.status == RoleStatus.UNMANAGED or role.information.code == UNMANAGED
+
+
+def has_failed_instance(role: Role) -> bool:
+    """Return whether a clone runs in part because of a failure. Any other role has failed as a whole then."""
+    return role.status == RoleStatus.PARTIAL and role.information.code in INSTANCE_FAILURES
 
 
 def of_cluster_and_volumes(state: State, records: Records) -> Iterator[ObjectProblem]:
@@ -103,6 +110,8 @@ def _unmanaged_alone(state: State, roles: Sequence[Role]) -> list[Role]:
 
 def _runs_in_part(role: Role, state: State) -> bool:
     if role.status != RoleStatus.PARTIAL or is_unmanaged(role):
+        return False
+    if has_failed_instance(role) or lacks_mount(role, state):
         return False
     return not has_only_spare_addresses_offline(state, role.id)
 

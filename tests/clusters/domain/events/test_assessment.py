@@ -347,6 +347,7 @@ PARTIAL = replace(WEB, state=RoleState.PARTIAL, status="partial")
         (replace(UNMANAGED, persistent_online=False), ["out-of-service web planned 30"]),
         (replace(UNMANAGED, state=RoleState.OFFLINE, persistent_online=False), []),
         (PARTIAL, ["out-of-service web planned 30"]),
+        (replace(PARTIAL, information=say("resource-failed-because")), ["role-degraded web early 15"]),
         (replace(WEB, status="locked", severity=2), ["out-of-service web planned 1440"]),
         (replace(WEB, state=RoleState.UNKNOWN, status="unknown", severity=3), ["state-unknown LAB early 1"]),
         (replace(WEB, status="unmonitored", severity=2), ["state-unknown LAB early 1"]),
@@ -460,6 +461,20 @@ def test_a_node_at_work_needs_the_volumes_that_others_reach():
     clone = replace(WEB, id="vol-clone", type=RoleType.SHARED_VOLUME), Resource("vol@N1", "vol:0", "vol-clone")
     assert found(cluster(pacemaker, VOLUME, cut)) == ["volume-unreachable N2 usual 2"]
     assert found(cluster(pacemaker, VOLUME, cut, *clone)) == []
+
+
+def test_a_clone_that_lacks_a_mount_is_a_problem_of_the_nodes_that_may_have_it():
+    pacemaker = replace(INFO, traits=(Trait.PLACES_CONTINUOUSLY,))
+    cuts = [VolumeAccess(f"vol@{node}", "vol", "vol", node, AccessState.UNAVAILABLE) for node in ("N2", "N3")]
+    clone = replace(PARTIAL, id="clone", name="clone", type=RoleType.SHARED_VOLUME, owner="")
+    mount = Resource("vol@N1", "vol:0", "clone")
+    both = ["volume-unreachable N2 usual 2", "volume-unreachable N3 usual 2"]
+    for role in (clone, replace(clone, information=say("resource-failed-because"))):
+        assert found(cluster(pacemaker, VOLUME, *cuts, role, mount)) == both
+    assert found(cluster(pacemaker, VOLUME, *cuts, clone, replace(mount, possible_owners=("N1", "N2")))) == both[:1]
+    assert found(cluster(pacemaker, VOLUME, *cuts, clone, replace(mount, name="other"))) == [
+        "out-of-service clone planned 30", *both
+    ]  # fmt: skip
 
 
 def test_the_disk_of_a_role_is_out_of_service_only_in_maintenance_mode():
