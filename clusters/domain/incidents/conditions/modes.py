@@ -8,6 +8,7 @@ from clusters.domain.incidents.conditions.lasting import lacks_mount
 from clusters.domain.incidents.conditions.plans import (
     FROM_OUTSIDE,
     REQUESTED,
+    SAME_MOMENT,
     departure_of,
     is_in_maintenance_mode,
     planned,
@@ -22,6 +23,7 @@ from clusters.domain.state import State
 from clusters.domain.states import DiskState, DiskUse, RoleState
 from clusters.domain.values.registries import ListRegistry
 from clusters.domain.values.role_statuses import RoleStatus
+from clusters.domain.values.traits import Trait
 
 CLUSTER_MAINTENANCE = "cluster-maintenance-mode"
 UNMANAGED = "resource-unmanaged"
@@ -56,7 +58,20 @@ def of_cluster_and_volumes(state: State, records: Records) -> Iterator[ObjectPro
     keys = [key_of(disk) for disk, _summary in disks]
     last, requests = records.latest(keys), records.mode_requests(keys)
     for key, (disk, summary) in zip(keys, disks, strict=True):
-        yield planned(disk, summary, _with_request(_change_to(disk.state, last.get(key)), requests.get(key)))
+        change = _change_to(disk.state, last.get(key))
+        request = requests.get(key) or _stop_of_mount(disk, change, state, records)
+        yield planned(disk, summary, _with_request(change, request))
+
+
+def _stop_of_mount(disk: Disk, change: Departure | None, state: State, records: Records) -> Departure | None:
+    """On Pacemaker, a user stops the role that mounts a volume. Only the time connects them once it has no instance."""
+    if change is None or disk.state is not DiskState.OFFLINE or Trait.PLACES_CONTINUOUSLY not in state.cluster.traits:
+        return None
+    stopped = [key_of(role) for role in state.all(Role) if not role.is_workload and not role.persistent_online]
+    for stop in records.latest(stopped).values():
+        if stop.operation and abs(stop.at - change.at) < SAME_MOMENT:
+            return departure_of(stop)
+    return None
 
 
 def _with_request(change: Departure | None, request: Departure | None) -> Departure | None:

@@ -46,6 +46,7 @@ from clusters.domain.values.traits import Trait
 from clusters.domain.verdicts.margin import Margin
 from clusters.domain.verdicts.verdict import Limit, Reason, Verdict
 from tests.support.assessments import Assessments
+from vms.domain.items import VirtualMachine
 
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
@@ -489,6 +490,25 @@ def test_a_request_explains_the_change_of_a_disk_that_follows_it():
     for ago, known, left in ((2 * MINUTE, changes, 1438), (HOUR, changes, 29), (HOUR, (), 1380)):
         records = Records(changes=known, modes={key_of(VOLUME): Departure(NOW - ago, "7")})
         assert found(state, records) == [f"out-of-service vol planned {left}"]
+
+
+@pytest.mark.parametrize(
+    ("differences", "operation", "ago", "left"),
+    [
+        ({}, "7", MINUTE, 1439),
+        ({}, "", MINUTE, 29),
+        ({}, "7", 5 * MINUTE, 29),
+        ({"persistent_online": True, "information": say("why-all-stopped")}, "7", MINUTE, 29),
+        ({"type": RoleType.OTHER}, "7", MINUTE, 29),
+    ],
+)
+def test_the_stop_of_a_clone_explains_the_volume_that_goes_offline_with_it(differences, operation, ago, left):
+    clone = replace(OFF, id="clone", type=RoleType.SHARED_VOLUME, persistent_online=False)
+    pacemaker = replace(INFO, traits=(Trait.PLACES_CONTINUOUSLY,))
+    machine = VirtualMachine("web", "web", "web", disk="vol")
+    state = cluster(pacemaker, replace(VOLUME, state=DiskState.OFFLINE), replace(clone, **differences), machine)
+    records = Records(changes=(change(VOLUME, "offline"), change(clone, "offline", ago, operation)))
+    assert found(state, records) == [f"out-of-service vol planned {left}"]
 
 
 def margin(limit=Limit.MEMORY, nodes=0):
