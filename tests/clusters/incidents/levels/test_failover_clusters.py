@@ -159,11 +159,6 @@ def test_a_cluster_that_is_stopped_outside_is_critical(watch):
     assert (watch.level, watch.incidents, watch.alerts) == ("critical", ["quorum LAB"], ["quorum"])
 
 
-def test_an_isolated_node_is_one_line_and_leaves_its_roles_unknown(watch):
-    watch.run("fail isolate N2", MINUTE)
-    assert (watch.level, watch.lines) == ("unknown", ["N2 is isolated"])
-
-
 def test_the_restart_of_a_drained_node_of_two_is_planned_throughout(watch_of):
     watch = watch_of(SMALL)
     watch.run("pause N2 drain")

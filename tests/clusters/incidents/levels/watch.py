@@ -6,10 +6,13 @@ from django.utils import timezone
 
 from clustermgr.alerts.models import AlertMessage
 from clustermgr.alerts.services import composing
+from clustermgr.backends.windows.reads import OF_POOLS, Planned, Read
 from clustermgr.walls.presenters.answer import present_answer
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.api.reading.clusters import LEVELS, describe_cluster
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
+from clusters.domain.messages import say
+from clusters.domain.pools.items import StoragePool
 from clusters.incidents.records import incident_of
 from clusters.incidents.worker import IncidentWorker
 from clusters.ledger import lease, ledger
@@ -100,6 +103,14 @@ class Watch:
     def assert_calm(self, level="ok"):
         assert (self.level, self.incidents, self.alerts) == (level, [], [])
 
+    def assert_reported(self, level, *incidents):
+        """Check that these incidents are open, and that no other rule has sent an alert."""
+        rules = sorted({incident.split()[0] for incident in incidents})
+        assert (self.level, self.incidents, self.alerts) == (level, sorted(incidents), rules)
+
+    def assert_recovered(self):
+        assert (self.level, self.incidents) == ("ok", [])
+
 
 class LabWatch(Watch):
     """The cluster of a scenario, as the simulator reports it, or as the Windows backend reads it."""
@@ -108,6 +119,7 @@ class LabWatch(Watch):
         self.lab = Lab.scenario(setup)
         super().__init__(monkeypatch, backend, self.lab.engine.moment())
         self._is_windows, self._seen = backend == "windows", 0
+        self._is_silent = False
         self.follower = Follower(self.lab, self._observed)
         self.levels.clear()
 
@@ -120,6 +132,16 @@ class LabWatch(Watch):
         for node in self.lab.nodes.values():
             node.distortions = list(distortions)
         self.follower.catch_up()
+
+    def fall_silent(self):
+        """Report what a controller does when its backend gets no answer. The cluster's state stays as it was read."""
+        self._is_silent = True
+        self.see(self.state, sources=[Source(MAIN_SOURCE, None, say("timeout"))])
+
+    def respond(self):
+        self._is_silent = False
+        self.lab.advance((self.now - self.lab.engine.moment()).total_seconds())
+        self.see(self.state)
 
     def _observed(self, observation):
         if self._is_windows:
@@ -134,7 +156,12 @@ class LabWatch(Watch):
         self.see(self.lab.engine.state(), transitions=transitions)
 
     def _advance(self, to):
+        if self._is_silent:
+            super()._advance(to)
+            return
         self.lab.advance((to - self.lab.engine.moment()).total_seconds())
+        if self.state.all(StoragePool):  # the backend polls them, but the follower does not
+            self.follower._plan(Planned(Read(part)) for part in OF_POOLS)
         self.follower.catch_up()
         if not self._is_windows:
             self._read_simulator()
