@@ -45,7 +45,7 @@ NO_FAILOVER = "incident-no-failover"
 
 
 def lasting_problems(state: State, margin: Margin | None) -> Iterator[ObjectProblem]:
-    """Yield these problems of a cluster that has quorum."""
+    """Yield these problems of a cluster that has quorum. `margin` is None unless it `has_all_nodes`."""
     yield from _hypervisor_problems(state)
     yield from _mirror_problems(state)
     yield from _access_problems(state)
@@ -154,9 +154,9 @@ def _without_fencing(state: State) -> Message:
 
 def _without_margin(state: State, margin: Margin | None) -> Message:
     """The votes have their own rule, and a maintenance mode its own plan. One node never had a spare."""
-    if margin is None or margin.nodes or not margin.failing or not margin.verdict.reasons:
+    if margin is None or margin.nodes or not margin.failing:
         return NOTHING
-    if len(hosts_among(state.nodes())) < 2 or not has_all_nodes(state) or recovery.starts_refusal(state):
+    if len(hosts_among(state.nodes())) < 2 or recovery.starts_refusal(state):
         return NOTHING
     unmanaged, _blocked = recovery.unmanaged_and_blocked_roles(state)
     for reason in margin.verdict.reasons:
