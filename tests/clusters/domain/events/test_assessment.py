@@ -11,7 +11,9 @@ from clusters.domain.incidents.circumstances import Circumstances, Departure, Fa
 from clusters.domain.incidents.conditions.degraded_roles import repeated_restarts
 from clusters.domain.incidents.conditions.problems import is_healthy
 from clusters.domain.incidents.incident import Standing, problem_of
+from clusters.domain.incidents.maintenance import is_held
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family
+from clusters.domain.incidents.trials import TEST_PRIORITY
 from clusters.domain.items import (
     ClusterInfo,
     Disk,
@@ -25,7 +27,7 @@ from clusters.domain.items import (
     key_of,
 )
 from clusters.domain.log import Cause, Transition
-from clusters.domain.messages import say
+from clusters.domain.messages import NOTHING, say
 from clusters.domain.state import State
 from clusters.domain.states import (
     AccessState,
@@ -151,6 +153,11 @@ def test_a_shutdown_excuses_no_lost_quorum_and_no_other_report():
     assert found(cluster(STOPPED, OFF), stop(), open=at_risk, reported=(missed,)) == [
         "out-of-service LAB planned 1380", "patching-missed LAB"
     ]  # fmt: skip
+
+
+def test_without_quorum_nothing_is_planned_and_no_role_is_judged():
+    state = cluster(STOPPED, replace(DOWN, paused=True), replace(WEB, status="unmanaged"))
+    assert found(state) == ["quorum LAB"]
 
 
 def test_a_forced_quorum_is_critical():
@@ -286,6 +293,30 @@ def test_a_cable_between_two_nodes_loses_its_link_with_one_of_them(use, nodes, i
     assert any(" link" in problem for problem in found(state, left())) != is_excused
 
 
+def test_only_a_run_excuses_the_cable_of_a_node_that_still_looks_paused():
+    link = Network("link", "link", NetworkState.DOWN, NetworkUse.NONE)
+    state = State.of([INFO, N1, replace(N2, paused=True), Network("lan", "lan"), link])
+    assert "storage-network link" in found(state)
+    assert "storage-network link" not in found(state, Records(patched=("N2",)))
+
+
+def test_a_node_is_not_missing_before_the_cluster_is_known_to_have_formed():
+    past = Past({CLUSTER: Departure(NOW - HOUR, "7"), key_of(N2): Departure(NOW - HOUR, "7")})
+    assert found(cluster(DOWN), Records(past, changes=(change(N2),))) == ["out-of-service N2 planned 1380"]
+
+
+def test_a_failed_operation_gives_its_reason_to_the_node_that_stays_down():
+    for reason, told in ((say("timeout"), "timeout"), (NOTHING, "outcome-unknown")):
+        records = left(failed={key_of(N2): replace(failure(), reason=reason)})
+        (problem,) = Assessments(records).due(cluster(DOWN), NOW)
+        assert told in dict(problem.summary.params)["why"]
+
+
+def test_the_maintenance_mode_of_a_node_is_not_planned_for_the_week_of_a_pause():
+    in_mode = replace(N2, state=NodeState.PAUSED, information=say("node-maintenance"))
+    assert found(cluster(in_mode)) == ["out-of-service N2 planned 30"]
+
+
 def test_a_partitioned_network_is_a_problem_only_while_no_node_explains_it():
     lan = Network("lan", "lan", NetworkState.PARTITIONED)
     iscsi = Network("iscsi", "iscsi", NetworkState.PARTITIONED, NetworkUse.NONE)
@@ -325,6 +356,22 @@ def test_a_role_that_should_run_is_off_for_half_an_hour_at_most(role, records, e
 def test_a_failed_role_is_not_excused_by_a_later_request():
     failed = opened(RuleCode.ROLE_FAILED, WEB)
     assert found(cluster(OFF), Records(changes=(change(WEB),)), open=failed) == ["role-failed web"]
+
+
+def test_only_a_role_that_is_offline_can_be_held():
+    held = replace(OFF, information=say("why-stopped-by-administrator"))
+    assert is_held(held)
+    assert not is_held(replace(held, state=RoleState.FAILED))
+
+
+def test_a_role_that_is_off_for_other_work_keeps_its_reason():
+    for information, code in ((say("no-room"), "no-room"), (NOTHING, "incident-role-not-running")):
+        (problem,) = Assessments(Records(starting=("web",))).all(cluster(replace(OFF, information=information)), NOW)
+        assert problem.summary.code == code
+
+
+def test_the_machine_of_an_action_test_has_no_problem():
+    assert found(cluster(replace(WEB, name=f"selftest-{12 * 'a'}", priority=TEST_PRIORITY, status="unmanaged"))) == []
 
 
 PENDING = replace(WEB, state=RoleState.PENDING, status="stopping")
@@ -372,6 +419,19 @@ def test_progress_restarts_the_time_of_a_pending_role_and_a_new_text_that_of_no_
         due = banned.due(cluster(replace(WEB, severity=2, information=say(str(minutes)))), NOW + minutes * MINUTE)
     assert due
     assert watch.due(cluster(replace(PENDING, progress=20)), NOW + 35 * MINUTE)
+
+
+def test_a_condition_does_not_inherit_the_time_of_another_one_of_its_rule():
+    watch, locked = Assessments(), replace(WEB, status="locked", severity=2)
+    assert not watch.due(cluster(locked), NOW)
+    assert not watch.due(cluster(PARTIAL), NOW + HOUR)
+    assert watch.due(cluster(PARTIAL), NOW + 2 * HOUR)
+
+
+def test_a_report_without_a_waiting_time_is_left_to_its_reporter():
+    for since in (None, NOW - DAY):
+        early = replace(SILENT, standing=Standing.EARLY, since=since)
+        assert Assessments(reported=(early,)).all(cluster(), NOW) == (early,)
 
 
 def test_the_maintenance_mode_of_a_node_or_the_cluster_covers_only_its_own_roles():

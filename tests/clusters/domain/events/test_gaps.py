@@ -193,3 +193,8 @@ def test_the_gap_names_boots_and_unread_nodes_and_waits_for_logs_until_it_is_fin
     final = review(WITH_WEB_DOWN, nodes=nodes, is_final=True).gap
     assert (final.is_reading, final.found_down) == (False, ())
     assert not review().gap.is_reading
+
+
+def test_a_role_that_was_interrupted_again_is_not_reviewed_a_second_time():
+    incident = replace(SILENCE, roles=(replace(INTERRUPTED_AGAIN, state=IncidentOutcome.FAILED),))
+    assert review(incident, nodes=ALL_OFF, start=6).roles == incident.roles
