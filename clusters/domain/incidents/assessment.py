@@ -39,8 +39,8 @@ def assess(
         failures = maintenance.unexplained((*causes, *known.reported), state, known)
         found = [*_conditions(state, known, failures, now), *_of_roles(state, roles, known), *failures]
     else:
-        may_be_off = stop.rule == RuleCode.OUT_OF_SERVICE  # the servers of a cluster that was shut down
-        found = [stop, *(problem for problem in known.reported if not (may_be_off and problem.rule in OF_CONTACT))]
+        # The servers of a cluster that was shut down may be off.
+        found = [stop, *(problem for problem in known.reported if problem.rule not in OF_CONTACT)]
     by_identity = {problem.identity: problem for problem in found}
     return tuple(_judged(problem, known, now) for problem in by_identity.values())
 

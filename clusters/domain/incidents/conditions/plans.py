@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, Past
-from clusters.domain.incidents.conditions.problems import is_down, is_failed, lost_quorum
+from clusters.domain.incidents.conditions.problems import is_down, is_failed
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.maintenance import is_planned
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
@@ -61,7 +61,7 @@ def departure_of(change: Transition | None) -> Departure | None:
 
 
 def of_stopped_cluster(state: State, known: Circumstances, now: datetime) -> ObjectProblem | None:
-    """Return the problem of a cluster that the console has shut down. Any other stop is a lost quorum."""
+    """Return the plan of a cluster that the console has shut down. Any other stop is a lost quorum."""
     incident = known.open.get((RuleCode.QUORUM.value, CLUSTER))
     if state.cluster.has_quorum or (incident and incident.level is IncidentLevel.CRITICAL):
         return None
@@ -70,7 +70,7 @@ def of_stopped_cluster(state: State, known: Circumstances, now: datetime) -> Obj
         return None
     failure = known.records.failures([CLUSTER]).get(CLUSTER)
     if failure and _follows(failure, stop):
-        return lost_quorum(state) if state.cluster.has_quorum is False else None
+        return None
     return planned(state.cluster, say(CLUSTER_OFF), stop)
 
 

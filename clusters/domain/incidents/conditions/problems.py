@@ -183,7 +183,7 @@ def threshold(rule: RuleCode, thresholds: Thresholds) -> int:
     return thresholds.get(rule, RULES[rule].threshold or 0)
 
 
-def lost_quorum(state: State) -> ObjectProblem:
+def _lost_quorum(state: State) -> ObjectProblem:
     cluster = state.cluster
     summary = say("incident-no-quorum", present=cluster.votes_present, votes=cluster.votes)
     return problem_of(RuleCode.QUORUM, cluster, summary)
@@ -194,7 +194,7 @@ def _quorum_problems(state: State, wanted: int) -> Iterator[ObjectProblem]:
     present = cluster.votes_present
     votes = cluster.votes
     if cluster.has_quorum is False:
-        yield lost_quorum(state)
+        yield _lost_quorum(state)
     elif cluster.is_frozen:
         yield problem_of(RuleCode.QUORUM, cluster, say("incident-frozen", present=present, votes=votes))
     elif cluster.has_quorum and cluster.forced:
