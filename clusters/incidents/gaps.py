@@ -121,7 +121,8 @@ class Gaps:
         if former and self._read_at - former <= sources.NEGLECTED_AFTER:
             return
         recent = Outage.objects.filter(cluster_id=self._cluster_id, name=sources.MAIN, ended_at__gt=now - SETTLED_AFTER)
-        outage = recent.filter(error={}).order_by("-ended_at").first()
+        # The observation that ends it may have been stored after this snapshot was read.
+        outage = recent.filter(error={}, ended_at__lte=self._read_at).order_by("-ended_at").first()
         if outage is None or self._unobserved:
             return
         earlier = Change.objects.filter(cluster_id=self._cluster_id, recorded_at__lt=outage.ended_at)

@@ -19,6 +19,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Level, LogEntry
 from clusters.domain.messages import say
 from clusters.incidents import records
+from clusters.incidents.evaluator import Evaluator
 from clusters.ledger import ledger, snapshots
 from clusters.models import Grant, Ledger
 from clusters.presenters.incidents.listing import present_incident_line
@@ -230,3 +231,26 @@ def test_a_later_restart_changes_nothing_that_was_told(watched):
     watched.run("reset web")
     watched.wait(60)
     assert watched.told() == told
+
+
+def test_a_gap_is_not_ended_by_a_snapshot_from_before_it(watched, monkeypatch):
+    """After a start, the first observation can be stored while the incidents of the old state are evaluated."""
+    watched.wait(60)
+    head = Ledger.objects.get(cluster=watched.cluster)
+    old = snapshots.at_head(head)
+    evaluate, at_head = Evaluator.evaluate, snapshots.at_head
+
+    def late(evaluator, *values):
+        monkeypatch.setattr(Evaluator, "evaluate", evaluate)
+        monkeypatch.setattr(snapshots, "at_head", lambda head: old)
+        evaluate(evaluator, *values)
+        monkeypatch.setattr(snapshots, "at_head", at_head)
+
+    watched.mode = "off"
+    watched.run("fail power N1", 60)
+    watched.run("heal", 180)
+    watched.mode = "seen"
+    watched.restart()
+    monkeypatch.setattr(Evaluator, "evaluate", late)
+    watched.wait(90)
+    assert watched.told("unobserved-failure")[0].startswith("N1 booted at TIME. web was restarted")
