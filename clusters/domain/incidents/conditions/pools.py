@@ -19,6 +19,8 @@ DRIVE_RULES = frozenset({RuleCode.DRIVE_FAILED, RuleCode.STORAGE_MAINTENANCE})
 POOL_RULES = DRIVE_RULES | {RuleCode.POOL_FAILED, RuleCode.POOL_AT_RISK, RuleCode.VOLUME_UNHEALTHY}
 DRIVES_READ_WITHIN = timedelta(minutes=2)
 """Windows reports the health of a volume before the drive that explains it, because reading the drives takes long."""
+REPAIR = timedelta(hours=24)
+"""A repair of large drives can take most of a day."""
 
 
 def pool_problems(state: State) -> Iterator[ObjectProblem]:
@@ -110,6 +112,9 @@ def _volume_problems(state: State, away: set[str]) -> Iterator[ObjectProblem]:
             if StorageJobState.FAILED not in jobs:
                 problem = replace(problem, standing=Standing.EARLY, wait=DRIVES_READ_WITHIN)
             yield problem
+        elif volume.health is StorageHealth.WARNING and is_repairing and not away:
+            problem = _problem(RuleCode.VOLUME_UNHEALTHY, volume, say("incident-repair-lasts"))
+            yield replace(problem, standing=Standing.USUAL, wait=REPAIR)
 
 
 def _problem(

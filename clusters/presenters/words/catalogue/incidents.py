@@ -14,6 +14,7 @@ SENTENCES = Sentences(
             "The cluster has lost its quorum: %(present)s of %(votes)s votes are left. Running roles continue, but no "
             "others start."
         ),
+        "incident-repair-lasts": lazy("Its repair has not finished after a day, so it still lacks copies."),
         "incident-no-margin": lazy("The next node failure stops the cluster."),
         "incident-small-margin": ngettext_lazy(
             "The quorum survives only %(count)s more failure.",

@@ -2,6 +2,7 @@
 
 import pytest
 
+from clusters.domain.incidents.conditions import pools
 from clusters.domain.items import Role
 from tests.clusters.incidents.levels.watch import HOUR, MINUTE, LabWatch
 from tests.winlab.disagreeing.distortions import rows_changed
@@ -83,3 +84,14 @@ def test_a_machine_that_windows_has_paused_on_a_volume_that_is_online_is_critica
     windows.distort()
     windows.wait(5 * MINUTE)
     windows.assert_recovered()
+
+
+def test_a_repair_that_never_ends_is_a_warning_after_its_limit(calm_watch_of, monkeypatch):
+    monkeypatch.setattr(pools, "REPAIR", 90 * MINUTE)  # simulating a day of repairs takes long
+    watch = calm_watch_of(POOL)
+    watch.run("fail endless-repair\npause N2")
+    watch.run("shut-down-node N2 restart", 5 * MINUTE)
+    watch.run("resume N2", HOUR)
+    watch.assert_calm()
+    watch.wait(HOUR)
+    assert (watch.level, watch.alerts) == ("warning", ["volume-unhealthy"])
