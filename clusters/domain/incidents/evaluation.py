@@ -277,7 +277,7 @@ class _Evaluation:
         present = frozenset(problems)
         if self._incident_of.get(change.id, own) != own:
             problems.pop(own, None)
-        elif own not in problems and change.is_interrupted:
+        elif own not in problems and change.is_interrupted and not self._is_told(own, last.get(change.key)):
             problems = problems | {one.identity: one for one in restart_problems(change.after, last.get(change.key))}
         for problem in problems.values():
             self._record(problem, last)
@@ -286,6 +286,11 @@ class _Evaluation:
         for rule in ROLE_RULES:
             if (rule.value, change.key) not in present:
                 self._end_cause((rule.value, change.key))
+
+    def _is_told(self, identity: Identity, change: Transition | None) -> bool:
+        """A role that has moved unseen has no new change of state. Its last one can be that of an ended incident."""
+        incident = self.incidents.get(identity)
+        return bool(change and incident and incident.ended_at and change.at <= incident.ended_at)
 
     def _add_role(self, identity: Identity, change: RoleChange) -> None:
         role = change.before or change.after
