@@ -26,6 +26,7 @@ from clusters.domain.commands import (
 from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
+from clusters.domain.log import Cause
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.operation_names import shown_name
@@ -168,7 +169,7 @@ def _last_operations(operations: QuerySet[Operation], keys: Collection[Key]) -> 
 
 
 def _departure(row: Transition) -> Departure:
-    return Departure(row.at, str(row.operation_id or ""))
+    return Departure(row.at, str(row.operation_id or ""), is_from_outside=row.cause == Cause.OUTSIDE)
 
 
 def _departure_of_node(row: Transition) -> Departure:

@@ -27,6 +27,7 @@ class Departure:
     at: datetime
     operation: str = ""
     is_restart: bool = False  # the operation expects it back
+    is_from_outside: bool = False  # the cluster or the console has noted that it was no operation
 
 
 @dataclass(frozen=True, slots=True)

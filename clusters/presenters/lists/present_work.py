@@ -25,7 +25,7 @@ from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.extras import Extras, Find
-from clusters.presenters.lists.problems import assessed_at, identity_of, is_shut_down, problems_of
+from clusters.presenters.lists.problems import assessed_at, identity_of, is_shut_down, problems_of, records_of
 from clusters.presenters.past_records import open_operations, operation_then, requested
 from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.states import StateMark
@@ -111,7 +111,6 @@ def _operations(cluster: Cluster, problems: Sequence[ObjectProblem]) -> dict[Key
 def _work(cluster: Cluster, problem: ObjectProblem, operation: Operation | None) -> Work:
     has_beginning = bool(problem.operation) or problem.since != assessed_at(cluster)
     is_restart = operation is not None and operation.status in OPEN and _restarts(operation)
-    is_brief = problem.wait == plans.FROM_OUTSIDE and problem.rule == RuleCode.OUT_OF_SERVICE
     return Work(
         subject=problem.subject,
         name=problem.name,
@@ -121,9 +120,19 @@ def _work(cluster: Cluster, problem: ObjectProblem, operation: Operation | None)
         reason=operation.reason if operation else "",
         since=problem.since if has_beginning else None,
         until=problem.due_at if has_beginning else None,
-        is_from_outside=is_brief and operation is None and problem.summary.code != plans.NODE_JOINING,
+        is_from_outside=operation is None and _is_from_outside(cluster, problem),
         is_restart=is_restart,
     )
+
+
+def _is_from_outside(cluster: Cluster, problem: ObjectProblem) -> bool:
+    """A pause has the same limit whoever began it. Its operation may have been deleted, but its cause stays."""
+    if problem.rule != RuleCode.OUT_OF_SERVICE or problem.summary.code == plans.NODE_JOINING:
+        return False
+    if problem.summary.code == plans.NODE_PAUSED:
+        pause = records_of(cluster).past.pauses.get(problem.subject.id)
+        return pause is not None and pause.is_from_outside
+    return problem.wait == plans.FROM_OUTSIDE
 
 
 def _restarts(operation: Operation) -> bool:

@@ -37,6 +37,11 @@ def sources_of(cluster: Cluster) -> list[Source]:
     return sources_then(cluster, moment) if moment else rows(Source, "cluster", cluster.pk)
 
 
+@cached_until_change
+def records_of(cluster: Cluster) -> StoredRecords:
+    return StoredRecords(cluster.pk, snapshot_of(cluster), moment_of(cluster))
+
+
 def assessed_at(cluster: Cluster) -> datetime:
     """Return the time of the last change. Pages have no clock: when a time limit ends, an incident opens."""
     return snapshot_of(cluster).at or NEVER
@@ -50,7 +55,7 @@ def problems_of(cluster: Cluster) -> tuple[ObjectProblem, ...]:
     core = (role for identity in counts.core if (role := state.find(Role, identity)))
     present = (row for cause in causes for row in cause.rows if row.cause_ended_at is None)
     known = Circumstances(
-        StoredRecords(cluster.pk, snapshot, moment_of(cluster)),
+        records_of(cluster),
         reported=tuple(contact_problems(sources_of(cluster), snapshot, cluster.name)),
         open={identity_of(row): OpenProblem(IncidentLevel(row.highest_level), summary_of(row)) for row in present},
         margin=margin_now(cache_id(cluster), state) if has_all_nodes(state) else None,

@@ -223,9 +223,7 @@ def test_the_list_of_nodes_shows_a_plan_until_it_fails(night):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("shows_accounts", "fact"), [(True, "Started by root planned until"), (False, "Planned until")]
-)
+@pytest.mark.parametrize(("shows_accounts", "fact"), [(True, "Started by root until"), (False, "Planned until")])
 def test_a_wall_says_why_work_is_planned_and_until_when(night, client, shows_accounts, fact):
     Wall.objects.create(name="Wall", slug="wall", shows_accounts=shows_accounts)
     services.request(night.cluster, PauseNode("N2"), night.user, "new memory")
@@ -275,3 +273,19 @@ def test_a_role_that_pacemaker_is_probing_is_unknown_only_if_that_lasts(console)
     assert summarize(Cluster.objects.get()).headline == "Nothing is down"
     assert console.evaluate(125) == [f"state-unknown {INFO.name}"]
     assert summarize(Cluster.objects.get()).headline == "1 role unknown"
+
+
+def test_a_role_that_has_moved_unseen_does_not_repeat_its_last_failure(console):
+    web = Role("web", "web", state=RoleState.ONLINE, status="running", owner="n1")
+    console.see(web, at=10)
+    console.evaluate(11)
+    console.see(replace(web, state=RoleState.FAILED, status="failed", severity=4), at=20)
+    console.see(web, at=30)
+    console.see(replace(web, owner="n2"), at=600)
+    assert console.evaluate(601) == []
+    assert Incident.objects.get().times == 1
+
+
+def test_a_pause_from_outside_says_so(console):
+    console.see(replace(N2, state=NodeState.PAUSED, paused=True), at=60)
+    assert [line.text for line in attention_lines(Cluster.objects.get())] == ["Not requested in the console"]
