@@ -28,6 +28,8 @@ QUIET_INTERVAL_SECONDS = 5.0
 """For a cluster that reports its changes. It is well below the time after which the quorum is shown as unknown."""
 VITAL = ("vital", "yes")
 """A parameter in the error of a further source: the console needs the missing data, so an incident opens."""
+PARTLY = ("partly", "yes")
+"""A parameter in the error of the main source: some nodes respond, and the state has what each of them says now."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,7 +23,7 @@ from clusters.domain.commands import (
     StopCluster,
     TakeDiskOffline,
 )
-from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past
+from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past, PowerCycle
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause
@@ -31,13 +31,14 @@ from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.states import NodeState
-from clusters.domain.values.impact import ANY_ROLE
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.incidents import history
 from clusters.incidents.history import Moment
+from clusters.incidents.power_cycles import ClusterStop, announces_stop, cycle_of, last_stop
+from clusters.incidents.returning_roles import ReturningRoles
 from clusters.ledger.past.states import PastMoment
 from clusters.ledger.snapshots import Snapshot, cluster_time
-from clusters.models import Change, Operation, Transition
+from clusters.models import Change, LogEntry, Operation, Transition
 from clusters.models.query_internals import Prepared
 from clusters.operations.verdicts import NODES_IN_WORK
 
@@ -56,11 +57,14 @@ class StoredRecords:
         self._snapshot = snapshot
         self._earlier = earlier
         self._until = Q(seq__lte=earlier.last_seq, at__lt=earlier.end) if earlier else Q(seq__lte=snapshot.seq)
+        self._seq = earlier.last_seq if earlier else snapshot.seq
         self._present = self
+        self._returning: dict[PowerCycle, ReturningRoles] = {}
 
     def at(self, moment: Moment) -> "StoredRecords":
         """Return the records with the last changes of a moment that led to the snapshot."""
         records = copy(self)
+        records._seq = moment.seq
         records._until = Q(seq__lte=moment.seq, at__gte=moment.since) if moment.since else Q(seq__lte=moment.seq)
         return records
 
@@ -76,10 +80,28 @@ class StoredRecords:
     def starting(self) -> frozenset[str]:
         return self._present._starting
 
+    @property
+    def stopping(self) -> Departure | None:
+        return self._present._stopping
+
+    @property
+    def power(self) -> PowerCycle | None:
+        return self._present._power
+
+    def not_back(self, roles: Collection[str]) -> Mapping[str, datetime]:
+        return self.returning(self.power).not_back(roles, self._seq) if self.power else {}
+
+    def returning(self, cycle: PowerCycle) -> ReturningRoles:
+        if cycle not in self._returning:
+            stop = self._present._stop if cycle.formed_at else None
+            formed = stop.formed.seq if stop and stop.formed else None
+            self._returning[cycle] = ReturningRoles(self._present._changes(), cycle, formed)
+        return self._returning[cycle]
+
     def latest(self, keys: Collection[Key]) -> Last:
         last = dict(history.latest(self._changes(), keys)) if keys else {}
         change = last.get(CLUSTER)
-        if change and change.operation and not _announces_stop(self._operations().filter(pk=change.operation).first()):
+        if change and change.operation and not announces_stop(self._operations().filter(pk=change.operation).first()):
             last[CLUSTER] = replace(change, operation="")
         return last
 
@@ -114,10 +136,29 @@ class StoredRecords:
         return frozenset(starts.values_list("subject", flat=True))
 
     @cached_property
+    def _stopping(self) -> Departure | None:
+        """An operation that has ended after the snapshot was read was still open in its state."""
+        if self._earlier:
+            sent = self._operations().filter(action=StopCluster.name, submitted_at__lt=self._earlier.end)
+            found = list(sent.filter(seq__gt=self._snapshot.seq).values_list("submitted_at", "pk"))
+        else:
+            found = _open_shutdowns(self._cluster_id, self._snapshot.seq)
+        return next((Departure(at, str(number)) for at, number in found if at), None)
+
+    @cached_property
+    def _stop(self) -> ClusterStop | None:
+        events = LogEntry.objects.filter(self._until, cluster_id=self._cluster_id)
+        return last_stop(self._changes(), events)
+
+    @cached_property
+    def _power(self) -> PowerCycle | None:
+        return cycle_of(self._stop, self._operations()) if self._stop else None
+
+    @cached_property
     def _past(self) -> Past:
         state = self._snapshot.state
         nodes = state.nodes() if state.cluster.has_quorum else ()
-        down = [node.id for node in nodes if node.state is NodeState.DOWN]
+        down = [node.id for node in nodes if node.state in (NodeState.DOWN, NodeState.UNKNOWN)]
         paused = [node.id for node in nodes if node.paused and node.id not in down]
         pauses = self._pauses(paused)
         if not down and state.cluster.has_quorum:
@@ -126,10 +167,9 @@ class StoredRecords:
         leavings = changes.filter(kind=Node.kind, what="state", before__in=list(IN_SERVICE))
         left = _last_of_nodes(self._cluster_id, down, leavings)
         departures = {Key(Node.kind, node): departure for node, departure in left.items()}
-        stop, formed_at = _last_stop(changes.filter(kind=CLUSTER.kind, key=CLUSTER.id, what="has_quorum"))
-        if stop:
-            departures[CLUSTER] = stop
-        return Past(departures, formed_at, pauses)
+        if self._stop is None:
+            return Past(departures, pauses=pauses)
+        return Past({**departures, CLUSTER: self._stop.departure}, self._stop.formed_at, pauses)
 
     def _pauses(self, nodes: Collection[str]) -> Mapping[str, Departure]:
         if not nodes:
@@ -148,6 +188,13 @@ class StoredRecords:
     def _failure(self, row: Operation) -> Failure:
         reason = codec.decode_as(Message, row.message) if row.message else NOTHING
         return Failure(cluster_time(self._snapshot, row.ended_at), shown_name(row.action, row.command), reason)
+
+
+@Prepared
+def _open_shutdowns(cluster_id: int, seq: int) -> QuerySet[Operation, tuple[datetime | None, int]]:
+    shutdowns = Operation.objects.filter(cluster_id=cluster_id, action=StopCluster.name)
+    is_open = Q(status__in=sorted(OPEN)) | Q(seq__gt=seq)
+    return shutdowns.filter(is_open, subject=CLUSTER.id).values_list("submitted_at", "pk")
 
 
 def _begins_mode(command: Command) -> bool:
@@ -199,27 +246,6 @@ def _with_first_seen(cluster_id: int, nodes: Collection[str], found: dict[str, D
         stored = Change.objects.filter(cluster_id=cluster_id, kind=Node.kind, key__in=others)
         found |= {node: Departure(at) for node, at in stored.order_by().values_list("key").annotate(Min("at"))}
     return found
-
-
-def _last_stop(of_quorum: QuerySet[Transition]) -> tuple[Departure | None, datetime | None]:
-    """Return the last stop of the cluster, and when it was formed again. Meanwhile, its quorum may be unknown."""
-    known = of_quorum.filter(after__in=("true", "false")).order_by("id")
-    latest = known.filter(after="false").last()
-    if latest is None:
-        return None, None
-    running = known.filter(after="true", id__lt=latest.pk).last()
-    stop = known.filter(id__gt=running.pk if running else 0).first() or latest
-    formed = known.filter(id__gt=latest.pk).first()
-    departure = _departure(stop) if _announces_stop(stop.operation) else Departure(stop.at)
-    return departure, formed.at if formed else None
-
-
-def _announces_stop(operation: Operation | None) -> bool:
-    """If a node fails while another one is being stopped, the lost quorum is attributed to that operation as well."""
-    if operation is None:
-        return False
-    is_confirmed = ANY_ROLE in (operation.impact or {}).get("objects", ())
-    return is_confirmed or operation.action == StopCluster.name or bool(operation.command.get("stops_cluster"))
 
 
 def _newest(rows: QuerySet[Any], group: str, number: str) -> QuerySet[Any]:

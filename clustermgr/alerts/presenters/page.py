@@ -84,6 +84,10 @@ RULES: dict[str, tuple["_StrPromise", "_StrPromise"]] = {
         lazy("Still out of service"),
         lazy("Something stays stopped, paused or in maintenance mode for longer than planned work takes."),
     ),
+    RuleCode.NOT_BACK: (
+        lazy("Roles did not come back"),
+        lazy("A role that ran before its cluster was shut down fails, or does not run 15 minutes after the start."),
+    ),
     RuleCode.NO_FAILOVER: (
         lazy("Cannot lose a node"),
         lazy("For an hour, roles could not have failed over, or fencing has been off."),

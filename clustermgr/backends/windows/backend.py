@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from datetime import datetime
 from typing import Protocol
 
@@ -18,7 +19,17 @@ from clustermgr.backends.windows.outage import can_start, during_outage
 from clustermgr.backends.windows.refusing_nodes import RefusingNodes
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.rights import KnownRights
-from clusters.contract.backend import MAIN_SOURCE, Answer, Observation, Question, Refused, Source, Stream, Unreachable
+from clusters.contract.backend import (
+    MAIN_SOURCE,
+    PARTLY,
+    Answer,
+    Observation,
+    Question,
+    Refused,
+    Source,
+    Stream,
+    Unreachable,
+)
 from clusters.domain.commands import Command
 from clusters.domain.incidents.node_logs import NODE_LOG, NodeLog
 from clusters.domain.items import Node
@@ -221,7 +232,8 @@ class Windows:
             return await self.observe(cursor)
         self._has_state, self._at = True, max(self._at, clock.now())
         state = during_outage(self._with_limits(observer.state), observer.errors, reason)
-        sources = (Source(MAIN_SOURCE, None, reason),)
+        error = replace(reason, params=tuple(sorted((*reason.params, PARTLY)))) if is_startable else reason
+        sources = (Source(MAIN_SOURCE, None, error),)
         return Observation(
             self._at, state, tasks, cursor=cursor, sources=sources, interval_s=INTERVAL_SECONDS, has_own_log=True,
             reported_id=observer.cluster_id,

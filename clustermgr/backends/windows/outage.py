@@ -8,9 +8,10 @@ from collections.abc import Mapping
 
 from clustermgr.backends.windows.remoting.errors import RemotingError, ServiceStopped
 from clusters.domain.commands import StartCluster, StartNode
+from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED
 from clusters.domain.items import Item, Limits, Node, key_of
 from clusters.domain.limits import refuse_all
-from clusters.domain.messages import Message
+from clusters.domain.messages import NOTHING, Message
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.item_copies import updated
@@ -28,6 +29,13 @@ def can_start(state: State, errors: Errors) -> bool:
     return any(is_stopped(node, errors) for node in state.nodes())
 
 
+def _silent(node: Node) -> Node:
+    """A node that has said that its service is stopped stays down, but no longer says so."""
+    if node.state is not NodeState.DOWN:
+        return updated(node, state=NodeState.UNKNOWN)
+    return updated(node, information=NOTHING) if node.information.code in SERVICES_STOPPED else node
+
+
 def during_outage(state: State, errors: Errors, reason: Message) -> State:
     """Return the last known state with what the errors say about nodes. All commands but the starts are refused."""
     changes: list[Item] = [updated(state.cluster, has_quorum=None)]
@@ -35,7 +43,7 @@ def during_outage(state: State, errors: Errors, reason: Message) -> State:
         if is_stopped(node, errors):
             changes.append(updated(node, state=NodeState.DOWN, information=errors[node.name.casefold()].message))
             continue
-        changes.append(node if node.state is NodeState.DOWN else updated(node, state=NodeState.UNKNOWN))
+        changes.append(_silent(node))
         if error := errors.get(node.name.casefold()):
             changes.append(Limits(str(key_of(node)), refuses=((StartNode.name, error.message),)))
     starts = (StartNode, StartCluster) if can_start(state, errors) else ()

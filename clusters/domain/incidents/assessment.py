@@ -7,7 +7,7 @@ from datetime import datetime
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents import maintenance
 from clusters.domain.incidents.circumstances import Circumstances
-from clusters.domain.incidents.conditions import lasting, modes, plans
+from clusters.domain.incidents.conditions import lasting, modes, plans, power
 from clusters.domain.incidents.conditions.core_resources import core_problems
 from clusters.domain.incidents.conditions.degraded_roles import degradation
 from clusters.domain.incidents.conditions.problems import Thresholds, find_causes, role_problems
@@ -32,17 +32,27 @@ def assess(
     Callers pass only the roles that can have a problem, because a cluster can have thousands. The consequences of
     planned work are left out. Of several problems with the same identity, the last one counts.
     """
-    stop = plans.of_stopped_cluster(state, known, now)
-    meeting = known.open[MEETING].summary if MEETING in known.open else NOTHING
-    if stop is None:
-        causes = [plans.with_failed_plan(problem, known) for problem in find_causes(state, thresholds, meeting)]
-        failures = maintenance.unexplained((*causes, *known.reported), state, known)
-        found = [*_conditions(state, known, failures, now), *_of_roles(state, roles, known), *failures]
-    else:
+    known = power.after_shutdown(state, known)
+    phase = power.phase_of(state, known, now)
+    if phase is None:
+        found = _in_operation(state, roles, known, thresholds, now)
+    elif phase.is_down and not state.cluster.has_quorum:
         # The servers of a cluster that was shut down may be off.
-        found = [stop, *(problem for problem in known.reported if problem.rule not in OF_CONTACT)]
+        found = [*(one for one in known.reported if one.rule not in OF_CONTACT), *power.of_phase(phase, state)]
+    else:
+        problems = _in_operation(state, roles, known, thresholds, now)
+        found = [*power.despite_phase(phase, problems, state, known), *power.of_phase(phase, state)]
     by_identity = {problem.identity: problem for problem in found}
     return tuple(_judged(problem, known, now) for problem in by_identity.values())
+
+
+def _in_operation(
+    state: State, roles: Iterable[Role], known: Circumstances, thresholds: Thresholds, now: datetime
+) -> list[ObjectProblem]:
+    meeting = known.open[MEETING].summary if MEETING in known.open else NOTHING
+    causes = [plans.with_failed_plan(problem, known) for problem in find_causes(state, thresholds, meeting)]
+    failures = maintenance.unexplained((*causes, *known.reported), state, known)
+    return [*_conditions(state, known, failures, now), *_of_roles(state, roles, known), *failures]
 
 
 def _conditions(

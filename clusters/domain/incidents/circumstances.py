@@ -2,22 +2,31 @@
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import NamedTuple, Protocol
 
+from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.incident import Identity, ObjectProblem
 from clusters.domain.incidents.rules import IncidentLevel
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.log import Transition
 from clusters.domain.messages import Message
-from clusters.domain.states import RoleType
-from clusters.domain.values.role_statuses import UNKNOWN, RoleStatus
+from clusters.domain.placement.recovery import starts_by_itself
+from clusters.domain.states import INTERNAL_ROLES, RoleType
+from clusters.domain.values.role_statuses import CONNECTED_STATUSES, MOVING_STATUSES, UNKNOWN, RoleStatus
 from clusters.domain.verdicts.margin import Margin
 
 Last = Mapping[Key, Transition]
 """The last change of state of each object, if it is known."""
 Latest = Callable[[Collection[Key]], Last]
+
+SAME_MOMENT = timedelta(minutes=1)
+"""The effects of one event are observed within this time, in any order."""
+RUNNING = frozenset({
+    *CONNECTED_STATUSES, *MOVING_STATUSES, RoleStatus.PAUSED, RoleStatus.PARTIAL, RoleStatus.UNMANAGED,
+})  # fmt: skip
+"""The statuses of a role that has been started."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +60,29 @@ class Past:
     formed_at: datetime | None = None
     pauses: Mapping[str, Departure] = field(default_factory=dict)
 
+    def left_with_cluster(self, departure: Departure) -> bool:
+        """Return whether a node that left then has not joined since the cluster was formed again."""
+        stop = self.departures.get(CLUSTER)
+        return bool(stop and self.formed_at and departure.at <= min(stop.at + SAME_MOMENT, self.formed_at))
+
+
+@dataclass(frozen=True, slots=True)
+class PowerCycle:
+    """A shutdown of the whole cluster, and the start after it. Neither has an operation if it was done outside.
+
+    The cluster lost its quorum at `stopped_at`, and had it again at `formed_at`.
+    """
+
+    stop: Departure
+    stopped_at: datetime | None = None
+    start: Departure | None = None
+    formed_at: datetime | None = None
+    is_starting: bool = False  # the operation of the start is open
+
+    def is_off_at(self, time: datetime) -> bool:
+        """Return whether the shutdown had begun then, and the cluster had not formed again."""
+        return self.stop.at <= time and (self.formed_at is None or time < self.formed_at)
+
 
 class Records(Protocol):
     """The stored history. Only a cluster with problems needs it, so it can be read on demand."""
@@ -65,6 +97,17 @@ class Records(Protocol):
     @property
     def starting(self) -> Collection[str]:
         """The roles whose start is an open operation."""
+
+    @property
+    def stopping(self) -> Departure | None:
+        """The open operation that shuts the cluster down."""
+
+    @property
+    def power(self) -> PowerCycle | None:
+        """The last stop of the cluster, unless that was a failure."""
+
+    def not_back(self, roles: Collection[str]) -> Mapping[str, datetime]:
+        """Return those of the roles that ran before that stop and not after it, each with its last change."""
 
     def latest(self, keys: Collection[Key]) -> Last: ...
 
@@ -82,6 +125,11 @@ class Transitions:
     past: Past = field(default_factory=Past)
     patched: Collection[str] = ()
     starting: Collection[str] = ()
+    stopping: Departure | None = None
+    power: PowerCycle | None = None
+
+    def not_back(self, roles: Collection[str]) -> Mapping[str, datetime]:
+        return {}
 
     def latest(self, keys: Collection[Key]) -> Last:
         return self.find(keys) if keys else {}
@@ -120,7 +168,12 @@ class Circumstances:
 
 def is_notable(role: Role) -> bool:
     """Return whether the role can be part of a problem of the whole cluster."""
-    return role.type is RoleType.CORE or hides_its_state(role)
+    return role.type is RoleType.CORE or hides_its_state(role) or is_awaited(role)
+
+
+def is_awaited(role: Role) -> bool:
+    """Return whether the role starts with its cluster, and does not run."""
+    return role.status not in RUNNING and starts_by_itself(role) and role.type not in INTERNAL_ROLES
 
 
 def hides_its_state(role: Role) -> bool:

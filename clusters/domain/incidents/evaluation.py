@@ -12,6 +12,7 @@ from typing import NamedTuple
 from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Last, Latest, OpenProblem, Records, Transitions
+from clusters.domain.incidents.conditions.power import MISSING_ROLES, phase_of
 from clusters.domain.incidents.conditions.problems import Thresholds, is_healthy, partners
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import (
@@ -24,6 +25,7 @@ from clusters.domain.incidents.incident import (
     Standing,
 )
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.questions import with_waiting_time
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role
@@ -98,14 +100,24 @@ def follow_step(known: Iterable[Incident], step: ObservedStep, thresholds: Thres
         if is_new and problem.subject.id not in changes:  # its plan has ended
             role = step.after.find(Role, problem.subject.id)
             changes[problem.subject.id] = RoleChange(problem.subject.id, role, role)
+    lost = _roles_not_back(due, step, circumstances)
+    changes |= {role.id: RoleChange(role.id, role, role) for role in lost if role.id not in changes}
     evaluation = _Evaluation(before, step, list(changes.values()), due, records.latest)
     evaluation.update_causes()
+    evaluation.add_roles_not_back(lost)
     evaluation.update_roles()
     evaluation.finish()
     changed = tuple(incident for identity, incident in evaluation.incidents.items() if before.get(identity) != incident)
     waiting = {key: one for key, one in step.waiting.items() if key[1].kind == Role.kind and key[1].id not in assessed}
     waiting |= {problem.identity: problem for problem in problems if problem.standing is not Standing.DUE}
     return StepResult(changed, waiting)
+
+
+def _roles_not_back(due: Sequence[ObjectProblem], step: ObservedStep, known: Circumstances) -> Sequence[Role]:
+    if all(problem.identity != MISSING_ROLES for problem in due):
+        return ()
+    phase = phase_of(step.after, known, step.until or step.at)
+    return phase.lost if phase else ()
 
 
 def open_problems(incidents: Iterable[Incident]) -> dict[Identity, OpenProblem]:
@@ -174,6 +186,14 @@ class _Evaluation:
             if identity not in self._causes and not _follows_role(identity):
                 self._end_cause(identity)
 
+    def add_roles_not_back(self, roles: Iterable[Role]) -> None:
+        """Move these roles from the incident of a shutdown, if it had one, to that of the start."""
+        for role in roles:
+            if self._incident_of.get(role.id) == QUORUM:
+                del self._incident_of[role.id], self._roles_of(QUORUM)[role.id]
+            if role.id not in self._incident_of:
+                self._add_role(MISSING_ROLES, RoleChange(role.id, role, role))
+
     def update_roles(self) -> None:
         """Follow the changed roles: in the incident that interrupted them, or in incidents of their own."""
         involved = [change.key for change in self._changes if self._is_involved(change)]
@@ -205,7 +225,9 @@ class _Evaluation:
     def _stop_waiting_for_operators(self) -> None:
         for identity, incident in self.incidents.items():
             ended_at = incident.cause_ended_at
-            if incident.is_open and ended_at and self._at - ended_at >= NOT_NEEDED_AFTER:
+            # No Auto Start means just that after a shutdown.
+            patience = timedelta(0) if incident.summary.code == SHUT_DOWN_OUTSIDE else NOT_NEEDED_AFTER
+            if incident.is_open and ended_at and self._at - ended_at >= patience:
                 roles = self._roles_of(identity)
                 for role in incident.roles:
                     if roles.get(role.id) == role and role.reason == outcomes.NEEDS_OPERATOR:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.incident import Identity, ObjectProblem
+from clusters.domain.incidents.lost_quorum import is_shutting_down
 from clusters.domain.incidents.maintenance import is_planned
 from clusters.domain.incidents.rules import RULES, RuleCode, family
 from clusters.domain.incidents.trials import is_test_role
@@ -54,7 +55,7 @@ def role_changes(before: State | None, after: State) -> Iterator[RoleChange]:
 
 def possible_causes(change: RoleChange, state: State) -> Iterator[Identity]:
     """Return what may have interrupted the role, the most extensive cause first."""
-    if not state.cluster.has_quorum:
+    if not state.cluster.has_quorum or is_shutting_down(state):
         yield QUORUM
     if role := change.before or change.after:
         yield family(RuleCode.NODE_DOWN), Key(Node.kind, role.owner)

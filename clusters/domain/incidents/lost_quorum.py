@@ -8,6 +8,11 @@ from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 
 SERVICE_STOPPED = "windows-cluster-service-stopped"
+STOPPED_WITH_CLUSTER = "service-stopped"
+SERVICES_STOPPED = frozenset({SERVICE_STOPPED, STOPPED_WITH_CLUSTER, "cluster-service-stopped"})
+"""The information of a node that responds, but whose Cluster service or Pacemaker is stopped."""
+SHUT_DOWN_OUTSIDE = "incident-shut-down-outside"
+LOST = frozenset({"incident-no-quorum", "incident-frozen"})
 QUORUM_IN_DOUBT = "incident-quorum-in-doubt"
 WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "waits-for-all-nodes", "no-quorum-demotes", "no-quorum-fences"})
 """What all nodes of a Pacemaker cluster say then. Those that do not respond are unknown."""
@@ -15,7 +20,7 @@ WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "waits-for-all-nodes", "no-qu
 
 def waits_for_quorum(incident: Incident) -> bool:
     """Return whether the roles of the incident wait until the cluster has its quorum again."""
-    is_lost = incident.summary.code in ("incident-no-quorum", "incident-frozen")
+    is_lost = incident.summary.code in (*LOST, SHUT_DOWN_OUTSIDE)
     return is_lost and incident.is_open and incident.cause_ended_at is None
 
 
@@ -27,11 +32,17 @@ def may_lack_quorum(incident: Incident, state: State) -> bool:
 
 
 def has_stopped_services(state: State) -> bool:
-    return any(node.information.code == SERVICE_STOPPED for node in state.nodes())
+    """Return whether stopped services may have cost the quorum. With quorum, Pacemaker can be stopped on any node."""
+    return not state.cluster.has_quorum and any(node.information.code in SERVICES_STOPPED for node in state.nodes())
+
+
+def is_shutting_down(state: State) -> bool:
+    """Return whether all members of a Pacemaker cluster were told to stop. It has quorum until its roles have."""
+    return any(remark.code == "all-nodes-shutting-down" for remark in state.cluster.remarks)
 
 
 def is_missing(node: Node) -> bool:
     """Return whether the node neither is a member nor is known to wait for the others."""
     if node.information.code in WITHOUT_QUORUM:
         return node.state is NodeState.UNKNOWN
-    return node.state not in IN_SERVICE and node.information.code not in (SERVICE_STOPPED, "waiting-for-quorum")
+    return node.state not in IN_SERVICE and node.information.code not in (*SERVICES_STOPPED, "waiting-for-quorum")

@@ -17,6 +17,7 @@ from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.emptied_nodes import keeps_only_offline_roles
 
 STOPPED_IN_ORDER = "node-left"  # the message of a node whose cluster service was stopped
+FENCING_FAILED = "node-fencing-failed"
 NOT_RETURNED = "patching-node-not-returned"
 HELD = frozenset({"resource-unmanaged", "why-stopped-by-administrator", "why-all-stopped", "why-ticket-missing"})
 """Reasons for which a role stays offline although it is wanted online: administrators decided so."""
@@ -37,6 +38,9 @@ def _explains(problem: ObjectProblem, state: State, known: Circumstances, away: 
     match problem.rule:
         case RuleCode.NODE_DOWN | RuleCode.NODE_ISOLATED:
             return problem.subject.id in away and problem.summary.code != NOT_RETURNED
+        case RuleCode.NODE_TO_BE_FENCED:  # Pacemaker fences the nodes that it has not seen since its start
+            node = state.find(Node, problem.subject.id)
+            return bool(node and problem.summary.code != FENCING_FAILED and is_missing_since_shutdown(node, known))
         case RuleCode.QUORUM:
             is_at_risk = problem.level is IncidentLevel.WARNING
             return is_at_risk and bool(away) and margin_with(away, state) > state.cluster.survives
@@ -63,7 +67,17 @@ def _nodes_in_work(state: State, known: Circumstances) -> set[str]:
         if node.state is NodeState.JOINING
         or _is_in_maintenance(node, last.get(key_of(node)), known.losing)
         or _is_patched(node, state, known)
+        or is_missing_since_shutdown(node, known)
     }
+
+
+def is_missing_since_shutdown(node: Node, known: Circumstances) -> bool:
+    """Return whether the node has left in a shutdown of its cluster, and has not joined after the start."""
+    if node.state in IN_SERVICE:
+        return False
+    past = known.records.past
+    departure = past.departures.get(key_of(node))
+    return departure is not None and past.left_with_cluster(departure) and known.records.power is not None
 
 
 def _is_patched(node: Node, state: State, known: Circumstances) -> bool:

@@ -25,6 +25,7 @@ class RuleCode(StrEnum):
     NODE_OVERFILLED = "node-overfilled"
     ROLES_TOGETHER = "roles-together"
     ROLE_FAILED = "role-failed"
+    NOT_BACK = "roles-not-back"
     ROLE_DEGRADED = "role-degraded"
     RUNNING_TWICE = "running-twice"
     REPLICATION = "replication"
@@ -92,6 +93,7 @@ RULES: dict[str, Rule] = {
         Rule(RuleCode.NODE_OVERFILLED, _W, only_after_min=2),
         Rule(RuleCode.ROLES_TOGETHER, _W, only_after_min=30),
         Rule(RuleCode.ROLE_FAILED, _C, only_after_min=2),
+        Rule(RuleCode.NOT_BACK, _C, only_after_min=2),
         Rule(RuleCode.ROLE_DEGRADED, _W),
         Rule(RuleCode.RUNNING_TWICE, _C),
         Rule(RuleCode.REPLICATION, _C, only_after_min=5),
@@ -149,7 +151,7 @@ STATE_RULES = frozenset(RuleCode) - {
 
 NO_FAILURES = (
     RuleCode.DRIFT, RuleCode.REPLICATION, RuleCode.OUT_OF_SERVICE, RuleCode.NO_FAILOVER, RuleCode.ROLE_DEGRADED,
-    RuleCode.STATE_UNKNOWN, RuleCode.VOLUME_UNREACHABLE,
+    RuleCode.STATE_UNKNOWN, RuleCode.VOLUME_UNREACHABLE, RuleCode.NOT_BACK,
 )  # fmt: skip
 """Rules that do not say that their object has failed."""
 

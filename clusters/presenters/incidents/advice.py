@@ -21,6 +21,10 @@ ADVICE: Mapping[str, tuple[Promise, Promise]] = {
         lazy("Put it back into service"),
         lazy("Do that when the work is done. If the work takes longer, acknowledge this incident."),
     ),
+    RuleCode.NOT_BACK: (
+        lazy("Check the nodes and the storage"),
+        lazy("Roles often fail to start because a node or a volume was not ready in time."),
+    ),
     RuleCode.NO_FAILOVER: (
         lazy("Make sure that roles can fail over"),
         lazy("Otherwise the failure of one node keeps roles down, or starts them twice."),

@@ -12,9 +12,12 @@ from clusters.domain.incidents.causes import QUORUM_AT_RISK
 from clusters.domain.incidents.conditions.degraded_roles import STUCK
 from clusters.domain.incidents.failed_nodes import removal_hint
 from clusters.domain.incidents.incident import Incident
+from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED, SHUT_DOWN_OUTSIDE
+from clusters.domain.incidents.maintenance import FENCING_FAILED
 from clusters.domain.incidents.paused_machines import SuspectVolume, VolumeTrouble, suspect_volumes
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Item, Node, Resource, Role, Witness, key_of
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.state import State
 from clusters.domain.states import DiskState, NodeState, RoleState, WitnessKind, WitnessState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -28,7 +31,6 @@ from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.sentences import sentence
 
-FENCING_FAILED = "node-fencing-failed"
 ENDS_FOR_DISKS = {
     DiskState.OFFLINE: "bring-disk-online",
     DiskState.MAINTENANCE: "maintenance-off",
@@ -70,13 +72,22 @@ def steps_after_advice(cluster: Cluster, incident: Incident) -> list[NextStep]:
     return _first_offer(cluster, node, ["confirm-off"], text)
 
 
-def start_of_stopped_cluster(cluster: Cluster) -> list[NextStep]:
-    """Windows only says that it has no quorum if every node responds, so none of them lacks power."""
-    info = state_of(cluster).cluster
-    if Trait.WINDOWS not in info.traits or info.has_quorum is not False:
+def start_of_stopped_cluster(cluster: Cluster, incident: Incident) -> list[NextStep]:
+    """Return the start, if the cluster was shut down, or if every node says that its service is stopped."""
+    state = state_of(cluster)
+    if incident.summary.code == SHUT_DOWN_OUTSIDE:
+        text = _("First find out why it was shut down, and whether power and storage are back.")
+        return _first_offer(cluster, state.cluster, ["start-cluster"], text) or [_switch_on(cluster)]
+    if not all(node.information.code in SERVICES_STOPPED for node in hosts_among(state.nodes())):
         return []
     text = _("The Cluster service is stopped on all nodes. If nobody has stopped it, read their last events first.")
-    return _first_offer(cluster, info, ["start-cluster"], text)
+    return _first_offer(cluster, state.cluster, ["start-cluster"], text)
+
+
+def _switch_on(cluster: Cluster) -> NextStep:
+    title = _("Switch on the storage, and then all servers together")
+    text = _("Choose Start cluster if the cluster does not form by itself.")
+    return NextStep(title, text, _("Open the overview"), reverse("cluster", args=[cluster.slug]))
 
 
 def unblocking_steps(cluster: Cluster) -> Iterator[NextStep]:

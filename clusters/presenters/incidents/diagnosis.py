@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.incidents.incident import Incident
-from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE, is_missing, may_lack_quorum, waits_for_quorum
 from clusters.domain.incidents.paused_machines import (
     PAUSED_BY_STORAGE,
     VolumeTrouble,
@@ -48,6 +48,9 @@ def present_diagnosis(
     state = state_of(cluster)
     summary = cause_text(incident, names) if incident.roles else ""
     is_general = incident.summary.code == f"incident-{incident.rule}"
+    if incident.summary.code == SHUT_DOWN_OUTSIDE:
+        text = _("Who stopped it is not known. It may have been UPS software.")
+        return Diagnosis(_("the cluster was shut down"), joined(plain(summary), plain(text)))
     if waits_for_quorum(incident) or may_lack_quorum(incident, state):
         return _missing_nodes(state, names) or Diagnosis(
             "", plain(summary or _("No group of nodes reports a majority."))

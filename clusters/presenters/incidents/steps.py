@@ -129,7 +129,7 @@ def _cause_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
     if incident.cause_ended_at or incident.ended_at:
         return
     if waits_for_quorum(incident) or may_lack_quorum(incident, state_of(cluster)):
-        yield from _quorum_steps(cluster)
+        yield from _quorum_steps(cluster, incident)
         return
     if incident.rule in (RuleCode.DRAIN_STUCK, RuleCode.ROLE_FAILED):
         yield from _leaving_steps(cluster, incident)
@@ -159,9 +159,10 @@ def _advice_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
         yield NextStep(str(title), str(text), label, subject_href(cluster, incident.subject))
 
 
-def _quorum_steps(cluster: Cluster) -> Iterator[NextStep]:
-    if start := start_of_stopped_cluster(cluster):
+def _quorum_steps(cluster: Cluster, incident: Incident) -> Iterator[NextStep]:
+    if start := start_of_stopped_cluster(cluster, incident):
         yield from start
+        yield from unblocking_steps(cluster)
         return
     text = _("Check their power, their network and their cluster service. With enough votes, the roles start again.")
     yield NextStep(_("Bring the missing nodes back"), text, _("Open the nodes"), reverse("nodes", args=[cluster.slug]))

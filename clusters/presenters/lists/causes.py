@@ -4,11 +4,11 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.db.models import QuerySet
-
 from clusters.domain.incidents.causes import by_cause, lost_paths
+from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.incidents.harm import Rank, harm_of, is_still_down, rank, rank_of_lost_quorum
 from clusters.domain.incidents.incident import SETTLED, IncidentOutcome
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.outcomes import is_running, outcome_of
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node, Role
@@ -19,10 +19,9 @@ from clusters.domain.states import INTERNAL_ROLES
 from clusters.incidents.margins import margin_now
 from clusters.incidents.records import cause_of_row, summary_of
 from clusters.models import Cluster, Incident
-from clusters.models.query_internals import Prepared
-from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, state_of
+from clusters.presenters.current_state import cache_id, cached_until_change, state_of
+from clusters.presenters.lists.circumstances import open_rows, power_phase
 from clusters.presenters.lists.preempted import preempted_roles
-from clusters.presenters.past_records import open_incidents
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -68,8 +67,7 @@ class CommonCause:
 @cached_until_change
 def open_causes(cluster: Cluster) -> tuple[CommonCause, ...]:
     """Return the causes of all open incidents, the most harmful first."""
-    rows = open_incidents(cluster, _incidents(cluster.pk)) if moment_of(cluster) else _open_now(cluster.pk)
-    groups = by_cause(rows, cause_of_row)
+    groups = by_cause((row for row in open_rows(cluster) if not _is_being_undone(cluster, row)), cause_of_row)
     spare = spare_nodes(cluster) if groups else 0
     preempted = _preempted(cluster, groups)
     causes = (_cause(rows, state_of(cluster), spare, preempted.get(rows[0].pk, ())) for rows in groups)
@@ -87,11 +85,12 @@ def spare_nodes(cluster: Cluster) -> int:
     return margin_now(cache_id(cluster), state).certain if state.cluster.has_quorum else -1
 
 
-def _incidents(cluster: int) -> QuerySet[Incident]:
-    return Incident.objects.filter(cluster=cluster).order_by("pk")
-
-
-_open_now = Prepared(lambda cluster: _incidents(cluster).filter(ended_at=None))
+def _is_being_undone(cluster: Cluster, row: Incident) -> bool:
+    """The incident of a shutdown stays open until its roles run again. Pages show the start instead."""
+    if row.rule != RuleCode.QUORUM or summary_of(row).code != SHUT_DOWN_OUTSIDE:
+        return False
+    phase = power_phase(cluster)
+    return phase is not None and phase.stage is PowerStage.STARTING
 
 
 def _preempted(cluster: Cluster, groups: Sequence[Sequence[Incident]]) -> dict[int, list[Role]]:

@@ -22,8 +22,9 @@ from clusters.incidents.records import without_roles
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.causes import CommonCause, open_causes, spare_nodes
+from clusters.presenters.lists.circumstances import NEVER, identity_of
 from clusters.presenters.lists.down import failure_title
-from clusters.presenters.lists.problems import NEVER, identity_of, problems_of
+from clusters.presenters.lists.problems import problems_of
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.incident_texts import cause_text, paths_title

@@ -11,11 +11,11 @@ from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import pgettext
 
 from clusters.domain.commands import CLUSTER, PatchNode, PauseNode, ShutDownNode, StopNode
-from clusters.domain.incidents.conditions import modes, plans
+from clusters.domain.incidents.conditions import modes, plans, power
 from clusters.domain.incidents.conditions.core_resources import CORE_OFFLINE
 from clusters.domain.incidents.incident import ObjectProblem, Standing
-from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED
-from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.incidents.lost_quorum import SERVICE_STOPPED, STOPPED_WITH_CLUSTER
+from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.operations import OPEN
@@ -24,8 +24,9 @@ from clusters.domain.states import DrainState, NodeState
 from clusters.models import Cluster, Operation
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.circumstances import assessed_at, identity_of, power_phase, records_of
 from clusters.presenters.lists.extras import Extras, Find
-from clusters.presenters.lists.problems import assessed_at, identity_of, is_shut_down, problems_of, records_of
+from clusters.presenters.lists.problems import is_shut_down, problems_of
 from clusters.presenters.past_records import open_operations, operation_then, requested
 from clusters.presenters.subject_urls import subject_href
 from clusters.presenters.words.states import StateMark
@@ -37,7 +38,9 @@ RESTARTING = lazy("%(name)s is restarting")
 DRAINING = lazy("Draining %(name)s")
 ROLE_OFF = lazy("%(name)s is off for other work")
 TITLES: Mapping[str, Promise] = {
-    plans.CLUSTER_OFF: lazy("%(name)s is shut down"),
+    power.CLUSTER_STOPPING: lazy("%(name)s is shutting down"),
+    power.CLUSTER_OFF: lazy("%(name)s is shut down"),
+    power.CLUSTER_STARTING: lazy("%(name)s is starting"),
     plans.NODE_OFF: lazy("%(name)s is out of service"),
     plans.NOT_RESTARTED: RESTARTING,
     plans.NODE_PAUSED: lazy("%(name)s is paused"),
@@ -156,19 +159,23 @@ def excused_nodes(cluster: Cluster) -> Mapping[str, StateMark]:
     down = [node for node in state_of(cluster).all(Node) if node.state in (NodeState.DOWN, NodeState.ISOLATED)]
     if not down:
         return {}
+    phase = power_phase(cluster)
     if is_shut_down(cluster):
         return dict.fromkeys((node.id for node in down), StateMark("maint", "work", pgettext("state", "Shut down")))
     work = {one.subject.id: one for one in present_work(cluster) if one.subject.kind == Node.kind}
     overdue = {problem.subject.id for problem in problems_of(cluster) if problem.summary.code == plans.NODE_OFF}
+    failed = {problem.subject.id for problem in problems_of(cluster) if is_node_failure(problem.rule)}
     marks = {}
     for node in down:
         if node.id in work and work[node.id].is_restart:
             marks[node.id] = StateMark("busy", "work", _("Restarting"))
         elif node.id in work:
             marks[node.id] = StateMark("maint", "work", _("Out of service"))
+        elif phase and phase.stage is power.PowerStage.STOPPING and node.id not in failed:
+            marks[node.id] = StateMark("maint", "work", pgettext("state", "Shut down"))
         elif node.id in overdue:
             marks[node.id] = StateMark("warn", "warn", _("Out of service"))
-        elif node.information.code == SERVICE_STOPPED:  # it still has power, unlike those that do not respond
+        elif node.information.code in (SERVICE_STOPPED, STOPPED_WITH_CLUSTER):  # unlike a silent one, it has power
             marks[node.id] = StateMark("warn", "warn", _("Service stopped"))
     return marks
 

@@ -6,10 +6,11 @@ successive states, so only the others are counted again.
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from operator import attrgetter
 from typing import Any
 
+from clusters.domain.incidents.circumstances import is_awaited
 from clusters.domain.items import Role
 from clusters.domain.observing.changes import ItemChange
 from clusters.domain.state import State
@@ -41,6 +42,7 @@ class RoleCounts:
     with_issues: dict[str, Role]
     core: frozenset[str]
     storage: int = 0  # roles that the list has, although they are no workloads
+    awaited: dict[str, Role] = field(default_factory=dict)
 
     @property
     def total(self) -> int:
@@ -99,6 +101,7 @@ def count(state: State) -> RoleCounts:
         {role.id: role for role, severity in zip(roles, severities, strict=True) if severity >= NEEDS_ATTENTION},
         frozenset(role.id for role in state.all(Role) if role.type == core),
         len(roles) - len(workloads),
+        {role.id: role for role in roles if is_awaited(role)},
     )
 
 
@@ -115,6 +118,7 @@ def _updated(counts: RoleCounts, removed: Iterable[Any], added: Iterable[Any]) -
     severity = counts.severity.copy()
     chips = counts.chips.copy()
     with_issues = dict(counts.with_issues)
+    awaited = dict(counts.awaited)
     core = counts.core
     for sign, roles in ((-1, removed), (1, added)):
         for role in roles:
@@ -131,4 +135,8 @@ def _updated(counts: RoleCounts, removed: Iterable[Any], added: Iterable[Any]) -
             with_issues.pop(role.id, None)
             if sign > 0 and role_severity(role) >= NEEDS_ATTENTION:
                 with_issues[role.id] = role
-    return RoleCounts(+statuses, +owners, +severity, +chips, with_issues, core, severity.total() - statuses.total())
+            awaited.pop(role.id, None)
+            if sign > 0 and is_awaited(role):
+                awaited[role.id] = role
+    storage = severity.total() - statuses.total()
+    return RoleCounts(+statuses, +owners, +severity, +chips, with_issues, core, storage, awaited)

@@ -1,15 +1,17 @@
 """The summary of a cluster for the status strip, the tree and the start page."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext
 
 from clusters.contract.backend import DATA_MISSING, STILL_READING
 from clusters.contract.member_checks import ENDPOINT_SOURCE
+from clusters.domain.incidents.conditions.power import CLUSTER_OFF, FAILED_TO_START, NOT_BACK, PowerStage
 from clusters.domain.incidents.harm import SEVERITIES, Harm
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.rules import RuleCode
 from clusters.domain.items import ClusterInfo, Disk, Network, Node, Role, Witness
 from clusters.domain.state import State
@@ -19,20 +21,24 @@ from clusters.ledger.sources import MAIN
 from clusters.models import Cluster, Source
 from clusters.presenters.current_state import cache_id, cached_until_change, moment_of, snapshot_of, state_of
 from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.circumstances import sources_of
 from clusters.presenters.lists.down import down_sentence, headline
 from clusters.presenters.lists.issues import Issue, find_issues
+from clusters.presenters.lists.power import Power, power_of
 from clusters.presenters.lists.present_work import Work, excused_nodes, planned_problems, present_work
-from clusters.presenters.lists.problems import count_unknown_roles, down_roles, is_shut_down, sources_of
+from clusters.presenters.lists.problems import count_unknown_roles, down_roles, is_shut_down
 from clusters.presenters.lists.quorum import QuorumWords, quorum_words, with_margin
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts
 from clusters.presenters.lists.state_severities import severities_by_kind
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.power import power_headline, stage_mark
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
 WITHOUT_QUORUM = frozenset({"no-view-with-quorum", "no-quorum-demotes", "no-quorum-fences", "waits-for-all-nodes"})
 """Error codes if only nodes without quorum respond."""
+OF_POWER = frozenset({SHUT_DOWN_OUTSIDE, NOT_BACK, FAILED_TO_START})
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +98,16 @@ class ClusterSummary:
     down_roles: int = 0
     unknown_roles: int = 0
     last_margin: str = ""  # of a cluster that does not respond
+    power: Power | None = None
+
+    @property
+    def leading_power(self) -> Power | None:
+        """The shutdown or start, unless another failure comes first. Warnings do not."""
+        if self.power is None or not self.issues:
+            return self.power
+        first = self.issues[0]
+        is_own = first.problem.summary.code in OF_POWER
+        return self.power if is_own or first.rank.harm >= Harm.WARNING else None
 
     @property
     def issue_count(self) -> int:
@@ -106,8 +122,8 @@ class ClusterSummary:
     @property
     def headline(self) -> str:
         harm = self.issues[0].rank.harm if self.issues else None
-        if harm is None and self.is_shut_down:
-            return self.mark.word
+        if self.leading_power:
+            return power_headline(self.leading_power.stage, len(self.leading_power.lost))
         if harm is None and self.work:
             harm = Harm.PLANNED
         down = [node for node in self.nodes if node.state is NodeState.DOWN and node.id not in self.excused_nodes]
@@ -167,7 +183,7 @@ def summarize(cluster: Cluster) -> ClusterSummary:
     issues, work, excused = find_issues(cluster), present_work(cluster), excused_nodes(cluster)
     down, unknown = down_roles(cluster), count_unknown_roles(cluster, contact.old)
     worst = SEVERITIES[issues.worst[0].rank.harm] if issues.worst else CHANGING * bool(work)
-    is_off = is_shut_down(cluster)
+    is_off, power = is_shut_down(cluster), power_of(cluster)
     is_silent = contact.old and not contact.without_quorum
     nodes_down = [node for node in state.nodes() if node.state is NodeState.DOWN and node.id not in excused]
     of_nodes = [states.node_severity(node) for node in state.all(Node) if node.id not in excused]
@@ -178,7 +194,7 @@ def summarize(cluster: Cluster) -> ClusterSummary:
         slug=cluster.slug, name=cluster.name, backend=cluster.backend, description=_translated(cluster.description),
         profile=(info.profile if info else "") or cluster.profile, severity=worst,
         worst_severity=_badges(cluster, badges, worst), severity_of_states=max(of_contact, *of_states.values()),
-        mark=_mark(worst, is_shut_down=is_off), info=info, quorum=_at_most(quorum, worst), nodes=state.nodes(),
+        mark=_mark(worst, power, issues.worst), info=info, quorum=_at_most(quorum, worst), nodes=state.nodes(),
         roles=roles.total, statuses=dict(roles.statuses), roles_on=roles.owners,
         disks=len(state.all(Disk)), networks=len(state.all(Network)), contact=contact, issues=issues.worst,
         issues_by_harm=issues.by_harm, are_issues_seen=issues.are_seen, work=work,
@@ -186,12 +202,18 @@ def summarize(cluster: Cluster) -> ClusterSummary:
         hint=sentence(info.hint, names_of(state)) if info else "", is_copy=cluster.is_copy,
         down=down_sentence(down, 0 if is_silent else unknown, open_causes(cluster), nodes_down),
         down_roles=len(down), unknown_roles=unknown, last_margin=_last_margin(cluster, state) if is_silent else "",
+        power=power,
     )  # fmt: skip
 
 
-def _mark(severity: int, *, is_shut_down: bool) -> StateMark:
+def _mark(severity: int, power: Power | None, issues: Sequence[Issue]) -> StateMark:
+    """Return the level of the cluster, with the word of its phase if that is the reason for the level."""
     mark = states.mark(states.CLUSTER, severity)
-    return replace(mark, word=pgettext("state", "Shut down")) if is_shut_down and severity == CHANGING else mark
+    if power is None or power.stage is PowerStage.STARTED:
+        return mark
+    if issues and issues[0].problem.summary.code not in (SHUT_DOWN_OUTSIDE, CLUSTER_OFF):
+        return mark
+    return stage_mark(power.stage, mark.tone)
 
 
 def _at_most(quorum: QuorumWords, severity: int) -> QuorumWords:

@@ -73,11 +73,12 @@ def finish_stop(engine: Engine) -> None:
         engine.after(CHECK_MS, "stop-cluster", "stop-cluster")
         return
     engine.memo.pop("stopping", None)
+    outcome = services.without_quorum(engine)
     engine.memo["stopped"] = True
     with engine.caused_by(why):
         engine.change(engine.facts.cluster, has_quorum=False, forced=False, current_host="")
         for node in members(engine):
-            services.set_service(engine, node, Service.STOPPED)
+            services.set_service(engine, node, Service.STOPPED, say("service-stopped"))
             volumes.node_left(engine, node)
         votes.apply(engine, votes.present_votes(engine))
         witness.cluster_stopped(engine)
@@ -90,4 +91,4 @@ def finish_stop(engine: Engine) -> None:
         for role in engine.facts.all(Role):
             role_changes.settle(engine, role.id)
         membership.check_heartbeats(engine)
-    engine.finish(key)
+    engine.finish(key, outcome)

@@ -48,7 +48,8 @@ def stopped(draft: Draft) -> State:
 
 
 def _node(node: Node) -> Node:
-    node = updated(node, state=NodeState.DOWN, until=None, memory_used_mb=0, information=NOTHING, remarks=())
+    answer = say("service-stopped")
+    node = updated(node, state=NodeState.DOWN, until=None, memory_used_mb=0, information=answer, remarks=())
     if node.drain is DrainState.DRAINING:
         return updated(node, drain=DrainState.NONE, drain_done=0, drain_total=0)
     return node

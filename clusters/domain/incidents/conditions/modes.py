@@ -3,12 +3,11 @@
 from collections.abc import Callable, Iterator, Sequence
 
 from clusters.domain.commands import CLUSTER
-from clusters.domain.incidents.circumstances import Departure, Records
+from clusters.domain.incidents.circumstances import SAME_MOMENT, Departure, Records
 from clusters.domain.incidents.conditions.lasting import lacks_mount
 from clusters.domain.incidents.conditions.plans import (
     FROM_OUTSIDE,
     REQUESTED,
-    SAME_MOMENT,
     departure_of,
     is_in_maintenance_mode,
     planned,

@@ -1,14 +1,13 @@
-"""Nodes, clusters and roles that are stopped on purpose: how long that is planned, and which problem it is then."""
+"""Nodes and roles that are stopped on purpose: how long that is planned, and which problem it is then."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from clusters.domain.commands import CLUSTER
-from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, Past
+from clusters.domain.incidents.circumstances import SAME_MOMENT, Circumstances, Departure, Failure
 from clusters.domain.incidents.conditions.problems import is_down, is_failed
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
-from clusters.domain.incidents.maintenance import is_planned
+from clusters.domain.incidents.maintenance import is_missing_since_shutdown, is_planned
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
 from clusters.domain.items import Item, Node, Role, key_of
 from clusters.domain.keys import Key
@@ -30,10 +29,7 @@ JOINING = timedelta(minutes=10)
 """For a node that is missing after the cluster has started."""
 ROLE_STOPPED = timedelta(minutes=30)
 """For a role that should run, but is off because of other work."""
-SAME_MOMENT = timedelta(minutes=1)
-"""The effects of one event are observed within this time, in any order."""
 
-CLUSTER_OFF = "incident-cluster-left-off"
 NODE_OFF = "incident-node-left-off"
 NODE_PAUSED = "incident-left-paused"
 NODE_JOINING = "incident-node-joining"
@@ -60,29 +56,10 @@ def departure_of(change: Transition | None) -> Departure | None:
     return Departure(change.at, change.operation) if change else None
 
 
-def of_stopped_cluster(state: State, known: Circumstances, now: datetime) -> ObjectProblem | None:
-    """Return the plan of a cluster that the console has shut down. Any other stop is a lost quorum."""
-    incident = known.open.get((RuleCode.QUORUM.value, CLUSTER))
-    if state.cluster.has_quorum or (incident and incident.level is IncidentLevel.CRITICAL):
-        return None
-    stop = _stop_of_cluster(state, known, now)
-    if stop is None or not stop.operation:
-        return None
-    failure = known.records.failures([CLUSTER]).get(CLUSTER)
-    if failure and _follows(failure, stop):
-        return None
-    return planned(state.cluster, say(CLUSTER_OFF), stop)
-
-
-def _stop_of_cluster(state: State, known: Circumstances, now: datetime) -> Departure | None:
-    """While the servers are off, the quorum is unknown. The state may be earlier than the records."""
-    past = known.records.past
-    stop = past.departures.get(CLUSTER)
-    if stop and stop.at <= now and (past.formed_at is None or now < past.formed_at):
-        return stop
-    if state.cluster.has_quorum is False:
-        return departure_of(known.records.latest([CLUSTER]).get(CLUSTER))
-    return None
+def has_failed_since(key: Key, departure: Departure, known: Circumstances) -> bool:
+    """Return whether the last operation of the object has failed after it went out of service."""
+    failure = known.records.failures([key]).get(key)
+    return failure is not None and _follows(failure, departure)
 
 
 def of_nodes(
@@ -96,7 +73,7 @@ def of_nodes(
         if node.state is NodeState.JOINING:
             change = known.records.latest([key_of(node)]).get(key_of(node))
             yield planned(node, say(NODE_JOINING), departure_of(change), FROM_OUTSIDE)
-        elif node.state in (NodeState.DOWN, NodeState.ISOLATED):
+        elif node.state in (NodeState.DOWN, NodeState.ISOLATED) or is_missing_since_shutdown(node, known):
             yield _of_node_that_is_down(node, known, now)
         elif is_in_maintenance_mode(node):
             request = known.records.mode_requests([key_of(node)]).get(key_of(node))
@@ -133,18 +110,13 @@ def _of_node_that_is_down(node: Node, known: Circumstances, now: datetime) -> Ob
     if departure and failure and _follows(failure, departure) and failure.at <= now + SAME_MOMENT and not is_patched:
         why = to_parameter([failure.reason or say("outcome-unknown")])
         return problem_of(RuleCode.NODE_DOWN, node, say(DOWN_AFTER_FAILURE, action=failure.action, why=why))
-    if departure and _left_with_cluster(departure, records.past):
+    if departure and records.past.left_with_cluster(departure):
         missing = problem_of(RuleCode.NODE_DOWN, node, say(NOT_JOINED))
         return replace(missing, standing=Standing.PLANNED, since=records.past.formed_at, wait=JOINING)
     if departure and departure.is_restart and not is_patched:
         restart = planned(node, say(NOT_RESTARTED), departure, RESTART)
         return replace(restart, rule=RuleCode.NODE_DOWN.value, level=IncidentLevel.CRITICAL)
     return planned(node, say(NODE_OFF), departure, REQUESTED if is_patched else None)
-
-
-def _left_with_cluster(departure: Departure, past: Past) -> bool:
-    stop = past.departures.get(CLUSTER)
-    return bool(stop and past.formed_at and departure.at <= min(stop.at + SAME_MOMENT, past.formed_at))
 
 
 def _follows(failure: Failure, departure: Departure) -> bool:

@@ -111,9 +111,14 @@ def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
         yield problem_of(RuleCode.REPLICATION, role, say("incident-replica-too-old"), IncidentLevel.WARNING)
 
 
+def has_failed(role: Role) -> bool:
+    """Return whether the cluster reports a failure of the role, and not only that it does not run."""
+    return role_severity(role.status) == CRITICAL or role.state is RoleState.FAILED
+
+
 def is_failed(role: Role) -> bool:
     """Return whether the role does not run although it should, and nothing is in progress that would start it."""
-    if role_severity(role.status) == CRITICAL or role.state is RoleState.FAILED:
+    if has_failed(role):
         return True
     is_offline = role.state is RoleState.OFFLINE and starts_by_itself(role)
     return is_offline and not is_held(role) and not waits_for_others(role)

@@ -15,6 +15,18 @@ SENTENCES = Sentences(
             "others start."
         ),
         "incident-repair-lasts": lazy("Its repair has not finished after a day, so it still lacks copies."),
+        "incident-shut-down-outside": lazy("All nodes have left the cluster in order. Nobody requested that here."),
+        "incident-cluster-stopping": lazy("The cluster is still shutting down."),
+        "incident-cluster-starting": lazy("The cluster is still starting."),
+        **dict.fromkeys(
+            ("incident-not-back", "incident-failed-with-cluster"),
+            ngettext_lazy(
+                "%(names)s ran before the shutdown, and does not run now.",
+                "%(names)s ran before the shutdown, and do not run now.",
+                "count",
+            ),
+        ),
+        "service-stopped": lazy("The Cluster service is stopped."),
         "incident-no-margin": lazy("The next node failure stops the cluster."),
         "incident-small-margin": ngettext_lazy(
             "The quorum survives only %(count)s more failure.",

@@ -7,7 +7,7 @@ import pytest
 
 from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.assessment import assess
-from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, OpenProblem, Past
+from clusters.domain.incidents.circumstances import Circumstances, Departure, Failure, OpenProblem, Past, PowerCycle
 from clusters.domain.incidents.conditions.degraded_roles import repeated_restarts
 from clusters.domain.incidents.conditions.problems import is_healthy
 from clusters.domain.incidents.incident import Standing, problem_of
@@ -71,6 +71,12 @@ class Records:
     changes: tuple = ()
     failed: dict = field(default_factory=dict)
     modes: dict = field(default_factory=dict)
+    stopping: Departure | None = None
+    power: PowerCycle | None = None
+    away: dict = field(default_factory=dict)
+
+    def not_back(self, roles):
+        return {role: at for role, at in self.away.items() if role in roles}
 
     def latest(self, keys):
         return {change.key: change for change in self.changes if change.key in keys}
@@ -120,7 +126,9 @@ def test_a_healthy_cluster_has_no_problem():
 
 def stop(ago=HOUR, operation="7", formed_ago=None, **more):
     formed_at = None if formed_ago is None else NOW - formed_ago
-    return Records(Past({CLUSTER: Departure(NOW - ago, operation)}, formed_at), **more)
+    loss = Departure(NOW - ago, operation)
+    cycle = PowerCycle(loss, loss.at, formed_at=formed_at) if operation else None
+    return Records(Past({CLUSTER: loss}, formed_at), power=cycle, **more)
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,21 @@
+"""Whether a cluster that has stopped without an operation of the console was shut down, or has failed."""
+
+from collections.abc import Collection, Iterable
+
+STOPPED_TOGETHER = "cluster-stopped"
+"""The evidence of a simulated cluster."""
+SERVICE_STOPPED = 1063
+NODE_REMOVED = 1135
+QUORUM_LOST = 1177
+EVENTS = (SERVICE_STOPPED, NODE_REMOVED, QUORUM_LOST)
+
+
+def have_left_in_order(nodes: Collection[str], events: Iterable[tuple[int, str]]) -> bool:
+    """Return whether each of the nodes that have left has stopped its service. `events` are codes with their nodes.
+
+    A node that has failed before, and was stopped after its return, has left in order. So the oldest events are first.
+    """
+    last = {node: code for code, node in events}
+    if QUORUM_LOST in last.values():
+        return False
+    return bool(nodes) and all(last.get(node) == SERVICE_STOPPED for node in nodes)

@@ -1,0 +1,67 @@
+"""Reads from the history which roles ran before a shutdown of their cluster, and which of them have run since."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from datetime import datetime, timedelta
+from functools import cached_property
+
+from django.db.models import Max, QuerySet
+
+from clusters.domain.incidents.circumstances import RUNNING, PowerCycle
+from clusters.domain.items import Role
+from clusters.domain.keys import Key
+from clusters.incidents import history
+from clusters.models import Transition
+
+ROLES_STOP_WITHIN = timedelta(hours=1)
+"""Before a cluster that somebody shuts down outside the console loses its quorum."""
+
+
+class ReturningRoles:
+    """`formed` is the number of the change with which the cluster has formed again, if it has."""
+
+    def __init__(self, changes: QuerySet[Transition], cycle: PowerCycle, formed: int | None) -> None:
+        is_request_known = cycle.stopped_at is None or cycle.stop.at < cycle.stopped_at
+        since = cycle.stop.at if is_request_known else cycle.stop.at - ROLES_STOP_WITHIN
+        self._statuses = changes.filter(kind=Role.kind, what="status", at__gte=since)
+        self._formed = formed
+        self._of_role: dict[str, list[tuple[int, datetime, str, str]]] = {}
+
+    @cached_property
+    def stopped(self) -> frozenset[str]:
+        """The roles that ran before, except those that have not changed yet."""
+        left = self._statuses.filter(before__in=list(RUNNING))
+        if self._formed is not None:
+            left = left.filter(seq__lte=self._formed)
+        return frozenset(left.values_list("key", flat=True))
+
+    def last_return(self, until: datetime) -> datetime | None:
+        """Return when the last role began to run, up to that time."""
+        if self._formed is None:
+            return None
+        returns = self._statuses.filter(seq__gte=self._formed, at__lte=until, after__in=list(RUNNING))
+        first_starts = returns.exclude(before__in=list(RUNNING))
+        last: datetime | None = first_starts.aggregate(last=Max("at"))["last"]
+        return last
+
+    def not_back(self, roles: Collection[str], seq: int) -> dict[str, datetime]:
+        """Return those of the roles that ran before, but not again up to that number, each with its last change."""
+        if self._formed is None:
+            return {}
+        self._read([role for role in roles if role not in self._of_role])
+        found = {}
+        for role in roles:
+            changes = [change for change in self._of_role[role] if change[0] <= seq]
+            has_run = any(before in RUNNING and number <= self._formed for number, _at, before, _after in changes)
+            is_back = any(after in RUNNING and number >= self._formed for number, _at, _before, after in changes)
+            if has_run and not is_back:
+                found[role] = changes[-1][1]
+        return found
+
+    def _read(self, roles: Collection[str]) -> None:
+        found = defaultdict(list)
+        for _kind, ids in history.batches([Key(Role.kind, role) for role in roles]):
+            rows = self._statuses.filter(key__in=ids).order_by("id")
+            for role, seq, at, before, after in rows.values_list("key", "seq", "at", "before", "after"):
+                found[role].append((seq, at, before, after))
+        self._of_role |= {role: found[role] for role in roles}

@@ -1,0 +1,209 @@
+"""The shutdown and the start of a whole cluster, as all pages show them. Times are in cluster time."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+
+from clusters.contract.backend import PARTLY
+from clusters.domain import codec
+from clusters.domain.incidents.circumstances import RUNNING, PowerCycle
+from clusters.domain.incidents.conditions.power import START, STOPPED, PowerPhase, PowerStage
+from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED, WITHOUT_QUORUM, is_missing
+from clusters.domain.items import Node, Role, key_of
+from clusters.domain.messages import Message
+from clusters.domain.placement.guest_nodes import hosts_among
+from clusters.domain.placement.recovery import by_priority
+from clusters.domain.states import NodeState, Priority, RoleState
+from clusters.domain.values.node_states import IN_SERVICE
+from clusters.incidents import history
+from clusters.ledger.snapshots import cluster_time
+from clusters.ledger.sources import MAIN
+from clusters.models import Cluster, Operation
+from clusters.presenters.current_state import cached_until_change, snapshot_of, state_of
+from clusters.presenters.lists.circumstances import assessed_at, power_phase, records_of, sources_of
+
+RESULT_SHOWN = timedelta(hours=1)
+
+
+class Service(StrEnum):
+    """The state of the Cluster service, or of Pacemaker, on one server."""
+
+    RUNNING = "running"
+    WAITING = "waiting"  # for the quorum, or to join
+    STOPPED = "stopped"
+    UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True, slots=True)
+class Server:
+    node: Node
+    responds: bool
+    service: Service
+    silent_since: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Power:
+    """`since`, `who`, `reason` and `operation` are those of the shutdown, and from STARTING on those of the start.
+
+    `expected` and `left_off` ran before. Only the former start with the cluster. All lists of roles have only
+    workloads, the most important first.
+    """
+
+    stage: PowerStage
+    cycle: PowerCycle
+    since: datetime
+    who: str
+    reason: str
+    operation: Operation | None
+    servers: tuple[Server, ...]
+    expected: tuple[Role, ...]
+    left_off: tuple[Role, ...]
+    not_stopped: tuple[Role, ...]  # before the start: not seen to stop, whether they ran before or not
+    coming: tuple[Role, ...]  # of the expected ones: they wait, or are starting
+    lost: tuple[Role, ...]  # of the expected ones: they did not come back
+    ended_at: datetime | None = None  # of the start
+
+    @property
+    def ran_before(self) -> int:
+        return len(self.expected) + len(self.left_off)
+
+    @property
+    def stopped(self) -> int:
+        """How many of the roles that ran before have stopped."""
+        return max(self.ran_before - len(self.not_stopped), 0)
+
+    @property
+    def back(self) -> int:
+        """How many of the expected roles have run again."""
+        return len(self.expected) - len(self.coming) - len(self.lost)
+
+    @property
+    def may_switch_off(self) -> bool:
+        """Whether every role was seen to stop, and no node waits to form the cluster again."""
+        is_idle = all(server.service is not Service.WAITING for server in self.servers)
+        return self.stage in STOPPED and self.cycle.stopped_at is not None and is_idle and not self.not_stopped
+
+    @property
+    def silent(self) -> tuple[Server, ...]:
+        return tuple(server for server in self.servers if not server.responds)
+
+
+@cached_until_change
+def power_of(cluster: Cluster) -> Power | None:
+    """Return None for a cluster in normal operation. STARTED means that roles did not come back."""
+    phase = power_phase(cluster)
+    return _present(cluster, phase) if phase else None
+
+
+@cached_until_change
+def finished_start(cluster: Cluster) -> Power | None:
+    """Return the result of a recent start after which all expected roles came back. It costs several queries."""
+    if power_phase(cluster) or not state_of(cluster).cluster.has_quorum:
+        return None
+    cycle = records_of(cluster).power
+    if cycle is None or cycle.formed_at is None or assessed_at(cluster) - cycle.formed_at > RESULT_SHOWN:
+        return None
+    return _present(cluster, PowerPhase(PowerStage.STARTED, cycle))
+
+
+def _present(cluster: Cluster, phase: PowerPhase) -> Power:
+    number = phase.beginning.operation
+    operation = Operation.objects.filter(pk=number).first() if number.isdecimal() else None
+    roles = [role for role in state_of(cluster).all(Role) if role.is_workload]
+    expected, left_off = _ran_before(cluster, phase, roles)
+    has_formed = phase.cycle.formed_at is not None
+    if has_formed:
+        coming = tuple(role for role in phase.coming if role.is_workload)
+    else:
+        coming = expected if phase.stage is PowerStage.STARTING else ()
+    return Power(
+        stage=phase.stage,
+        cycle=phase.cycle,
+        since=phase.beginning.at,
+        who=operation.requested_by_name if operation else "",
+        reason=operation.reason if operation else "",
+        operation=operation,
+        servers=_servers(cluster),
+        expected=expected,
+        left_off=left_off,
+        not_stopped=() if has_formed else tuple(by_priority(filter(_may_run, roles))),
+        coming=coming,
+        lost=phase.lost,
+        ended_at=_end_of_start(cluster, phase),
+    )
+
+
+def _may_run(role: Role) -> bool:
+    """A role that has failed may have resources that still run."""
+    return role.state is not RoleState.OFFLINE
+
+
+def _ran_before(
+    cluster: Cluster, phase: PowerPhase, roles: Sequence[Role]
+) -> tuple[tuple[Role, ...], tuple[Role, ...]]:
+    """Return those that start with the cluster, and the others. The simulator wants no role online while it stops."""
+    stopped = records_of(cluster).returning(phase.cycle).stopped
+    has_formed = phase.cycle.formed_at is not None
+    expected, left_off = [], []
+    for role in by_priority(roles):
+        runs = role.status in RUNNING
+        if role.id not in stopped and (has_formed or not runs):
+            continue
+        is_wanted = role.persistent_online or phase.stage is PowerStage.STOPPING
+        if (is_wanted and role.priority > Priority.NO_AUTO_START) or (has_formed and runs):
+            expected.append(role)
+        else:
+            left_off.append(role)
+    return tuple(expected), tuple(left_off)
+
+
+def _end_of_start(cluster: Cluster, phase: PowerPhase) -> datetime | None:
+    formed_at = phase.cycle.formed_at
+    if phase.stage is not PowerStage.STARTED or formed_at is None:
+        return None
+    return records_of(cluster).returning(phase.cycle).last_return(formed_at + START) or formed_at
+
+
+def _servers(cluster: Cluster) -> tuple[Server, ...]:
+    snapshot = snapshot_of(cluster)
+    nodes = hosts_among(snapshot.state.nodes())
+    silence = _silence_of_all(cluster)
+    missing = [key_of(node) for node in nodes if not _has_responded(node)]
+    changed = history.unchanged_since(cluster.pk, snapshot.seq, missing)
+    servers = []
+    for node in nodes:
+        service = _service(node)
+        if not _has_responded(node):
+            servers.append(Server(node, False, service, changed.get(key_of(node))))
+        elif silence:
+            servers.append(Server(node, False, service if service is Service.STOPPED else Service.UNKNOWN, silence))
+        else:
+            servers.append(Server(node, True, service))
+    return tuple(servers)
+
+
+def _has_responded(node: Node) -> bool:
+    return node.state is NodeState.JOINING or not is_missing(node)
+
+
+def _service(node: Node) -> Service:
+    if node.state in IN_SERVICE:
+        return Service.RUNNING
+    if node.information.code in SERVICES_STOPPED:
+        return Service.STOPPED
+    if _has_responded(node):
+        return Service.WAITING
+    return Service.STOPPED if node.state is NodeState.DOWN else Service.UNKNOWN
+
+
+def _silence_of_all(cluster: Cluster) -> datetime | None:
+    """Return since when no server responds. The state still has their last answers then."""
+    main = next((source for source in sources_of(cluster) if source.name == MAIN), None)
+    if main is None or main.failing_since is None:
+        return None
+    error = codec.decode_as(Message, main.error)
+    if PARTLY in error.params or error.code in WITHOUT_QUORUM:
+        return None
+    return cluster_time(snapshot_of(cluster), main.failing_since)
