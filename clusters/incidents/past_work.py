@@ -23,7 +23,7 @@ from clusters.domain.commands import (
     StopCluster,
     TakeDiskOffline,
 )
-from clusters.domain.incidents.circumstances import Departure, Failure, Last, Past, PowerCycle
+from clusters.domain.incidents.circumstances import Departure, Failure, Last, MissingRole, Past, PowerCycle
 from clusters.domain.items import Node
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause
@@ -88,7 +88,7 @@ class StoredRecords:
     def power(self) -> PowerCycle | None:
         return self._present._power
 
-    def not_back(self, roles: Collection[str]) -> Mapping[str, datetime]:
+    def not_back(self, roles: Collection[str]) -> Mapping[str, MissingRole]:
         return self.returning(self.power).not_back(roles, self._seq) if self.power else {}
 
     def returning(self, cycle: PowerCycle) -> ReturningRoles:

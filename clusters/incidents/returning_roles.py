@@ -2,19 +2,26 @@
 
 from collections import defaultdict
 from collections.abc import Collection
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import cached_property
+from typing import NamedTuple
 
-from django.db.models import Max, QuerySet
+from django.db.models import Max, Q, QuerySet
 
-from clusters.domain.incidents.circumstances import RUNNING, PowerCycle
+from clusters.domain.incidents.circumstances import RUNNING, MissingRole, PowerCycle
+from clusters.domain.incidents.orderly_stops import ROLES_STOP_WITHIN
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.incidents import history
 from clusters.models import Transition
 
-ROLES_STOP_WITHIN = timedelta(hours=1)
-"""Before a cluster that somebody shuts down outside the console loses its quorum."""
+
+class StatusChange(NamedTuple):
+    seq: int
+    at: datetime
+    before: str
+    after: str
 
 
 class ReturningRoles:
@@ -24,8 +31,10 @@ class ReturningRoles:
         is_request_known = cycle.stopped_at is None or cycle.stop.at < cycle.stopped_at
         since = cycle.stop.at if is_request_known else cycle.stop.at - ROLES_STOP_WITHIN
         self._statuses = changes.filter(kind=Role.kind, what="status", at__gte=since)
+        if not is_request_known:  # a role that a user has stopped here shortly before was off on purpose
+            self._statuses = self._statuses.filter(Q(operation=None) | Q(at__gte=cycle.stop.at))
         self._formed = formed
-        self._of_role: dict[str, list[tuple[int, datetime, str, str]]] = {}
+        self._of_role: dict[str, list[StatusChange]] = {}
 
     @cached_property
     def stopped(self) -> frozenset[str]:
@@ -44,24 +53,24 @@ class ReturningRoles:
         last: datetime | None = first_starts.aggregate(last=Max("at"))["last"]
         return last
 
-    def not_back(self, roles: Collection[str], seq: int) -> dict[str, datetime]:
-        """Return those of the roles that ran before, but not again up to that number, each with its last change."""
+    def not_back(self, roles: Collection[str], seq: int) -> dict[str, MissingRole]:
+        """Return those of the roles that ran before, but not again up to that number."""
         if self._formed is None:
             return {}
         self._read([role for role in roles if role not in self._of_role])
         found = {}
         for role in roles:
-            changes = [change for change in self._of_role[role] if change[0] <= seq]
-            has_run = any(before in RUNNING and number <= self._formed for number, _at, before, _after in changes)
-            is_back = any(after in RUNNING and number >= self._formed for number, _at, _before, after in changes)
-            if has_run and not is_back:
-                found[role] = changes[-1][1]
+            changes = [change for change in self._of_role[role] if change.seq <= seq]
+            has_run = any(change.before in RUNNING for change in changes if change.seq <= self._formed)
+            since = {change.after for change in changes if change.seq >= self._formed}
+            if has_run and since.isdisjoint(RUNNING):
+                found[role] = MissingRole(changes[-1].at, RoleStatus.FAILED in since)
         return found
 
     def _read(self, roles: Collection[str]) -> None:
         found = defaultdict(list)
         for _kind, ids in history.batches([Key(Role.kind, role) for role in roles]):
             rows = self._statuses.filter(key__in=ids).order_by("id")
-            for role, seq, at, before, after in rows.values_list("key", "seq", "at", "before", "after"):
-                found[role].append((seq, at, before, after))
+            for role, *values in rows.values_list("key", *StatusChange._fields):
+                found[role].append(StatusChange(*values))
         self._of_role |= {role: found[role] for role in roles}

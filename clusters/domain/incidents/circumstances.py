@@ -84,6 +84,13 @@ class PowerCycle:
         return self.stop.at <= time and (self.formed_at is None or time < self.formed_at)
 
 
+class MissingRole(NamedTuple):
+    """A role that ran before a shutdown of its cluster, and has not run since. The cluster may be trying again."""
+
+    changed_at: datetime
+    has_failed: bool = False
+
+
 class Records(Protocol):
     """The stored history. Only a cluster with problems needs it, so it can be read on demand."""
 
@@ -106,8 +113,8 @@ class Records(Protocol):
     def power(self) -> PowerCycle | None:
         """The last stop of the cluster, unless that was a failure."""
 
-    def not_back(self, roles: Collection[str]) -> Mapping[str, datetime]:
-        """Return those of the roles that ran before that stop and not after it, each with its last change."""
+    def not_back(self, roles: Collection[str]) -> Mapping[str, MissingRole]:
+        """Return those of the roles that ran before that stop and not after it."""
 
     def latest(self, keys: Collection[Key]) -> Last: ...
 
@@ -128,7 +135,7 @@ class Transitions:
     stopping: Departure | None = None
     power: PowerCycle | None = None
 
-    def not_back(self, roles: Collection[str]) -> Mapping[str, datetime]:
+    def not_back(self, roles: Collection[str]) -> Mapping[str, MissingRole]:
         return {}
 
     def latest(self, keys: Collection[Key]) -> Last:

@@ -13,7 +13,7 @@ from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Last, Latest, OpenProblem, Records, Transitions
 from clusters.domain.incidents.conditions.power import MISSING_ROLES, phase_of
-from clusters.domain.incidents.conditions.problems import Thresholds, is_healthy, partners
+from clusters.domain.incidents.conditions.problems import NOT_RUNNING, Thresholds, is_healthy, partners
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import (
     SETTLED,
@@ -26,6 +26,7 @@ from clusters.domain.incidents.incident import (
 )
 from clusters.domain.incidents.interruptions import QUORUM, RoleChange, possible_causes, restart_problems, role_changes
 from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
+from clusters.domain.incidents.orderly_stops import ROLES_STOP_WITHIN
 from clusters.domain.incidents.questions import with_waiting_time
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, is_node_failure
 from clusters.domain.items import Role
@@ -100,24 +101,19 @@ def follow_step(known: Iterable[Incident], step: ObservedStep, thresholds: Thres
         if is_new and problem.subject.id not in changes:  # its plan has ended
             role = step.after.find(Role, problem.subject.id)
             changes[problem.subject.id] = RoleChange(problem.subject.id, role, role)
-    lost = _roles_not_back(due, step, circumstances)
+    phase = phase_of(step.after, circumstances, step.until or step.at)
+    lost = phase.lost if phase and step.after.cluster.has_quorum else ()
     changes |= {role.id: RoleChange(role.id, role, role) for role in lost if role.id not in changes}
     evaluation = _Evaluation(before, step, list(changes.values()), due, records.latest)
     evaluation.update_causes()
     evaluation.add_roles_not_back(lost)
-    evaluation.update_roles()
+    evaluation.update_roles({role.id for role in phase.coming} if phase else ())
+    evaluation.merge_into_shutdown()
     evaluation.finish()
     changed = tuple(incident for identity, incident in evaluation.incidents.items() if before.get(identity) != incident)
     waiting = {key: one for key, one in step.waiting.items() if key[1].kind == Role.kind and key[1].id not in assessed}
     waiting |= {problem.identity: problem for problem in problems if problem.standing is not Standing.DUE}
     return StepResult(changed, waiting)
-
-
-def _roles_not_back(due: Sequence[ObjectProblem], step: ObservedStep, known: Circumstances) -> Sequence[Role]:
-    if all(problem.identity != MISSING_ROLES for problem in due):
-        return ()
-    phase = phase_of(step.after, known, step.until or step.at)
-    return phase.lost if phase else ()
 
 
 def open_problems(incidents: Iterable[Incident]) -> dict[Identity, OpenProblem]:
@@ -194,16 +190,32 @@ class _Evaluation:
             if role.id not in self._incident_of:
                 self._add_role(MISSING_ROLES, RoleChange(role.id, role, role))
 
-    def update_roles(self) -> None:
-        """Follow the changed roles: in the incident that interrupted them, or in incidents of their own."""
+    def update_roles(self, starting: Collection[str]) -> None:
+        """Follow the changed roles: in the incident that interrupted them, or in incidents of their own.
+
+        Those that are `starting` with their cluster have not run yet, so nothing has interrupted them.
+        """
         involved = [change.key for change in self._changes if self._is_involved(change)]
         last = self._latest(involved) if involved else {}
         for change in self._changes:
-            if change.id not in self._incident_of and change.is_interrupted:
+            is_interrupted = change.is_interrupted and change.id not in starting
+            if change.id not in self._incident_of and is_interrupted:
                 self._assign(change)
-            self._update_own_incidents(change, last)
+            self._update_own_incidents(change, last, is_interrupted=is_interrupted)
             if identity := self._incident_of.get(change.id):
                 self._follow(identity, change, last.get(change.key))
+
+    def merge_into_shutdown(self) -> None:
+        """Windows takes its roles offline before anything shows a shutdown. They had not failed."""
+        shutdown = self.incidents.get(QUORUM)
+        if QUORUM not in self._causes or shutdown is None or shutdown.summary.code != SHUT_DOWN_OUTSIDE:
+            return
+        for role, identity in self._incident_of.items():
+            own = self.incidents[identity]
+            is_part = own.summary.code == NOT_RUNNING and own.began_at >= shutdown.began_at - ROLES_STOP_WITHIN
+            if identity[0] == RuleCode.ROLE_FAILED and is_part and role in self._roles_of(identity):
+                self._roles_of(QUORUM)[role] = self._roles_of(identity).pop(role)
+                self.incidents[identity] = replace(own, cause_ended_at=max(self._at, own.began_at))
 
     def finish(self) -> None:
         """Set the levels of the changed incidents, and end those whose cause is gone and whose roles run."""
@@ -292,14 +304,14 @@ class _Evaluation:
                 self._add_role(identity, change)
                 return
 
-    def _update_own_incidents(self, change: RoleChange, last: Last) -> None:
+    def _update_own_incidents(self, change: RoleChange, last: Last, *, is_interrupted: bool) -> None:
         """Begin, continue and end the incidents of the role itself."""
         own = (RuleCode.ROLE_FAILED.value, change.key)
         problems = self._of_role.get(change.id, {})
         present = frozenset(problems)
         if self._incident_of.get(change.id, own) != own:
             problems.pop(own, None)
-        elif own not in problems and change.is_interrupted and not self._is_told(own, last.get(change.key)):
+        elif own not in problems and is_interrupted and not self._is_told(own, last.get(change.key)):
             problems = problems | {one.identity: one for one in restart_problems(change.after, last.get(change.key))}
         for problem in problems.values():
             self._record(problem, last)

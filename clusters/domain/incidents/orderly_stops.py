@@ -1,7 +1,10 @@
 """Whether a cluster that has stopped without an operation of the console was shut down, or has failed."""
 
 from collections.abc import Collection, Iterable
+from datetime import timedelta
 
+ROLES_STOP_WITHIN = timedelta(minutes=30)
+"""Before a cluster that somebody shuts down outside the console loses its quorum."""
 STOPPED_TOGETHER = "cluster-stopped"
 """The evidence of a simulated cluster."""
 SERVICE_STOPPED = 1063

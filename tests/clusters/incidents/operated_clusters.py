@@ -13,6 +13,7 @@ from clustermgr.alerts.models import AlertMessage
 from clustermgr.alerts.services import composing
 from clustermgr.backends.simulator import gate
 from clustermgr.backends.windows import clock
+from clustermgr.backends.windows.history.history import LOG_DELAY_SECONDS
 from clusters.contract.backend import MAIN_SOURCE, Observation, Source
 from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.commands import CLUSTER
@@ -92,6 +93,13 @@ class OperatedCluster:
         for seconds in (10, 3590):
             self.observe(seconds)
 
+    def read_logs(self):
+        self.observe(0)
+
+    def restart(self):
+        """Continue the incidents as after a restart of the console."""
+        self._evaluator = Evaluator(self.cluster.pk, self._term)
+
     def alarms(self):
         """Return all incidents, also those that have ended, and the subjects of the alerts that are due."""
         composing.compose("a-test", timezone.now())
@@ -169,6 +177,11 @@ class OperatedWindows(OperatedCluster):
 
     def outside(self, line):
         self.lab.run(line)
+
+    def read_logs(self):
+        """The backend reads the logs that explain a change a moment after it, by the time of its event loop."""
+        self._run(tick(LOG_DELAY_SECONDS + 1))
+        self.observe(0)
 
     def lose_notifications(self):
         """The console then reads nodes and roles together, and sees several changes at once."""

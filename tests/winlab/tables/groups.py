@@ -67,11 +67,19 @@ def group_of(view: View, role: Role) -> Group:
     return Group(row, members, role.preferred_owners)
 
 
+def _is_wanted(view: View, role: Role) -> bool:
+    """Windows keeps the persistent state while the cluster shuts down. The simulator only remembers it."""
+    memo = view.engine.memo
+    if role.persistent_online or "stopping" not in memo:
+        return role.persistent_online
+    return any(f"was-wanted:{resource.id}" in memo for resource in view.state.resources_of(role.id))
+
+
 def group_row(view: View, role: Role, flags: int = 0) -> Row:
     return ROW["groups"](
         Id=ids.group_id(role.id), Name=role.name, State=GROUP_STATES[role.state], OwnerNode=view.node_name(role.owner),
         GroupType=GROUP_TYPES[role.type], StatusInformation=str(flags), Priority=role.priority,
-        PersistentState=role.persistent_online, AutoFailbackType=int(role.failback),
+        PersistentState=_is_wanted(view, role), AutoFailbackType=int(role.failback),
         FailbackWindowStart=_or(role.failback_from_h, -1), FailbackWindowEnd=_or(role.failback_to_h, -1),
         FailoverThreshold=_or(role.failover_threshold, NONE), FailoverPeriod=role.failover_period_h,
         AntiAffinityClassNames=role.anti_affinity or None,

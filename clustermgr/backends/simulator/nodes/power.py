@@ -46,7 +46,7 @@ def booted(engine: Engine, node: str) -> None:
         membership.isolation_over(engine, node)
     elif lost_roles.is_running_roles(engine, node):
         lost_roles.node_lost(engine, node)
-    information = NOTHING if engine.facts.cluster.has_quorum else say("waiting-for-quorum")
+    information = NOTHING if engine.facts.cluster.has_quorum else services.why_not_member(engine)
     services.set_service(engine, node, Service.TRYING, information)
     refresh_all(engine)
 

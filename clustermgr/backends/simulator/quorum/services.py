@@ -60,3 +60,8 @@ def is_missing(engine: Engine, node: str) -> bool:
 def without_quorum(engine: Engine) -> Message:
     """Return that the cluster has no quorum, or NOTHING."""
     return NOTHING if engine.facts.cluster.has_quorum else say("no-quorum")
+
+
+def why_not_member(engine: Engine) -> Message:
+    """Return what a node with power says without a cluster. One that was shut down waits for its start."""
+    return say("service-stopped" if engine.memo.get("stopped") else "waiting-for-quorum")

@@ -31,7 +31,7 @@ from clusters.domain.values.role_statuses import RoleStatus
 Choice = tuple[str, str]
 """The id of a node, and the name of one of its logs."""
 
-NODES_WITHOUT_QUORUM = 3  # each of them logs the loss, but some may be off
+NODES_AT_FORMING = 3  # each of them has logged the loss of the quorum, but some may be off
 
 
 def logs_of_episode(episode: Episode, role: Role) -> Iterator[Choice]:
@@ -56,7 +56,9 @@ def logs_of_episode(episode: Episode, role: Role) -> Iterator[Choice]:
 def logs_of_change(transition: Transition, item: Item, state: State) -> Iterator[Choice]:
     """Yield the logs for the change of an object other than a role."""
     if transition.what == "has_quorum" and transition.after:
-        nodes = sorted(state.nodes(), key=lambda node: node.state is NodeState.DOWN)[:NODES_WITHOUT_QUORUM]
+        nodes = sorted(state.nodes(), key=lambda node: node.state is NodeState.DOWN)
+        if state.cluster.has_quorum:  # a shutdown needs the evidence of every node
+            nodes = nodes[:NODES_AT_FORMING]
         yield from ((node.id, log) for node in nodes for log in CLUSTER_LOGS)
     elif isinstance(item, Node) and transition.what == "drain" and item.drain is DrainState.FAILED:
         yield item.id, SYSTEM

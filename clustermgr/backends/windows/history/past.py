@@ -13,21 +13,29 @@ from clusters.domain.log import LogEntry
 from clusters.domain.observing.changes import diff
 from clusters.domain.placement.recovery import recent
 from clusters.domain.state import State
-from clusters.domain.states import NodeState
+from clusters.domain.states import NodeState, RoleState
+from clusters.domain.values.role_statuses import NORMAL, RoleStatus
 
 FIELDS = {Node.kind: ("until",), Role.kind: ("failovers", "home"), Resource.kind: ("restarts",)}
 BEGINNINGS = {QUARANTINED: NodeState.QUARANTINED, ISOLATED: NodeState.ISOLATED}
 DURATIONS = {NodeState.QUARANTINED: "QuarantineDuration", NodeState.ISOLATED: "ResiliencyDefaultPeriod"}
 """The property of the cluster that says for how many seconds a node has this state."""
 UNLIMITED = 4294967295
+ROLE_ONLINE = 1201
+ROLE_OFFLINE = 1204
+STOPPED_ROLE = {"state": RoleState.OFFLINE, "status": RoleStatus.OFFLINE, "severity": NORMAL}
 
 
 class Past:
-    """Adds failovers, restarts, the node before a drain, and the end of isolation and quarantine to states."""
+    """Adds failovers, restarts, the node before a drain, and the end of isolation and quarantine to states.
+
+    The last machines of a cluster that shuts down stop between two reads. Only the log of their node says so.
+    """
 
     def __init__(self, last_seen: State) -> None:
         self._values: dict[Key, dict[str, Any]] = {}
         self._outdated: set[Key] = set()
+        self._stopped: set[Key] = set()
         self._given = self._completed = State()
         self._ends: dict[tuple[Key, NodeState], datetime] = {}
         for kind, names in FIELDS.items():
@@ -45,10 +53,13 @@ class Past:
                 self._values.pop(change.key, None)
             elif isinstance(change.after, Node):
                 self._follow_node(change.key, change.before, change.after)
+        if self._stopped and state.cluster.has_quorum:
+            self._outdated |= self._stopped
+            self._stopped = set()
         keys = [*(change.key for change in changes), *self._outdated]
         self._given = state
         self._outdated = set()
-        if not self._values:
+        if not self._values and not self._stopped:
             self._completed = state
         elif items := [*self._different(keys, state)]:
             self._completed = self._completed.with_changes(items)
@@ -59,6 +70,8 @@ class Past:
         item = state.get(entry.subject) if entry.subject else None
         if key and isinstance(item, Role) and entry.code == FAILOVER:
             self._set(key, "failovers", tuple(sorted({*self._get(key, "failovers"), entry.at})))
+        elif isinstance(item, Role) and entry.code in (ROLE_ONLINE, ROLE_OFFLINE):
+            self._note_stop(item, entry, state)
         elif key and isinstance(item, Resource) and entry.code == RESOURCE_FAILED:
             restarts = recent(self._get(key, "restarts"), entry.at, timedelta(seconds=item.restart_period_s))
             # After that many, a failure is not followed by a restart.
@@ -66,6 +79,16 @@ class Past:
                 self._set(key, "restarts", tuple(sorted({*restarts, entry.at})))
         elif key and isinstance(item, Node) and entry.code in BEGINNINGS:
             self.add_beginning(item, BEGINNINGS[entry.code], entry.at, state)
+
+    def _note_stop(self, role: Role, entry: LogEntry, state: State) -> None:
+        if state.cluster.has_quorum is not False or entry.node != role.owner:
+            return
+        key = key_of(role)
+        self._outdated.add(key)
+        if entry.code == ROLE_OFFLINE:
+            self._stopped.add(key)
+        else:
+            self._stopped.discard(key)
 
     def add_beginning(self, node: Node, begins: NodeState, at: datetime, state: State) -> None:
         """Note when a node got this state, as an event says or as the console saw."""
@@ -114,6 +137,8 @@ class Past:
             item: Any = state.get(key)
             if item is not None and key in self._values:
                 item = replace(item, **self._values[key])
+            if key in self._stopped and item is not None and item.state is RoleState.UNKNOWN:
+                item = replace(item, **STOPPED_ROLE)
             if item != self._completed.get(key):
                 yield key, item
 

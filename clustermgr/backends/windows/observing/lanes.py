@@ -17,9 +17,9 @@ SLOW_SECONDS = 3.0  # nothing waits for a read of physical disks that takes long
 
 
 class Lanes:
-    """While `is_connected` returns False, only the complete read runs, which looks for a node."""
+    """A lane waits while `is_connected` returns False for it. The complete read always runs, and looks for a node."""
 
-    def __init__(self, carry_out: Callable[[Read], Awaitable[None]], is_connected: Callable[[], bool]) -> None:
+    def __init__(self, carry_out: Callable[[Read], Awaitable[None]], is_connected: Callable[[Lane], bool]) -> None:
         self.timetable = Timetable()
         self._carry_out = carry_out
         self._is_connected = is_connected
@@ -75,7 +75,11 @@ class Lanes:
         """Return the lanes that are free to begin, and the times of their next reads."""
         has_room = sum(bool(lane.node) for lane in self._running) < MAX_NODES
         for lane, at in self.timetable.next_times():
-            if lane not in self._running and (lane == CLUSTER or self._is_connected()) and (has_room or not lane.node):
+            if (
+                lane not in self._running
+                and (lane == CLUSTER or self._is_connected(lane))
+                and (has_room or not lane.node)
+            ):
                 yield lane, at
 
     async def _work(self, lane: Lane) -> None:

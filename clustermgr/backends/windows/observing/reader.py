@@ -16,7 +16,7 @@ from clustermgr.backends.windows.observing.node_choice import NodeChoice
 from clustermgr.backends.windows.observing.pool_reads import PoolNodeChoice, has_pools
 from clustermgr.backends.windows.observing.requests import Outcome, Requests
 from clustermgr.backends.windows.observing.source_status import SourceStatus
-from clustermgr.backends.windows.observing.timetable import lane_of
+from clustermgr.backends.windows.observing.timetable import Lane, lane_of
 from clustermgr.backends.windows.observing.timing import DEFAULT_LIMIT_SECONDS, LIMITS_SECONDS, Timing
 from clustermgr.backends.windows.options import Address, Settings
 from clustermgr.backends.windows.reads import OF_POOLS, Part, Planned, Read, Reply
@@ -45,7 +45,7 @@ class Reader:
     ) -> None:  # fmt: skip
         self.choice = NodeChoice(settings, pool)
         self.pool_choice = PoolNodeChoice(self.choice)
-        self.lanes = Lanes(self._carry_out, lambda: self.choice.current is not None)
+        self.lanes = Lanes(self._carry_out, self._can_read)
         self.freshness = Freshness()
         self.status = SourceStatus(settings)
         self.delivery = Delivery()
@@ -99,7 +99,7 @@ class Reader:
             await self._read_cluster()
         elif read == CHANGED_GROUPS:
             await self._read_changed_groups()
-        elif read.node and read.node.casefold() not in self.running_nodes:
+        elif read.node and not self._is_worth_a_session(read):
             self._interpreter.add(Missed(read))
             self.requests.answer(read, next(self._order), Lost(say("windows-node-not-running", node=read.node)))
         elif read.part in OF_POOLS and not ((seen := self._interpreter.snapshot) and has_pools(seen.state)):
@@ -110,6 +110,16 @@ class Reader:
             self.lanes.plan(read, self._timing.intervals_s[Part.LOG])
         else:
             await self._read(read)
+
+    def _can_read(self, lane: Lane) -> bool:
+        return self.choice.current is not None or self._is_stopped(lane.node)
+
+    def _is_stopped(self, node: str) -> bool:
+        """The logs of a stopped cluster say whether it was shut down, and which roles have gone offline."""
+        return self.choice.current is None and self.choice.is_service_stopped([node])
+
+    def _is_worth_a_session(self, read: Read) -> bool:
+        return read.node.casefold() in self.running_nodes or (bool(read.log) and self._is_stopped(read.node))
 
     async def _read_cluster(self) -> None:
         read = Read(Part.CLUSTER)

@@ -131,15 +131,18 @@ def _after_forming(state: State, known: Circumstances, now: datetime) -> PowerPh
     if cycle is None or cycle.formed_at is None or now < cycle.formed_at:
         return None
     incident = known.open.get(MISSING_ROLES)
-    last_changes = known.records.not_back(awaited.keys())
+    found = known.records.not_back(awaited.keys())
     # A role that somebody starts days later was off on purpose.
-    ids = [role for role, at in last_changes.items() if incident or at <= cycle.formed_at + START]
+    ids = [role for role, past in found.items() if incident or past.changed_at <= cycle.formed_at + START]
     missing = by_priority(awaited[role] for role in ids)
     if not missing:
         return None
     is_over = pauses.is_over(START, cycle.formed_at, now) or bool(incident and incident.summary.code == NOT_BACK)
-    coming = () if is_over else tuple(role for role in missing if not has_failed(role))
-    lost = tuple(role for role in missing if role.is_workload and (is_over or has_failed(role)))
+    given_up = {role.id for role in missing if is_over or has_failed(role) or found[role.id].has_failed}
+    coming = tuple(role for role in missing if role.id not in given_up)
+    lost = tuple(role for role in missing if role.id in given_up and role.is_workload)
+    if not coming and not lost:
+        return None
     return PowerPhase(PowerStage.STARTING if coming else PowerStage.STARTED, cycle, coming, lost)
 
 
@@ -154,8 +157,7 @@ def of_phase(phase: PowerPhase, state: State) -> Iterator[ObjectProblem]:
     elif phase.stage in PLANS:
         yield plans.planned(state.cluster, say(PLANS[phase.stage]), beginning)
     if phase.lost and state.cluster.has_quorum:
-        is_over = not phase.coming and not all(map(has_failed, phase.lost))
-        summary = say(NOT_BACK if is_over else FAILED_TO_START, names=listed(phase.lost), count=len(phase.lost))
+        summary = say(FAILED_TO_START if phase.coming else NOT_BACK, names=listed(phase.lost), count=len(phase.lost))
         yield problem_of(RuleCode.NOT_BACK, state.cluster, summary)
 
 

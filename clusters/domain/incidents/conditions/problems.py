@@ -53,6 +53,7 @@ REPORTED = frozenset(
     }
 )
 """Rules whose problems are not in the state. They are over as soon as they are no longer reported."""
+NOT_RUNNING = "incident-role-not-running"
 WAITS_FOR_PROVIDERS = "waits-for-providers"
 WITHOUT_PARTNER = frozenset({"why-earlier-stopped", "why-partner-stopped"})
 FENCING_DELAYS = frozenset({"fencing-waits", "node-fencing-failed"})
@@ -98,7 +99,7 @@ def role_problems(role: Role | None, state: State) -> Iterator[ObjectProblem]:
         summary = say("incident-migration-failed", node=role.owner)
         yield problem_of(RuleCode.ROLE_FAILED, role, summary, IncidentLevel.WARNING)
     elif is_failed(role):
-        yield problem_of(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
+        yield problem_of(RuleCode.ROLE_FAILED, role, role.information or say(NOT_RUNNING))
     elif role.status == RoleStatus.APPLICATION_CRITICAL:
         yield problem_of(RuleCode.ROLE_FAILED, role, say("incident-application-failed"), IncidentLevel.WARNING)
     if any(LOSES_DATA in dict(change.params) for change in role.drift):

@@ -155,7 +155,7 @@ def test_only_a_shutdown_by_the_console_excuses_a_stopped_cluster_and_its_silenc
 
 
 def test_a_shutdown_excuses_no_lost_quorum_and_no_other_report():
-    assert found(cluster(STOPPED), stop(), open=opened(RuleCode.QUORUM, INFO)) == ["quorum LAB"]
+    assert found(cluster(STOPPED), stop(), open=opened(RuleCode.QUORUM, INFO, "incident-no-quorum")) == ["quorum LAB"]
     at_risk = opened(RuleCode.QUORUM, INFO, level=IncidentLevel.WARNING)
     missed = problem_of(RuleCode.PATCHING_MISSED, INFO, say("missed"))
     assert found(cluster(STOPPED, OFF), stop(), open=at_risk, reported=(missed,)) == [

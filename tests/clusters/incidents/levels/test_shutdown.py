@@ -1,38 +1,184 @@
 """A whole cluster shuts down and starts, on the simulator and through the Windows backend."""
 
+from contextlib import nullcontext
+
 import pytest
 
 from clusters.domain.incidents.conditions.power import PowerStage
-from clusters.presenters.lists.power import finished_start, power_of
+from clusters.domain.operations import Status
+from clusters.domain.values.role_statuses import CHANGING, CRITICAL
+from clusters.incidents.records import incident_of
+from clusters.models import Incident
+from clusters.presenters.incidents.steps import next_steps
+from clusters.presenters.lists.power import Service, finished_start, power_of
 from clusters.presenters.lists.summary import summarize
-from tests.clusters.incidents.levels.watch import HOUR, MINUTE
+from clusters.presenters.pages.attention import attention_lines
+from tests.clusters.incidents.operated_clusters import OperatedSimulator, operated_windows
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 SETUP = """cluster name=LAB profile=2022 nodes=3 witness=share
 csv vol1
-vm web on=N1
-vm db on=N2
-vm lab on=N3 priority=none
-"""
+vm web on=N1 memory=8g
+vm db on=N2 memory=16g
+vm lab on=N3
+vm spare on=N3
+role files on=N2 type=file-server"""
+POWER_OFF = "fail power N1 N2 N3"
+OUTSIDE = "quorum LAB: incident-shut-down-outside"
+
+
+@pytest.fixture(params=["simulator", "windows"])
+def lab(request, monkeypatch):
+    if request.param == "windows":
+        operated = operated_windows(SETUP, monkeypatch)
+    else:
+        operated = nullcontext(OperatedSimulator(SETUP, monkeypatch))
+    with operated as found:
+        found.outside("set role lab priority=none")
+        found.outside("shut-down spare")
+        found.wait_a_minute()
+        found.wait_a_minute()
+        found.severities.clear()
+        yield found
 
 
 def names(roles):
     return sorted(role.name for role in roles)
 
 
-def test_a_stop_from_outside_is_one_incident_that_offers_the_start(calm_watch_of):
-    watch = calm_watch_of(SETUP)
-    watch.run("stop-cluster", 5 * MINUTE)
-    watch.assert_reported("critical", "quorum LAB")
-    assert watch.lines == ["LAB was shut down from outside the console"]
-    assert watch.steps[0].label == "Start cluster…"
-    power = power_of(watch.loaded())
-    assert (power.stage, names(power.expected)) == (PowerStage.OFF_FROM_OUTSIDE, ["db", "web"])
+def headlines(lab, seconds, step=2):
+    """Observe, with a new evaluator each time as after a restart, and return the headlines without repetitions."""
+    found = []
+    for _ in range(seconds // step):
+        lab.restart()
+        lab.observe(step)
+        found.append(summarize(lab.cluster).headline)
+    return [headline for place, headline in enumerate(found) if found[place - 1 : place] != [headline]]
+
+
+def shut_down(lab):
+    assert lab.carry_out("stop-cluster") == {Status.SUCCEEDED}
+    lab.wait_a_minute()
+
+
+def shut_down_from_outside(lab):
+    lab.outside("stop-cluster")
+    headlines(lab, 40, 4)
+    lab.read_logs()
+
+
+def open_incidents():
+    return [incident_of(row) for row in Incident.objects.filter(ended_at=None)]
+
+
+def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
+    lab.request("stop-cluster")
+    lab.observe(0)
+    assert headlines(lab, 40) == ["Shutting down", "Shut down"]
+    lab.read_logs()
+    power = power_of(lab.cluster)
+    assert (power.who, names(power.expected), names(power.left_off)) == ("root", ["db", "files", "web"], ["lab"])
     assert power.may_switch_off
-    assert summarize(watch.loaded()).headline == "Shut down from outside"
-    watch.run("fail power N1 N2 N3", HOUR)
-    assert watch.incidents == ["quorum LAB"]
-    watch.run("heal", 20 * MINUTE)
-    watch.assert_recovered()
-    assert finished_start(watch.loaded()).back == 2
+    assert [(one.responds, one.service) for one in power.servers] == [(True, Service.STOPPED)] * 3
+    lab.outside("fail power N3")
+    lab.wait_a_minute()
+    assert [one.node.name for one in power_of(lab.cluster).silent] == ["N3"]
+    lab.outside(POWER_OFF)
+    lab.wait_an_hour()
+    assert len(power_of(lab.cluster).silent) == 3
+    lab.outside("heal")
+    assert headlines(lab, 120, 20) == ["Shut down"]
+    assert not power_of(lab.cluster).silent
+    lab.request("start-cluster")
+    lab.observe(0)
+    assert headlines(lab, 120) == ["Starting", "Nothing is down"]
+    result = finished_start(lab.cluster)
+    assert (result.back, names(result.left_off), result.who) == (3, ["lab"], "root")
+    lab.wait_an_hour()
+    assert (lab.alarms(), max(lab.severities)) == ([], CHANGING)
+
+
+def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
+    shut_down_from_outside(lab)
+    assert summarize(lab.cluster).headline == "Shut down from outside"
+    assert power_of(lab.cluster).may_switch_off
+    lab.wait_an_hour()
+    assert [one.rule for one in open_incidents()] == ["quorum"]
+    assert lab.alarms()[-2:] == [OUTSIDE, "[Simulated] LAB was shut down from outside the console"]
+    assert lab.severities[-1] == CRITICAL
+    assert next_steps(lab.cluster, open_incidents()[0], {})[0].label == "Start cluster…"
+    assert names(power_of(lab.cluster).expected) == ["db", "files", "web"]
+    lab.outside(POWER_OFF)
+    lab.wait_an_hour()
+    lab.outside("heal")
+    assert headlines(lab, 120, 20) == ["Shut down from outside"]
+    lab.request("start-cluster")
+    lab.observe(0)
+    assert headlines(lab, 120) == ["Starting", "Nothing is down"]
+    assert (open_incidents(), Incident.objects.filter(kind="cluster").count()) == ([], 1)
+
+
+def test_a_power_cut_of_all_nodes_is_no_shutdown(lab):
+    lab.outside(POWER_OFF)
+    lab.wait_a_minute()
+    lab.wait_an_hour()
+    assert power_of(lab.cluster) is None
+    assert lab.severities[-1] > CHANGING
+    assert len(open_incidents()) == 1
+
+
+def test_a_power_cut_during_the_shutdown_is_a_failure(lab):
+    lab.request("stop-cluster")
+    lab.observe(0)
+    lab.observe(1)
+    lab.outside(POWER_OFF)
+    lab.wait_a_minute()
+    lab.wait_a_minute()
+    power = power_of(lab.cluster)
+    assert power is None or not power.may_switch_off
+    assert open_incidents()
+
+
+@pytest.mark.parametrize("is_from_outside", [False, True])
+def test_two_machines_that_cannot_start_are_named_in_one_incident(lab, is_from_outside):
+    if is_from_outside:
+        shut_down_from_outside(lab)
+    else:
+        shut_down(lab)
+    lab.outside("fail start-fails web.vm\nfail start-fails db.vm")
+    lab.carry_out("start-cluster")
+    assert headlines(lab, 120, 10)[-1] == "2 roles did not come back"
+    lab.wait_an_hour()
+    (incident,) = open_incidents()
+    assert (incident.rule, names(incident.roles)) == ("roles-not-back", ["db", "web"])
+    assert names(power_of(lab.cluster).lost) == ["db", "web"]
+    assert any("did not come back" in subject for subject in lab.alarms())
+    lab.outside("heal\nsettle\nstart web\nsettle\nstart db")
+    lab.wait_a_minute()
+    lab.wait_a_minute()
+    assert summarize(lab.cluster).headline == "Nothing is down"
+    assert not open_incidents()
+
+
+def test_a_node_that_stays_off_is_named_and_then_reported(lab):
+    shut_down(lab)
+    lab.outside("fail power N2")
+    lab.wait_a_minute()
+    lab.carry_out("start-cluster")
+    lab.wait_a_minute()
+    lab.wait_a_minute()
+    assert "N2 has not joined the cluster yet" in [line.mark.word for line in attention_lines(lab.cluster)]
+    assert max(lab.severities) == CHANGING
+    lab.wait_an_hour()
+    assert "node-down N2: incident-node-not-joined" in lab.alarms()
+
+
+def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
+    lab.outside("fail power N3")
+    lab.observe(300)
+    lab.wait_a_minute()
+    shut_down(lab)
+    lab.wait_an_hour()
+    assert power_of(lab.cluster).stage is PowerStage.OFF
+    assert [incident.rule for incident in open_incidents()] == ["node-down"]
