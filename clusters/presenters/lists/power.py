@@ -143,7 +143,7 @@ def _may_run(role: Role) -> bool:
 def _ran_before(
     cluster: Cluster, phase: PowerPhase, roles: Sequence[Role]
 ) -> tuple[tuple[Role, ...], tuple[Role, ...]]:
-    """Return those that start with the cluster, and the others. Only a running cluster says which roles it wants."""
+    """Return those that start with the cluster, and the others. The simulator wants no role online while it stops."""
     stopped = records_of(cluster).returning(phase.cycle).stopped
     has_formed = phase.cycle.formed_at is not None
     expected, left_off = [], []
@@ -151,7 +151,7 @@ def _ran_before(
         runs = role.status in RUNNING
         if role.id not in stopped and (has_formed or not runs):
             continue
-        is_wanted = role.persistent_online or not has_formed
+        is_wanted = role.persistent_online or phase.stage is PowerStage.STOPPING
         if (is_wanted and role.priority > Priority.NO_AUTO_START) or (has_formed and runs):
             expected.append(role)
         else:

@@ -75,11 +75,8 @@ class Lanes:
         """Return the lanes that are free to begin, and the times of their next reads."""
         has_room = sum(bool(lane.node) for lane in self._running) < MAX_NODES
         for lane, at in self.timetable.next_times():
-            if (
-                lane not in self._running
-                and (lane == CLUSTER or self._is_connected(lane))
-                and (has_room or not lane.node)
-            ):
+            can_read = lane == CLUSTER or self._is_connected(lane)
+            if lane not in self._running and can_read and (has_room or not lane.node):
                 yield lane, at
 
     async def _work(self, lane: Lane) -> None:

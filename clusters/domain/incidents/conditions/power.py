@@ -126,10 +126,11 @@ def _after_forming(state: State, known: Circumstances, now: datetime) -> PowerPh
     notable = state.all(Role) if known.notable is None else known.notable
     awaited = {role.id: role for role in notable if is_awaited(role) and not is_held(role)}
     cycle = known.records.power if awaited else None
-    if cycle and cycle.stop.operation and cycle.is_off_at(now):  # the state is earlier than the records
-        return PowerPhase(PowerStage.STOPPING, PowerCycle(cycle.stop))
-    if cycle is None or cycle.formed_at is None or now < cycle.formed_at:
-        return None
+    if cycle is None or cycle.stopped_at is None or cycle.formed_at is None:
+        return _earlier_shutdown(cycle, now)
+    # Events can be older than the moment at which the console saw the cluster form.
+    if now <= cycle.stopped_at and now < cycle.formed_at:
+        return _earlier_shutdown(cycle, now)
     incident = known.open.get(MISSING_ROLES)
     found = known.records.not_back(awaited.keys())
     # A role that somebody starts days later was off on purpose.
@@ -144,6 +145,13 @@ def _after_forming(state: State, known: Circumstances, now: datetime) -> PowerPh
     if not coming and not lost:
         return None
     return PowerPhase(PowerStage.STARTING if coming else PowerStage.STARTED, cycle, coming, lost)
+
+
+def _earlier_shutdown(cycle: PowerCycle | None, now: datetime) -> PowerPhase | None:
+    """A state that is evaluated late can be that of a shutdown whose operation has ended since."""
+    if cycle and cycle.stop.operation and cycle.stop.at <= now:
+        return PowerPhase(PowerStage.STOPPING, PowerCycle(cycle.stop))
+    return None
 
 
 def of_phase(phase: PowerPhase, state: State) -> Iterator[ObjectProblem]:

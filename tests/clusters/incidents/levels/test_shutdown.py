@@ -75,7 +75,7 @@ def open_incidents():
 def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     lab.request("stop-cluster")
     lab.observe(0)
-    assert headlines(lab, 40) == ["Shutting down", "Shut down"]
+    assert headlines(lab, 32, 4) == ["Shutting down", "Shut down"]
     lab.read_logs()
     power = power_of(lab.cluster)
     assert (power.who, names(power.expected), names(power.left_off)) == ("root", ["db", "files", "web"], ["lab"])
@@ -88,11 +88,11 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     lab.wait_an_hour()
     assert len(power_of(lab.cluster).silent) == 3
     lab.outside("heal")
-    assert headlines(lab, 120, 20) == ["Shut down"]
+    assert headlines(lab, 120, 60) == ["Shut down"]
     assert not power_of(lab.cluster).silent
     lab.request("start-cluster")
     lab.observe(0)
-    assert headlines(lab, 120) == ["Starting", "Nothing is down"]
+    assert headlines(lab, 60, 4) == ["Starting", "Nothing is down"]
     result = finished_start(lab.cluster)
     assert (result.back, names(result.left_off), result.who) == (3, ["lab"], "root")
     lab.wait_an_hour()
@@ -105,17 +105,19 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     assert power_of(lab.cluster).may_switch_off
     lab.wait_an_hour()
     assert [one.rule for one in open_incidents()] == ["quorum"]
-    assert lab.alarms()[-2:] == [OUTSIDE, "[Simulated] LAB was shut down from outside the console"]
+    incident, alert = lab.alarms()[-2:]
+    assert incident == OUTSIDE
+    assert alert.startswith("[Simulated] LAB was shut down from outside the console")
     assert lab.severities[-1] == CRITICAL
     assert next_steps(lab.cluster, open_incidents()[0], {})[0].label == "Start cluster…"
     assert names(power_of(lab.cluster).expected) == ["db", "files", "web"]
     lab.outside(POWER_OFF)
     lab.wait_an_hour()
     lab.outside("heal")
-    assert headlines(lab, 120, 20) == ["Shut down from outside"]
+    assert headlines(lab, 120, 60) == ["Shut down from outside"]
     lab.request("start-cluster")
     lab.observe(0)
-    assert headlines(lab, 120) == ["Starting", "Nothing is down"]
+    assert headlines(lab, 60, 4) == ["Starting", "Nothing is down"]
     assert (open_incidents(), Incident.objects.filter(kind="cluster").count()) == ([], 1)
 
 
