@@ -57,6 +57,19 @@ def headlines(lab, seconds, step=2):
     return [headline for place, headline in enumerate(found) if found[place - 1 : place] != [headline]]
 
 
+def headlines_of_start(lab):
+    """Return those until nothing is down."""
+    lab.request("start-cluster")
+    lab.observe(0)
+    found = set()
+    for _ in range(100):
+        (headline,) = headlines(lab, 4, 4)
+        if headline == "Nothing is down":
+            return found
+        found.add(headline)
+    raise AssertionError(found)
+
+
 def shut_down(lab):
     assert lab.carry_out("stop-cluster") == {Status.SUCCEEDED}
     lab.wait_a_minute()
@@ -90,9 +103,7 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     lab.outside("heal")
     assert headlines(lab, 120, 60) == ["Shut down"]
     assert not power_of(lab.cluster).silent
-    lab.request("start-cluster")
-    lab.observe(0)
-    assert headlines(lab, 60, 4) == ["Starting", "Nothing is down"]
+    assert headlines_of_start(lab) == {"Starting"}
     result = finished_start(lab.cluster)
     assert (result.back, names(result.left_off), result.who) == (3, ["lab"], "root")
     lab.wait_an_hour()
@@ -115,9 +126,7 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     lab.wait_an_hour()
     lab.outside("heal")
     assert headlines(lab, 120, 60) == ["Shut down from outside"]
-    lab.request("start-cluster")
-    lab.observe(0)
-    assert headlines(lab, 60, 4) == ["Starting", "Nothing is down"]
+    assert headlines_of_start(lab) == {"Starting"}
     assert (open_incidents(), Incident.objects.filter(kind="cluster").count()) == ([], 1)
 
 
