@@ -39,7 +39,9 @@ def set_storage_maintenance(call: Call, id: str, enabled: bool) -> Command:  # n
 @translates("", "Start-Service")
 def start_service(call: Call, name: str) -> Command | None:
     _check_service(call, name)
-    return commands.StartNode(call.node.id) if call.engine.services.get(call.node.id) is Service.STOPPED else None
+    service = call.engine.services.get(call.node.id)
+    has_booted_after_shutdown = service is Service.TRYING and call.engine.memo.get("stopped")
+    return commands.StartNode(call.node.id) if service is Service.STOPPED or has_booted_after_shutdown else None
 
 
 @translates("", "Stop-Service")
