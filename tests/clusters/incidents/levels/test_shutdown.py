@@ -4,6 +4,7 @@ from contextlib import nullcontext
 
 import pytest
 
+from clustermgr.backends.windows.observing import reader
 from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.operations import Status
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL
@@ -31,6 +32,7 @@ OUTSIDE = "quorum LAB: incident-shut-down-outside"
 @pytest.fixture(params=["simulator", "windows"])
 def lab(request, monkeypatch):
     if request.param == "windows":
+        monkeypatch.setattr(reader, "MAX_RECONNECT_SECONDS", 0.05)  # the event loop is much slower than the lab
         operated = operated_windows(SETUP, monkeypatch)
     else:
         operated = nullcontext(OperatedSimulator(SETUP, monkeypatch))
@@ -62,7 +64,7 @@ def headlines_of_start(lab):
     lab.request("start-cluster")
     lab.observe(0)
     found = set()
-    for _ in range(100):
+    for _ in range(40):
         (headline,) = headlines(lab, 4, 4)
         if headline == "Nothing is down":
             return found
