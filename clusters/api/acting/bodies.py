@@ -6,12 +6,13 @@ from typing import Annotated, Any, Literal
 from django.utils import translation
 from pydantic import BeforeValidator, Field, create_model
 
+from clusters.api.acting.fencing_consent import FENCE, FENCE_SILENT_NODES
 from clusters.api.acting.impact_values import SentImpact
 from clusters.api.priorities import as_number
 from clusters.api.schemas import Input
 from clusters.domain.actions.definition import Action
 from clusters.domain.actions.questions import AnswerKind, Question
-from clusters.domain.commands import CLUSTER
+from clusters.domain.commands import CLUSTER, StartCluster
 from clusters.domain.values.priorities import BY_NAME
 from clusters.presenters.words.questions import CHOICES, QUESTIONS, choice_label, question_label
 from clusters.presenters.words.sentences import sentence
@@ -67,6 +68,8 @@ def body_class(action: Action) -> type[ActionBody]:
     }
     if action.wants_name:
         fields["confirm"] = (str, Field("", max_length=1000, description="The name of the object, typed exactly."))
+    if action.command is StartCluster:  # with `confirm`, released clients would demand the name for every start
+        fields[FENCE] = (bool, Field(False, description=FENCE_SILENT_NODES))
     name = "".join(part.title() for part in action.name.split("-"))
     return create_model(f"{name}Action", __base__=ActionBody, **fields)
 

@@ -9,6 +9,7 @@ from pydantic import Field
 
 from clusters.access import permissions
 from clusters.api.acting import idempotency
+from clusters.api.acting.fencing_consent import require_no_fencing
 from clusters.api.acting.impact_values import FIELD, SENT, ImpactFields, difference_from, impact_fields, require_impact
 from clusters.api.acting.operation_values import OperationValue, command_in
 from clusters.api.acting.operations import TAG, find_operations, operation_response
@@ -102,6 +103,8 @@ def repeat_operation(request: ApiRequest, cluster: str, operation: str, check: b
     try:
         if confirmed and not repeating.refusal(found):
             _require_confirmed(found, found.command, confirmed)
+        elif not repeating.refusal(found) and (command := command_in(found.command)):
+            require_no_fencing([command], state_of(found.cluster))
         repetition = services.repeat(found, request.caller.user, confirmed)
     except services.Refused as refused:
         raise ApiProblem(409, refused.message, names=names_of(state_of(found.cluster))) from None

@@ -10,6 +10,7 @@ from pydantic import Field
 
 from clusters.api.acting import idempotency, plans
 from clusters.api.acting.bodies import ActionBody
+from clusters.api.acting.fencing_consent import FENCE, require_no_fencing
 from clusters.api.acting.impact_values import sent_impact
 from clusters.api.acting.operation_values import OperationValue, operations_json
 from clusters.api.acting.plans import Step
@@ -52,6 +53,8 @@ def request_action(request: ApiRequest, moment: LatestMoment, action: Action, bo
         raise ApiProblem(403, denied[min(denied)])
     steps = plans.without_denied(steps, denied)
     require_confirmation(moment, action, body, steps)
+    if not getattr(body, FENCE, False):
+        require_no_fencing(plans.needed_commands(steps), state)
     steps = plans.without_unconfirmed(moment, action, body.kind, steps, confirmed)
     if body.only_if_safe:
         commands = plans.needed_commands(steps)

@@ -1,6 +1,6 @@
 """Actions of the cluster as a whole, and of the clock of a simulated one."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from clusters.domain import commands
 from clusters.domain.actions import conditions as when
@@ -8,6 +8,7 @@ from clusters.domain.actions import goals
 from clusters.domain.actions.definition import (
     Action,
     ActionContext,
+    CommandEffect,
     CommandSpec,
     Group,
     RightSet,
@@ -20,7 +21,7 @@ from clusters.domain.actions.submenus import ADD, POWER, PROPERTIES
 from clusters.domain.commands import Command
 from clusters.domain.commands.quorum import is_share
 from clusters.domain.editing import new_nodes, quorum_settings
-from clusters.domain.impacts import of_nodes
+from clusters.domain.impacts import of_cluster, of_nodes
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say
@@ -29,6 +30,7 @@ from clusters.domain.state import State
 from clusters.domain.states import INTERNAL_ROLES, NodeState, RoleState, WitnessKind
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.releases import Release
+from clusters.domain.values.traits import Trait
 from clusters.domain.versions import properties
 from clusters.domain.versions.windows_versions import windows_version
 
@@ -43,8 +45,10 @@ def any_node_up(context: ActionContext, key: Key) -> Message:
 
 
 def any_node_down(context: ActionContext, key: Key) -> Message:
-    down = any(node.state is NodeState.DOWN for node in context.state.all(Node))
-    return NOTHING if down else say("all-nodes-started")
+    states = {node.state for node in context.state.all(Node)}
+    if NodeState.DOWN in states:
+        return NOTHING
+    return say("no-node-known-as-stopped") if NodeState.UNKNOWN in states else say("all-nodes-started")
 
 
 def set_witness(key: Key, answers: Mapping[str, str]) -> Command:
@@ -72,7 +76,15 @@ def stop_cluster_effects(state: State, key: Key) -> tuple[Message, ...]:
     roles = (role for role in state.all(Role) if role.type not in INTERNAL_ROLES)
     running = sum(1 for role in roles if role.state not in (RoleState.OFFLINE, RoleState.FAILED))
     others = (say("other-machines-lose-disks"),) if windows_version(state.cluster) else ()
-    return (say("all-roles-stop", count=running), *others, say("all-nodes-stop"))
+    services = say("pacemaker-stops-everywhere") if Trait.FENCING in state.cluster.traits else say("all-nodes-stop")
+    return (say("all-roles-stop", count=running), *others, services)
+
+
+def fenced_by_start(command: commands.StartCluster, state: State) -> Iterator[CommandEffect]:
+    """Each node is a part, so that one that becomes silent later needs a new consent."""
+    if nodes := of_cluster.fenced_by_start(state):
+        warning = say("start-fences", count=len(nodes), servers=", ".join(node.name for node in nodes))
+        yield CommandEffect(Risk.DESTROYS, warning, parts=tuple(node.id for node in nodes))
 
 
 def add_node(key: Key, answers: Mapping[str, str]) -> Command:
@@ -199,6 +211,7 @@ ACTIONS = (
             side_effects=covered(),
             interrupts=of_nodes.cluster_started,
             deletes=None,
+            own_effects=fenced_by_start,
             goal=goals.all_nodes(*IN_SERVICE),
         ),
         make=lambda key, answers: commands.StartCluster(),

@@ -217,14 +217,16 @@ def risk_of(command: Command, state: State) -> Risk:
 
 def highest_risk(command: Command) -> Risk:
     """Return a risk that no command of this class exceeds."""
-    return Risk.DESTROYS if any(registry.spec_of(command).side_effects.values()) else _risk_of_class(command)
+    spec = registry.spec_of(command)
+    return Risk.DESTROYS if spec.own_effects or any(spec.side_effects.values()) else _risk_of_class(command)
 
 
 def _side_effects(command: Command, state: State) -> Iterator[CommandEffect]:
     """The effect of a setting counts only if the command changes the setting."""
     named = {*fields_in(command), *dict(values_in(command))}
-    finders = registry.spec_of(command).side_effects.items()
-    for find in dict.fromkeys(find for name, find in finders if name in named):
+    spec = registry.spec_of(command)
+    finders = (find for name, find in spec.side_effects.items() if name in named)
+    for find in dict.fromkeys((spec.own_effects, *finders)):
         if find:
             yield from find(command, state)
 

@@ -206,6 +206,7 @@ class CommandSpec(Generic[C]):
     side_effects: Mapping[str, Finder | None]
     interrupts: Callable[[C, State], Iterable[RoleInterruption]] | None
     deletes: Callable[[State, C], Iterable[Key]] | None
+    own_effects: Finder | None = None  # side effects that belong to none of its fields
     goal: Callable[[State, C], bool] = is_own_undo
     # Without quorum, a role may be offline only until quorum returns, and a node that seems down may run on the other
     # side of a split.

@@ -5,10 +5,11 @@ confirmed nor the wanted one. Everything else passes, because a cluster changes 
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from clusters.domain.actions.command_risks import Assessment, joined_effects, weakening_entry
 from clusters.domain.commands import Command, FenceNode
+from clusters.domain.impacts import of_cluster
 from clusters.domain.items import Resource, Role
 from clusters.domain.keys import Key
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
@@ -46,7 +47,7 @@ def beyond(
     if confirmed is None or all(isinstance(command, FenceNode) for command in now.commands):
         return NOTHING
     differences = [
-        *_further_interruptions(confirmed, now),
+        *_further_interruptions(confirmed, now.harms.interruptions(), now.state),
         *_further_effects(confirmed, now),
         *_changed_values(confirmed, now, accepts_unread),
     ]
@@ -55,6 +56,12 @@ def beyond(
     if not differences:
         return NOTHING
     return say("more-than-confirmed", why=to_parameter(differences[:MAX_DIFFERENCES]))
+
+
+def beyond_shown_stops(shown: Impact, state: State) -> Message:
+    """Return which roles a shutdown of the cluster would stop more harshly than its dialog has shown, or NOTHING."""
+    differences = list(_further_interruptions(shown, of_cluster.stops(state), state))
+    return say("more-than-confirmed", why=to_parameter(differences[:MAX_DIFFERENCES])) if differences else NOTHING
 
 
 def beyond_by_command(confirmed: Impact | None, commands: Sequence[Command], state: State) -> list[Message]:
@@ -105,14 +112,16 @@ def _rule_for(key: str, state: State) -> str:
     return ANY_MACHINE if role.type is RoleType.VIRTUAL_MACHINE else ANY_OTHER_ROLE
 
 
-def _further_interruptions(confirmed: Impact, now: Assessment) -> Iterator[Message]:
+def _further_interruptions(
+    confirmed: Impact, interruptions: Iterable[RoleInterruption], state: State
+) -> Iterator[Message]:
     roles = defaultdict[tuple[str, str], list[Role]](list)
-    for interruption in now.harms.interruptions():
-        if covers_interruption(confirmed, now.state, interruption):
+    for interruption in interruptions:
+        if covers_interruption(confirmed, state, interruption):
             continue
-        if role := now.state.find(Role, interruption.role):
+        if role := state.find(Role, interruption.role):
             named = confirmed.interruption_of(interruption.key)
-            before = named or confirmed.interruption_of(_rule_for(interruption.key, now.state))
+            before = named or confirmed.interruption_of(_rule_for(interruption.key, state))
             roles[_as_parameter(interruption), _as_parameter(before)].append(role)
         else:
             yield say("any-role-can-stop")

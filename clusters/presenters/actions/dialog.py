@@ -13,6 +13,8 @@ from clusters.domain.actions import registry
 from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
+from clusters.domain.commands import StartCluster, StopCluster
+from clusters.domain.impacts.of_cluster import impact_of_stops
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.placement.role_needs import accepting_ids
@@ -25,7 +27,7 @@ from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.models import Cluster
 from clusters.presenters.actions.cures import Cure, cures_for_data
-from clusters.presenters.actions.dialog_sources import dialog_sources, has_move_table
+from clusters.presenters.actions.dialog_sources import Offer, dialog_sources, has_move_table, shut_down_first
 from clusters.presenters.actions.fields import Field, dialog_field, is_asked
 from clusters.presenters.actions.links import (
     MAX_FORECAST_OBJECTS,
@@ -86,6 +88,9 @@ class Dialog:
     table: MoveTable | None = None  # likewise
     left_out: str = ""  # says which of the selected objects do not have the action
     cures: tuple[Cure, ...] = ()  # that prevent a loss of data
+    offer: Offer | None = None  # a gentler step to take first
+    stops: ShownImpact | None = None  # of a shutdown, posted back: the dialog asks again if one has become harsher
+    is_reversible: bool = False  # although a name must be typed
 
 
 def dialog(
@@ -118,9 +123,11 @@ def dialog(
     said = kind.repeated(raised.risk, has_table=has_table) if kind else frozenset()
     foresight = _before_forecast(entry, keys)
     sources = dialog_sources(entry, state, keys, raised, place=place, held=raised.impact, foresight=foresight)
+    subtitle = (_with_memory if has_table else _with_owner)(cluster.name, state, affected)
+    confirmation = present_confirmation(sources)
     return Dialog(
         title=title,
-        subtitle=(_with_memory if has_table else _with_owner)(cluster.name, state, affected),
+        subtitle="" if confirmation.whole and cluster.name in title else subtitle,
         icon=action.icon,
         href=reverse("do", args=[cluster.slug, action.name]) + "?" + urlencode({"kind": keys[0].kind}),
         command_href=command_url(action, cluster.slug, keys[0].kind),
@@ -131,7 +138,10 @@ def dialog(
         kinds=kind_options(entry, state, keys, rights, raised.impact),
         table=move_table(entry, state, raised.impact, target) if has_table else None,
         impact=ShownImpact(raised.impact),
-        confirmation=present_confirmation(sources),
+        confirmation=confirmation,
+        offer=shut_down_first(cluster.slug, state, rights, confirmation),
+        stops=ShownImpact(impact_of_stops(state)) if sources.command is StopCluster else None,
+        is_reversible=action.command in (StartCluster, StopCluster),
         can_fail=bool(registry.failure_effects(action, state, affected)),
         fields=_fields(entry, state, keys, cluster.time_zone),
         cures=tuple(cures_for_data(state, cluster.slug, raised.data_losses[:MAX_CURES])),

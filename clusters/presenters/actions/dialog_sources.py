@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
+from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clusters.domain.actions import registry
@@ -23,11 +24,15 @@ from clusters.domain.verdicts.of_commands import verdict_on
 from clusters.presenters.actions.gentlest_moves import MOVES
 from clusters.presenters.actions.links import action_url
 from clusters.presenters.actions.move_kinds import kind_of
+from clusters.presenters.confirmation.block import Confirmation
+from clusters.presenters.confirmation.role_groups import LOSE_DATA
 from clusters.presenters.confirmation.sources import Effect, Place, SettingChange, Sources
 from clusters.presenters.forecasts.forecast import Foresight
 from clusters.presenters.words.tones import Tone
 
 OBSTACLES = ("will-wait-for-backup", "drain-may-miss-backups", "disk-has-further-files")
+MAX_SHUT_DOWN_FIRST = 50
+"""The URL of their dialog has the id of each machine."""
 TONES: dict[Risk, Tone] = {Risk.DESTROYS: "crit", Risk.INTERRUPTS: "warn"}
 APPLIED_SETTINGS: Registry[str, Callable[[State, Key], Sequence[SettingChange]]] = Registry()
 """By action: the pending settings that it applies. `vms` adds those of a restart."""
@@ -70,6 +75,7 @@ def dialog_sources(
         settings=find_settings(state, keys[0]) if find_settings else (),
         is_simulated_fault=action.command is InjectFault,
         is_in_move=bool(kind_of(action)) or has_move_table(action, keys),
+        command=action.command if entry.accepts else None,
     )
 
 
@@ -108,6 +114,22 @@ def _start_warnings(entry: OfferedAction, state: State, said: Sequence[Message])
         if reason.message not in said:
             roles = listed([role for identity in reason.roles if (role := state.find(Role, identity))])
             yield say("about-objects", names=roles, why=to_parameter([reason.cause])) if roles else reason.cause
+
+
+def shut_down_first(slug: str, state: State, rights: Rights, block: Confirmation) -> Offer | None:
+    """Return the dialog that shuts down the machines which can lose data with their cluster, if their guests can."""
+    action = registry.ACTIONS.get("shut-down")  # `vms` adds it
+    if action is None or block.whole is None:
+        return None
+    keys = [Key("role", role.id) for role in block.whole.table.roles(*LOSE_DATA)]
+    accepts = registry.check_action(action, state, keys, rights).accepts
+    if not 0 < len(accepts) <= MAX_SHUT_DOWN_FIRST:
+        return None
+    if len(keys) == 1:
+        label = _("Shut it down first…")
+    else:
+        label = ngettext("Shut down %(count)s machine first…", "Shut down %(count)s machines first…", len(accepts))
+    return Offer(label % {"count": len(accepts)}, action_url(action, slug, accepts))
 
 
 def live_migration_first(slug: str, state: State, rights: Rights, paused: Sequence[str], target: str) -> Offer | None:

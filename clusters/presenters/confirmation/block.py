@@ -1,7 +1,7 @@
 """Puts a confirmation together."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
@@ -13,6 +13,7 @@ from clusters.presenters.confirmation.answer import Answer, answer_of
 from clusters.presenters.confirmation.lines import Fate, Line, is_alone, lines_of
 from clusters.presenters.confirmation.remarks import Shown, remarks_of, with_verdict
 from clusters.presenters.confirmation.sources import Place, SettingChange, Sources
+from clusters.presenters.confirmation.whole_cluster import SHOWN_HERE, WholeCluster, whole_cluster
 from clusters.presenters.forecasts.aftermath import Aftermath, Remark, present_aftermath
 from clusters.presenters.forecasts.forecast import Foresight
 from clusters.presenters.words.names import name_of, names_of
@@ -59,6 +60,7 @@ class Confirmation:
     foresight: Foresight
     aftermath: Aftermath
     durations: tuple[tuple[str, str], ...]  # by role, for the dialog of a move
+    whole: WholeCluster | None = None  # instead of the table
 
     @property
     def paused_roles(self) -> list[str]:
@@ -66,6 +68,8 @@ class Confirmation:
 
 
 def present_confirmation(sources: Sources) -> Confirmation:
+    if whole := whole_cluster(sources):
+        return _of_whole_cluster(sources, whole)
     every_line = with_verdict(sources, lines_of(sources))
     own = set(sources.selected_roles) if sources.is_in_move else set()
     lines = [line for line in every_line if line.role not in own]
@@ -101,6 +105,28 @@ def present_forecast_alone(state: State, foresight: Foresight, place: Place) -> 
     return present_confirmation(Sources(state, place, impact, causes, foresight=foresight))
 
 
+def _of_whole_cluster(sources: Sources, whole: WholeCluster) -> Confirmation:
+    """The answer carries the risk of the action, so its usual effects are notes."""
+    effects = [replace(effect, tone="") if effect.is_usual else effect for effect in sources.effects]
+    shown = Shown(replace(sources, effects=effects), (), whole.answer, has_table=True)
+    warnings, notes = _texts(shown, without=SHOWN_HERE)
+    answer = whole.answer
+    if warnings and not answer.tone:
+        answer = replace(answer, tone="warn")
+    return Confirmation(
+        place=sources.place,
+        answer=answer,
+        warnings=tuple(sorted(warnings, key=lambda warning: warning.tone != "crit")),
+        table=None,
+        settings=(),
+        notes=tuple(notes),
+        foresight=sources.foresight,
+        aftermath=Aftermath(),
+        durations=(),
+        whole=whole,
+    )
+
+
 def _needs_table(sources: Sources, lines: Sequence[Line]) -> bool:
     """The answer says everything about a cluster that stops, and about one selected role that stays on its node."""
     if sources.finding(QUORUM_LOST.code) or not lines:
@@ -118,13 +144,15 @@ def _has_sources(sources: Sources, lines: Sequence[Line]) -> bool:
     return any(line.outcome and line.target and line.outcome.source != node for line in lines)
 
 
-def _texts(shown: Shown) -> tuple[list[Remark], list[str]]:
+def _texts(shown: Shown, without: Container[str] = ()) -> tuple[list[Remark], list[str]]:
     """Return warnings and notes. What the action always does is one risk, so it has one warning sign."""
     names = names_of(shown.sources.state)
     warnings: list[Remark] = []
     usual: list[Remark] = []
     notes = []
     for effect in remarks_of(shown):
+        if effect.message.code in without:
+            continue
         text = sentence(effect.message, names)
         if not effect.tone:
             notes.append(text)

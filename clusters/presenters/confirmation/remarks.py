@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from clusters.domain.commands import StopCluster
 from clusters.domain.forecast import ASSUMPTION, RoleEffect
 from clusters.domain.messages import Message, from_parameter
 from clusters.domain.placement.apart import meetings
@@ -41,7 +42,7 @@ class Shown:
 
     @property
     def stops_cluster(self) -> bool:
-        return self.sources.finding(QUORUM_LOST.code) is not None
+        return self.sources.command is StopCluster or self.sources.finding(QUORUM_LOST.code) is not None
 
     @property
     def has_aftermath(self) -> bool:

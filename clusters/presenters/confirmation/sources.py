@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from clusters.domain.commands import Command
 from clusters.domain.forecast import Forecast
 from clusters.domain.keys import Key
 from clusters.domain.messages import Message
@@ -74,6 +75,7 @@ class Sources:
     settings: Sequence[SettingChange] = ()
     is_simulated_fault: bool = False  # it can be removed again
     is_in_move: bool = False  # its dialog shows the selected roles itself
+    command: type[Command] | None = None  # the class of the commands, if they are possible
 
     @property
     def forecast(self) -> Forecast:

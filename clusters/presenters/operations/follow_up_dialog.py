@@ -6,7 +6,7 @@ from contextlib import suppress
 from clusters.domain import codec
 from clusters.domain.actions.command_risks import Assessment
 from clusters.domain.actions.definition import Risk
-from clusters.domain.commands import Command, target_in
+from clusters.domain.commands import Command, StartCluster, StopCluster, target_in
 from clusters.domain.requests.dialog_commands import announcement_of
 from clusters.domain.state import State
 from clusters.models import Cluster, Operation
@@ -49,7 +49,10 @@ def follow_up_dialog(
         *(Effect(effect, TONES[risk]) for effect in (*assessed.meetings, *assessed.content_effects)),
         *(Effect(effect, usual_tone(risk, raised), is_usual=True) for effect in assessed.effects),
     )
-    sources = Sources(state, Place.DIALOG, raised.impact, raised.causes, keys, targets=targets, effects=effects)
+    command = type(commands[0])
+    sources = Sources(
+        state, Place.DIALOG, raised.impact, raised.causes, keys, targets=targets, effects=effects, command=command
+    )
     return Dialog(
         title=title if len(keys) > 1 else f"{title}, {first}",
         subtitle=cluster.name,
@@ -63,6 +66,7 @@ def follow_up_dialog(
         fields=(),
         risk=int(risk),
         name_to_type=confirming_text(cluster, state, keys) if risk is Risk.DESTROYS else "",
+        is_reversible=command in (StartCluster, StopCluster),
         button=button,
     )
 

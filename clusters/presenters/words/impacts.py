@@ -59,6 +59,7 @@ SENTENCES = Sentences(
         "any-role-can-stop": lazy("Any role of the cluster can be interrupted."),
         "about-objects": lazy("%(names)s: %(why)s"),
         "cause-loses-disk": lazy("Loses a disk while it runs"),
+        "cause-guest-too-slow": lazy("The guest does not shut down in time"),
         "cause-is-no-machine": lazy("Only virtual machines can migrate"),
         "cause-preempted": lazy("Makes room for other roles"),
         "cause-depends-on": lazy("Depends on %(role)s"),

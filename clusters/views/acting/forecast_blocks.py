@@ -11,7 +11,7 @@ from clusters.domain.actions.definition import Action, Risk
 from clusters.domain.keys import Key
 from clusters.domain.requests.dialog_commands import announcement_in_dialog, cuts_power_of_others, depends_on_answers
 from clusters.presenters.actions.dialog import confirming_text
-from clusters.presenters.actions.dialog_sources import dialog_sources, live_migration_first
+from clusters.presenters.actions.dialog_sources import dialog_sources, live_migration_first, shut_down_first
 from clusters.presenters.confirmation.block import present_confirmation, present_forecast_alone
 from clusters.presenters.confirmation.sources import Place
 from clusters.presenters.forecasts.forecast import Foresight
@@ -65,6 +65,8 @@ def render_in_form(
     if place is Place.DRAIN:
         target = answers.get("target", "")
         context["offer"] = live_migration_first(access.cluster.slug, state, access.rights, block.paused_roles, target)
+    else:
+        context["offer"] = shut_down_first(access.cluster.slug, state, access.rights, block)
     asks_already = max(action.risk, raised.risk) is Risk.DESTROYS or cuts_power_of_others(held, keys)
     if foresight.added and not asks_already and cuts_power_of_others(foresight.added.confirmed, keys):
         name = confirming_text(access.cluster, state, keys)

@@ -29,6 +29,15 @@ def held_impact(posted: QueryDict) -> Impact:
     return NO_HARM
 
 
+def shown_stops(posted: QueryDict) -> Impact | None:
+    """Return how the dialog of a shutdown has said that the roles stop, or None. A damaged field confirms nothing."""
+    if "stops" not in posted:
+        return None
+    with suppress(ValueError, RecursionError):
+        return read_impact(json.loads(posted.getlist("stops")[0]))
+    return NO_HARM
+
+
 def confirmed_impact(posted: QueryDict, assessed: Assessment, *, asks_about_effects: bool = False) -> Impact:
     """Return the posted impact with the present values, which forms compare themselves (`changed_meanwhile`).
 

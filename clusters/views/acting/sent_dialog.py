@@ -14,7 +14,7 @@ from clusters.domain.keys import Key
 from clusters.domain.messages import Message
 from clusters.domain.placement.capacity import node_refusal
 from clusters.domain.requests.command_request import CommandRequest
-from clusters.domain.requests.confirmed import beyond
+from clusters.domain.requests.confirmed import beyond, beyond_shown_stops
 from clusters.domain.requests.dialog_commands import (
     already_there,
     announcement_of,
@@ -32,7 +32,7 @@ from clusters.presenters.actions.dialog import confirming_text
 from clusters.presenters.words.sentences import sentence
 from clusters.views.acting.confirmation import password_error
 from clusters.views.acting.posted_destinations import posted_destinations
-from clusters.views.acting.posted_impacts import confirmed_impact
+from clusters.views.acting.posted_impacts import confirmed_impact, shown_stops
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.frame import UserRequest
 
@@ -109,6 +109,9 @@ class SentDialog:
         posted = self._request.POST
         if inquiries.is_forecast_outdated(self._access.cluster, posted.get("foretold", "")):
             return _("The cluster has changed since this forecast. Check the new forecast, then confirm.")
+        stops = shown_stops(posted)
+        if stops and self._possible and (harsher := beyond_shown_stops(stops, self._access.state)):
+            return sentence(harsher, self._access.names)
         difference = beyond(self._confirmed, self._assessed, is_whole_request=True)
         if not difference:
             return ""

@@ -25,6 +25,7 @@ from clusters.presenters.actions.move_kinds import kind_of
 from clusters.presenters.confirmation.block import present_confirmation, present_forecast_alone
 from clusters.presenters.confirmation.lines import Fate
 from clusters.presenters.confirmation.sources import Place
+from clusters.presenters.confirmation.whole_cluster import SHOWN_HERE
 from clusters.presenters.forecasts.forecast import NO_FORECAST, ready_forecast
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -78,7 +79,7 @@ class Case:
             yield from ((effect, "warn") for effect in action.joint_effects(self.state, self.keys))
             has_sign = not raised.effects and (by_risk == "crit" or not raised.impact.interruptions())
             for effect in registry.consequences(action, self.state, self.keys):
-                yield effect, by_risk if has_sign else ""
+                yield effect, by_risk if has_sign and not self.block.whole else ""
         for finding in self.foresight.forecast.findings if self.foresight.forecast else ():
             if finding.code == "forecast-not-safe":
                 yield from ((reason, "crit") for reason in from_parameter(dict(finding.params)["why"]))
@@ -90,6 +91,8 @@ class Case:
         text = sentence(message, names_of(self.state))
         if tones := [warning.tone for warning in self.block.warnings if text in warning.text]:
             return tones[0]
+        if self.block.whole and message.code in {*SHOWN_HERE, *ABOUT_HARMED_ROLES}:
+            return "crit"  # its table has every role, as tests/impacts/test_whole_cluster.py checks
         if text in self.block.notes:
             return ""
         if message.code in ABOUT_HARMED_ROLES and self.block.answer:
@@ -106,7 +109,7 @@ class Case:
                 yield f"{message} is {shown!r} instead of {tone!r}"
         if len({line.role for line in self.lines}) < len(self.lines):
             yield "a role has two lines"
-        if not self.is_in_move:
+        if not (self.is_in_move or self.block.whole):
             yield from self._faults_of_roles()
 
     def _faults_of_roles(self):

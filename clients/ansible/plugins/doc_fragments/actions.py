@@ -206,7 +206,8 @@ notes:
   - "V(shut-down-node): Shut down a node. The operating system of the node shuts down. Answers: C(stop_other_machines)."
   - "V(simulate-failure): Simulate a failure of a resource. The cluster treats this like a real failure: it restarts the
     resource or fails over the role."
-  - "V(start-cluster): Start the cluster. Roles start in order of priority, highest first."
+  - "V(start-cluster): Start the cluster. Roles start in order of priority, highest first. Answers:
+    C(fence_silent_nodes)."
   - "V(start-node): Start the Cluster service of a node. The node joins the cluster and can run roles again."
   - "V(start-node-to-join): Start the Cluster service without forming a cluster. The node joins a running cluster. If no
     cluster is running, the node waits and does not form one."

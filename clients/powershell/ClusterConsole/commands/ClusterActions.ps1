@@ -6,6 +6,8 @@ function Start-ConCluster {
     Starts the Cluster service on all nodes.
     .PARAMETER Cluster
     The name of the cluster, not a pattern.
+    .PARAMETER FenceSilentNodes
+    Starts a Pacemaker cluster although it will fence the nodes that do not respond.
     .PARAMETER IgnorePersistentState
     Not supported: the command stops with an error.
     .PARAMETER Wait
@@ -16,13 +18,15 @@ function Start-ConCluster {
     [CmdletBinding(SupportsShouldProcess, PositionalBinding = $false)]
     param(
         [Parameter(Position = 0)][Alias('Name')][ValidatePattern('^[^*?[]+\z')][string]$Cluster,
+        [switch]$FenceSilentNodes,
         [Alias('ips')][switch]$IgnorePersistentState,
         [int]$Wait
     )
     dynamicparam { New-Parameter -Acts -Without Cluster }
     end {
         Deny-Parameter $PSCmdlet $PSBoundParameters IgnorePersistentState
-        Invoke-Plan $PSCmdlet $PSBoundParameters @($input) cluster { New-Step $args[0] start-cluster }
+        $consent = if ($FenceSilentNodes) { @{ fence_silent_nodes = $true } } else { @{} }  # older consoles lack it
+        Invoke-Plan $PSCmdlet $PSBoundParameters @($input) cluster { New-Step $args[0] start-cluster $consent }
     }
 }
 

@@ -162,6 +162,14 @@ CLUSTER = {
     ),
     "cluster-keeps-its-address": lazy("The console shows the new name everywhere. URLs of pages stay the same."),
     "all-nodes-stop": lazy("The Cluster service stops on all nodes."),
+    "pacemaker-stops-everywhere": lazy("Pacemaker and Corosync stop on all nodes."),
+    "start-fences": ngettext_lazy(
+        "%(servers)s does not respond. As soon as the other nodes have quorum, Pacemaker fences it, which cuts its "
+        "power. Roles start only after that has succeeded. To avoid this, switch it on, and wait until it responds.",
+        "%(servers)s do not respond. As soon as the other nodes have quorum, Pacemaker fences them, which cuts their "
+        "power. Roles start only after that has succeeded. To avoid this, switch them on, and wait until they respond.",
+        "count",
+    ),
 }
 
 STORAGE = {

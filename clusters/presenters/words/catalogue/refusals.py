@@ -73,6 +73,10 @@ NODES = {
     "already-stopped": lazy("The Cluster service is already stopped."),
     "already-quorum": lazy("The cluster already has quorum."),
     "all-nodes-started": lazy("All nodes are already started."),
+    "no-node-known-as-stopped": lazy("No node is known to be stopped. Switch on the servers that do not respond."),
+    "fencing-not-confirmed": lazy(
+        "%(why)s To start the cluster anyway, send fence_silent_nodes (in ccon: --fence-silent-nodes)."
+    ),
     "cluster-already-stopped": lazy("The cluster is already shut down."),
     "drain-running": lazy("A drain is already in progress."),
     "drain-not-in-version": lazy("%(version)s cannot drain nodes. Move the roles yourself, then pause the node."),
