@@ -118,12 +118,14 @@ def test_only_names_that_lose_no_data_fold(chosen, count, shown):
     assert (len(group.unfolded), len(group.folded)) == (shown, count - shown)
 
 
-def test_warnings_and_refusals_of_the_backend_are_shown(alice):
-    warning = say("drain-running")
-    form = Form(alice, STOP)
-    block = Block(form.answered(Forecast((*STOPS_ALL, warning))))
+def test_a_warning_of_the_backend_is_shown(alice):
+    block = Block(Form(alice, STOP).answered(Forecast((*STOPS_ALL, say("drain-running")))))
     assert (block.tone, block.warnings) == ("warn", ["A drain is already in progress."])
-    block = Block(form.answered(Forecast((say("would-be-refused", why=to_parameter([warning])),))))
+
+
+def test_a_refusal_of_the_backend_is_the_answer(alice):
+    refusal = say("would-be-refused", why=to_parameter([say("drain-running")]))
+    block = Block(Form(alice, STOP).answered(Forecast((refusal,))))
     assert (block.answer, block.warnings) == ("The operation would fail", ["A drain is already in progress."])
 
 
