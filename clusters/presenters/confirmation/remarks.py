@@ -23,7 +23,7 @@ from clusters.presenters.words.sentences import REASONS, sentence
 REFUSED_FENCINGS = frozenset({"would-fence-machines", "would-fence-unread-node", "would-fence-unclean-node"})
 CALM = frozenset({
     "forecast-nothing", "forecast-survives", "forecast-roles-move", "forecast-roles-start", "forecast-roles-removed",
-    "forecast-takes",
+    "forecast-takes", "stops-are-limited",
 })  # fmt: skip
 """All other findings, except assumptions, are warnings."""
 

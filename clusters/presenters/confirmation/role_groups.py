@@ -115,14 +115,15 @@ class RoleGroup:
         return self.way in LOSE_DATA
 
     @property
-    def folded(self) -> Sequence[Role]:
+    def folded(self) -> Sequence[str]:
         if self.can_lose_data or len(self.roles) <= MAX_UNFOLDED:
             return ()
-        return self.roles[NAMES_OF_FOLDED:]
+        return [role.name for role in self.roles[NAMES_OF_FOLDED:]]
 
     @property
-    def unfolded(self) -> Sequence[Role]:
-        return self.roles[:NAMES_OF_FOLDED] if self.folded else self.roles
+    def unfolded(self) -> Sequence[str]:
+        count = len(self.roles) - len(self.folded)
+        return [role.name for role in self.roles[:count]]
 
 
 @dataclass(frozen=True, slots=True)

@@ -187,3 +187,9 @@ def test_without_a_response_the_nodes_are_not_called_started(alice, cluster):
 def test_the_field_of_the_stops_names_no_machine_that_is_saved(alice):
     (field,) = Fields(opened(alice, STOP)).values["stops"]
     assert json.loads(field)["objects"].keys() == {"any-machine", "any-other-role"}
+
+
+def test_names_stay_text(alice, cluster):
+    change(cluster, (Role, "dev-01", {"name": "<i>DEV"}), (Role, "dev-02", {"name": "<i>TEST"}))
+    page = opened(alice, STOP)
+    assert ("<i>" in page, page.count("<bdi>&lt;i&gt;")) == (False, 2)
