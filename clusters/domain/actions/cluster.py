@@ -40,8 +40,10 @@ BALANCER = {"balancer_mode": "AutoBalancerMode", "balancer_level": "AutoBalancer
 
 
 def any_node_up(context: ActionContext, key: Key) -> Message:
-    up = any(node.state in IN_SERVICE for node in context.state.all(Node))
-    return NOTHING if up else say("cluster-already-stopped")
+    if any(node.state in IN_SERVICE for node in context.state.all(Node)):
+        return NOTHING
+    is_unknown = context.state.cluster.has_quorum is None
+    return say("no-node-known-as-running") if is_unknown else say("cluster-already-stopped")
 
 
 def any_node_down(context: ActionContext, key: Key) -> Message:

@@ -139,10 +139,14 @@ def test_a_harsher_offline_action_is_shown_before_anything_stops(alice, cluster)
     assert Operation.objects.get().impact["objects"] == {"any-role": {"down": 5, "lost": 1}}
 
 
-def test_a_cluster_that_is_shut_down_says_so(alice, cluster):
-    stopped(cluster, silent=("ams-hv03",))
+@pytest.mark.parametrize(
+    ("silent", "refusal"),
+    [((), "The cluster is already shut down."), (("ams-hv03",), "The cluster does not run on any node that responds.")],
+)
+def test_a_cluster_that_is_shut_down_says_so(alice, cluster, silent, refusal):
+    stopped(cluster, silent=silent)
     page = opened(alice, STOP)
-    assert ("The cluster is already shut down." in page, rows(page)) == (True, [])
+    assert (refusal in page, rows(page)) == (True, [])
 
 
 def test_a_start_counts_the_roles_and_names_those_that_stay_off(alice, cluster):

@@ -73,6 +73,7 @@ NODES = {
     "already-stopped": lazy("The Cluster service is already stopped."),
     "already-quorum": lazy("The cluster already has quorum."),
     "all-nodes-started": lazy("All nodes are already started."),
+    "no-node-known-as-running": lazy("The cluster does not run on any node that responds."),
     "no-node-known-as-stopped": lazy("No node is known to be stopped. Switch on the servers that do not respond."),
     "fencing-not-confirmed": lazy(
         "%(why)s To start the cluster anyway, send fence_silent_nodes (in ccon: --fence-silent-nodes)."
