@@ -38,7 +38,9 @@ def shut_down(engine):
     roles = workloads(engine.state())
     with witness.witnessed(engine) as harms:
         carry_out(engine, [StopCluster()])
-    return {role.id: harms.get((role.id, "down"), 0) for role in roles}
+    # The witness misses the end of a guest that was frozen without its storage, if its role is to start again.
+    frozen = {role.id: witness.POWER_CUT for role in roles if role.status == "paused-critical"}
+    return {role.id: harms.get((role.id, "down"), 0) for role in roles} | frozen
 
 
 def shown_grades(table):
