@@ -19,6 +19,7 @@ class PhrasePart:
     href: str = ""
     is_bold: bool = False
     at: datetime | None = None
+    show: str = "clock"  # of `at`, for the template tag `moment`
 
 
 Phrase = tuple[PhrasePart, ...]

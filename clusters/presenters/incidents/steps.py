@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import datetime
 from itertools import islice
 
 from django.urls import reverse
@@ -12,6 +13,7 @@ from clusters.domain.actions.definition import Tier
 from clusters.domain.actions.registry import ACTIONS, check_action
 from clusters.domain.incidents.incident import AffectedRole, Incident, IncidentOutcome
 from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
+from clusters.domain.incidents.outcomes import as_in_state
 from clusters.domain.incidents.paused_machines import is_paused_by_storage
 from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Role, key_of
@@ -66,6 +68,13 @@ def _moves_of_others(cluster: Cluster, incident: Incident) -> list[NextStep]:
         return []
     of_quorum = (steps for row, steps in moves_back(cluster).items() if row.rule == RuleCode.QUORUM)
     return [step for steps in of_quorum for step in steps if step.node == incident.subject.id]
+
+
+def first_step(cluster: Cluster, role: Role, names: Names, since: datetime) -> NextStep:
+    """Return the step that an incident offers for this role, which does not run. Its text is the cause."""
+    affected = as_in_state(AffectedRole(role.id, role.name, IncidentOutcome.WAITING, role.owner, since), role, since)
+    paused = paused_machine_steps(cluster, role) if is_paused_by_storage(role) else []
+    return replace(paused[0], text=sentence(affected.reason, names)) if paused else _role_step(cluster, affected, names)
 
 
 def _role_steps(cluster: Cluster, incident: Incident, names: Names) -> Iterator[NextStep]:
