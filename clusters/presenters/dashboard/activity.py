@@ -9,7 +9,17 @@ from django.db.models.functions import Coalesce, NullIf
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.commands import ClearFault, InjectFault, PauseNode, ResumeNode, SetClock, SetLife
+from clusters.domain.commands import (
+    ClearFault,
+    InjectFault,
+    PauseNode,
+    ResumeNode,
+    SetClock,
+    SetLife,
+    StartCluster,
+    StopCluster,
+)
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.items import Node
 from clusters.domain.operations import Status
@@ -37,6 +47,8 @@ KEPT_INCIDENTS = 2
 MAX_ROWS = 200
 """Of more incidents or drains in a week, only the newest are marked."""
 
+POWER_SYMBOLS = {StopCluster.name: "i-power", StartCluster.name: "i-player-play"}
+
 SIMULATION = (InjectFault.name, ClearFault.name, SetClock.name, SetLife.name)
 """These steer a simulation. The incidents say what they caused."""
 
@@ -60,12 +72,12 @@ def recent_incidents(clusters: Mapping[int, Cluster], now: datetime) -> list[Act
     """Return the incidents that were open in the last week. A failed operation is listed as an operation."""
     rows = Incident.objects.filter(Q(ended_at=None) | Q(changed_at__gte=now - RECENT), cluster__in=clusters)
     rows = rows.exclude(rule=RuleCode.OPERATION_FAILED).defer("roles", "earlier").order_by("-recorded_at", "-pk")
-    return [_incident(clusters[same[0].cluster_id], same, now) for same in joined_paths(list(rows[:MAX_ROWS]))]
+    return [_incident(clusters, same, now) for same in joined_paths(list(rows[:MAX_ROWS]))]
 
 
 def recent_drains(clusters: Mapping[int, Cluster], now: datetime) -> list[Activity]:
     pauses = _operations(clusters, now).filter(action=PauseNode.name)[:MAX_ROWS]
-    return [_request(clusters[row.cluster_id], row, 1) for row in pauses if _is_drain(row)]
+    return [_request(clusters, row, 1) for row in pauses if _is_drain(row)]
 
 
 def newest(clusters: Mapping[int, Cluster], incidents: Sequence[Activity], now: datetime) -> tuple[Activity, ...]:
@@ -77,7 +89,7 @@ def newest(clusters: Mapping[int, Cluster], incidents: Sequence[Activity], now: 
     subjects = dict(counted.values_list("shown", "subjects")[:MAX_RECENT])
     rows = Operation.objects.filter(cluster__in=clusters, pk__in=subjects)
     ranked = sorted(incidents, key=lambda entry: (entry.is_critical, entry.at), reverse=True)
-    others = [*ranked[KEPT_INCIDENTS:], *(_request(clusters[row.cluster_id], row, subjects[row.pk]) for row in rows)]
+    others = [*ranked[KEPT_INCIDENTS:], *(_request(clusters, row, subjects[row.pk]) for row in rows)]
     others.sort(key=lambda entry: entry.at, reverse=True)
     found = [*ranked[:KEPT_INCIDENTS], *others][:MAX_RECENT]
     return tuple(sorted(found, key=lambda entry: entry.at, reverse=True))
@@ -95,23 +107,34 @@ def next_planned(clusters: Sequence[Cluster], now: datetime) -> Activity | None:
     return Activity(at=work.begins_at, title=title, href=work.href, symbol="i-calendar-event")
 
 
-def _incident(cluster: Cluster, same: Sequence[Incident], now: datetime) -> Activity:
+def _incident(clusters: Mapping[int, Cluster], same: Sequence[Incident], now: datetime) -> Activity:
+    cluster = clusters[same[0].cluster_id]
     row = next((row for row in same if row.ended_at is None), same[0])
     incident = without_roles(row)
     began, ended = _times(cluster, row)
     mark = level_mark(IncidentLevel(row.highest_level if ended else row.level))
     lasted = incident.lasted if incident.is_observed else None
+    title = title_of_paths(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster)))
+    is_shutdown = incident.summary.code == SHUT_DOWN_OUTSIDE
+    if is_shutdown:
+        title = _of_cluster(clusters, cluster, _("Shut down from outside"))
+    elif incident.rule == RuleCode.NOT_BACK:
+        title = _of_cluster(clusters, cluster, _("Roles missing after the start"))
     return Activity(
         at=min(began, now),
         until=ended or now,
-        title=title_of_paths(cluster, same) if len(same) > 1 else failure_title(incident, names_of(state_of(cluster))),
+        title=title,
         detail=_("for %(duration)s") % {"duration": _rounded(lasted)} if lasted else "",
         href=reverse("incident", args=[cluster.slug, row.pk]),
-        symbol=f"s-{mark.shape}",
+        symbol="s-power" if is_shutdown else f"s-{mark.shape}",
         tone="" if ended or row.acknowledged_at else mark.tone,
         is_critical=row.highest_level == IncidentLevel.CRITICAL,
         is_worst=any(row in cause.rows for cause in open_causes(cluster)[:1]),
     )
+
+
+def _of_cluster(clusters: Mapping[int, Cluster], cluster: Cluster, title: str) -> str:
+    return f"{cluster.name}: {title}" if len(clusters) > 1 else title
 
 
 def _times(cluster: Cluster, row: Incident) -> tuple[datetime, datetime | None]:
@@ -140,7 +163,8 @@ def _is_drain(row: Operation) -> bool:
     return row.action == PauseNode.name and bool(row.command.get("drain", True))
 
 
-def _request(cluster: Cluster, row: Operation, subjects: int) -> Activity:
+def _request(clusters: Mapping[int, Cluster], row: Operation, subjects: int) -> Activity:
+    cluster = clusters[row.cluster_id]
     name = subject_name(row, {})
     title, detail = f"{operation_label(row.action, row.command)}: {name}", ""
     if row.status != Status.SUCCEEDED:
@@ -149,6 +173,9 @@ def _request(cluster: Cluster, row: Operation, subjects: int) -> Activity:
         title = _("%(node)s drained") % {"node": name}
     elif row.action == ResumeNode.name:
         title = _("%(node)s resumed") % {"node": name}
+    elif row.action in POWER_SYMBOLS:
+        wording = _("Shut down by %(name)s") if row.action == StopCluster.name else _("Started by %(name)s")
+        title = _of_cluster(clusters, cluster, wording % {"name": row.requested_by_name})
     if subjects > 1:
         detail = ", ".join(filter(None, (detail, _("and %(count)s more") % {"count": subjects - 1})))
     return Activity(
@@ -156,5 +183,5 @@ def _request(cluster: Cluster, row: Operation, subjects: int) -> Activity:
         title=title,
         detail=detail,
         href=selected("operations", cluster.slug, row.key),
-        symbol="s-drain" if _is_drain(row) else "i-arrow-right",
+        symbol="s-drain" if _is_drain(row) else POWER_SYMBOLS.get(row.action, "i-arrow-right"),
     )

@@ -53,7 +53,7 @@ def place_flags(entries: Iterable[Activity], start: datetime, end: datetime) -> 
 
 
 def _importance(entry: Activity) -> tuple[bool, bool, bool, datetime]:
-    return bool(entry.tone), entry.symbol == "s-crit", entry.is_worst, entry.at
+    return bool(entry.tone), entry.symbol in ("s-crit", "s-power"), entry.is_worst, entry.at
 
 
 def _labelled(flags: Sequence[Flag]) -> list[Flag]:

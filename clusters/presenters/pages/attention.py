@@ -1,5 +1,6 @@
 """One line for each issue of a cluster and for its planned work, on its overview and on the start page."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from zlib import crc32
@@ -16,6 +17,7 @@ from clusters.presenters.lists.causes import open_causes
 from clusters.presenters.lists.issues import MAX_ISSUES, Issue
 from clusters.presenters.lists.present_work import Work
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.power.phase import is_of_phase, is_phase
 from clusters.presenters.words import states
 from clusters.presenters.words.states import StateMark
 
@@ -39,17 +41,31 @@ class AttentionLine:
 def attention_lines(cluster: Cluster) -> tuple[AttentionLine, ...]:
     """Return what needs attention, the worst first, and then the planned work."""
     summary = summarize(cluster)
-    work = summary.work[:MAX_ISSUES]
-    return (*(_line(summary, issue) for issue in summary.issues), *(_work_line(summary, one) for one in work))
+    return _lines(summary, summary.issues, summary.work)
+
+
+def lines_besides_phase(summary: ClusterSummary) -> tuple[tuple[AttentionLine, ...], int]:
+    """Return the lines without those of a shutdown or a start, and how many others have no line."""
+    issues, work = summary.issues, summary.work
+    if summary.power:
+        issues = tuple(issue for issue in issues if not is_of_phase(issue))
+        work = tuple(one for one in work if not is_phase(one))
+    unlisted = summary.issue_count - len(summary.issues) + summary.work_count - len(summary.work)
+    return _lines(summary, issues, work), unlisted + len(work[MAX_ISSUES:])
+
+
+def _lines(summary: ClusterSummary, issues: Sequence[Issue], work: Sequence[Work]) -> tuple[AttentionLine, ...]:
+    return (*(_line(summary, issue) for issue in issues), *(_work_line(summary, one) for one in work[:MAX_ISSUES]))
 
 
 @cached_until_change
 def situation_stamp(cluster: Cluster) -> int:
-    """Return a number that changes with the open causes and the states of the nodes. Pages then load what depends on
-    those without waiting for their next request."""
+    """Return a number that changes with the open causes, the states of the nodes and the phase. Pages then load what
+    depends on those without waiting for their next request."""
     causes = [(cause.number, cause.rank.harm, cause.is_acknowledged) for cause in open_causes(cluster)]
-    nodes = [states.node_word(node) for node in summarize(cluster).nodes]
-    return crc32(repr((causes, nodes)).encode())
+    summary = summarize(cluster)
+    nodes = [states.node_word(node) for node in summary.nodes]
+    return crc32(repr((causes, nodes, summary.power and summary.power.stage)).encode())
 
 
 def _line(summary: ClusterSummary, issue: Issue) -> AttentionLine:

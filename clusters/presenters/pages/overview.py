@@ -23,6 +23,8 @@ from clusters.presenters.pages.answer import Answer, present_answer
 from clusters.presenters.pages.attention import situation_stamp
 from clusters.presenters.pages.cluster_counts import kind_text
 from clusters.presenters.pages.cluster_facts import CoreResource, core_resources, summary_facts
+from clusters.presenters.power.panels import PowerPanels, present_panels
+from clusters.presenters.power.phase import explains_silence, open_phase
 from clusters.presenters.protections import ProtectionLine, protection_line
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -53,6 +55,17 @@ class Dashboard:
 
 
 @dataclass(frozen=True, slots=True)
+class PhaseDashboard:
+    """The panels of a cluster that shuts down, is shut down or starts."""
+
+    answer: Answer
+    protection: ProtectionLine | None
+    failures: tuple[str, ...]
+    panels: PowerPanels
+    load_href: str
+
+
+@dataclass(frozen=True, slots=True)
 class Overview:
     """The content of `clusters/overview/_overview.html`. When the `stamp` changes, the page loads its actions again."""
 
@@ -60,12 +73,22 @@ class Overview:
     contact: ContactSummary
     stamp: int
     dashboard: Dashboard | None
+    phase: PhaseDashboard | None = None
 
 
 @cached_until_change
 def present_overview(cluster: Cluster) -> Overview:
     summary = summarize(cluster)
     description = " · ".join(filter(None, (kind_text(summary), summary.description)))
+    if power := open_phase(summary):
+        phase = PhaseDashboard(
+            answer=present_answer(cluster),
+            protection=protection_line(cluster, state_of(cluster), CLUSTER),
+            failures=() if explains_silence(summary) else summary.contact.partial_failures,
+            panels=present_panels(cluster, power),
+            load_href=_load_href(cluster),
+        )
+        return Overview(description, summary.contact, situation_stamp(cluster), None, phase)
     dashboard = _dashboard(cluster, summary.info) if summary.info else None
     return Overview(description, summary.contact, situation_stamp(cluster), dashboard)
 
@@ -74,7 +97,6 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
     state = state_of(cluster)
     subject = TabSubject(cluster, state, names_of(state), "cluster", "self", info, {})
     measured = is_measured(cluster)
-    load_href = f"{page_url('overview-load', cluster.slug)}?after={situation_stamp(cluster)}"
     return Dashboard(
         answer=present_answer(cluster),
         protection=protection_line(cluster, state, CLUSTER),
@@ -83,7 +105,7 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
         has_machines=measured and has_machines(cluster),
         memory=memory_fullness(cluster),
         storage=storage_fullness(cluster),
-        load_href="" if moment_of(cluster) else load_href,
+        load_href=_load_href(cluster),
         nodes=ranked_nodes(cluster, measured),
         node_count=len(hosts_among(state.nodes())),
         volumes=ranked_volumes(cluster),
@@ -91,6 +113,10 @@ def _dashboard(cluster: Cluster, info: ClusterInfo) -> Dashboard:
         facts=summary_facts(subject),
         core=tuple(core_resources(subject)),
     )
+
+
+def _load_href(cluster: Cluster) -> str:
+    return "" if moment_of(cluster) else f"{page_url('overview-load', cluster.slug)}?after={situation_stamp(cluster)}"
 
 
 def _notes(subject: TabSubject, info: ClusterInfo) -> tuple[Note, ...]:

@@ -1,7 +1,7 @@
 """The status strip at the top of all pages of a cluster."""
 
 from collections import defaultdict
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from clusters.contract.backend import QUIET_INTERVAL_SECONDS
@@ -12,12 +12,15 @@ from clusters.domain.items import Node
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.incidents.phrases import Phrase
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.summary import ClusterSummary, ContactSummary, summarize
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.patching_link import patching_link
+from clusters.presenters.power.phase import explains_silence, in_brief, is_of_phase, open_phase
 from clusters.presenters.words import states
+from clusters.presenters.words.power import stage_mark
 from clusters.presenters.words.states import StateMark
 
 LONG_INTERVAL_SECONDS = 2
@@ -55,11 +58,29 @@ class Strip:
     speed: float
     simulated: bool
     interval_s: float | None  # between observations, if it is long enough to be shown
+    phase: Phrase = ()  # replaces the headline
 
 
 @cached_until_change
 def present_strip(cluster: Cluster) -> Strip:
     summary = summarize(cluster)
+    strip = _strip(cluster, summary)
+    if summary.leading_power and not _warning_leads(summary):
+        href = strip.headline_href if summary.leading_power.lost else strip.href
+        strip = replace(strip, headline="", headline_href=href, phase=in_brief(summary.leading_power))
+    if open_phase(summary):
+        strip = replace(strip, quorum="", witness="", capacity="")
+    if explains_silence(summary):
+        strip = replace(strip, failing_since=None, failure="", old=False)
+    return strip
+
+
+def _warning_leads(summary: ClusterSummary) -> bool:
+    """Return whether the strip has the level of another problem, and so has to name that."""
+    return bool(summary.issues) and not is_of_phase(summary.issues[0])
+
+
+def _strip(cluster: Cluster, summary: ClusterSummary) -> Strip:
     capacity, capacity_tone = _capacity(summary)
     headline, headline_href = _headline(summary)
     return Strip(
@@ -104,7 +125,9 @@ def _headline(summary: ClusterSummary) -> tuple[str, str]:
     href = worst.href if worst else ""
     if summary.down:
         return summary.down if summary.contact.without_quorum else summary.mark_if_old(summary.down), href
-    return worst.title if worst and not _is_in_other_part(worst) else "", href
+    if worst is None or (_is_in_other_part(worst) and not open_phase(summary)):
+        return "", href
+    return worst.title, href
 
 
 def _is_in_other_part(issue: Issue) -> bool:
@@ -114,9 +137,13 @@ def _is_in_other_part(issue: Issue) -> bool:
 
 
 def _work(summary: ClusterSummary) -> tuple[StateLink, ...]:
-    """Return the cluster's own maintenance mode, the nodes that are out of service, and then the other planned work."""
-    if summary.is_shut_down:
-        return ()
+    """Return the cluster's own maintenance mode, the nodes that are out of service, and then the other planned work.
+
+    A shutdown or a start stands for all of that.
+    """
+    if power := open_phase(summary):
+        phase = StateLink(stage_mark(power.stage, "work"), page_url("cluster", summary.slug))
+        return (phase,) if _warning_leads(summary) else ()
     links = defaultdict[str, list[StateLink]](list)
     for work in summary.work:
         mark = StateMark("maint", "calm" if summary.contact.old else "work", summary.mark_if_old(work.title))

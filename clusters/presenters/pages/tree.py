@@ -23,7 +23,9 @@ from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.places import CLUSTER_ENTRIES, Entry
 from clusters.presenters.pages.recent_events import RECENT, WARNING, count_by_level, level_counts, recent_reset
 from clusters.presenters.past_records import open_operations
+from clusters.presenters.power.phase import explains_silence, is_of_phase, open_phase
 from clusters.presenters.words import counts, states
+from clusters.presenters.words.power import stage_mark
 from clusters.presenters.words.states import StateMark
 
 MAX_CLUSTERS = 6
@@ -137,10 +139,28 @@ def cluster_line(cluster: Cluster) -> TreeItem:
         tag = _("real")
     line = TreeItem(
         f"tree-{cluster.slug}", 1, _icon(cluster), cluster.name, page_url("cluster", cluster.slug),
-        badge=_badge(summary.severity), tag=tag, old=summary.contact.old, branch=page_url("branch", cluster.slug),
-        number=cluster.pk,
+        badge=_cluster_badge(summary), tag=tag, old=summary.contact.old and not explains_silence(summary),
+        branch=page_url("branch", cluster.slug), number=cluster.pk,
     )  # fmt: skip
     return _as_acknowledged(line, summary)
+
+
+def _cluster_badge(summary: ClusterSummary) -> StateMark | None:
+    power = open_phase(summary)
+    if power is None or power.lost or (summary.issues and not is_of_phase(summary.issues[0])):
+        return _badge(summary.severity)
+    return stage_mark(power.stage, states.TONES[summary.severity])
+
+
+def _severities(summary: ClusterSummary) -> dict[str, int]:
+    """Return the severity of each kind of object. That everything stops with its cluster needs no further badges."""
+    power = open_phase(summary)
+    if power is None:
+        return summary.worst_severity
+    troubled = {issue.kind for issue in summary.issues}
+    if power.lost:
+        troubled.add(Role.kind)
+    return {kind: severity if kind in troubled else 0 for kind, severity in summary.worst_severity.items()}
 
 
 @cached_until_change
@@ -148,7 +168,7 @@ def cluster_item(cluster: Cluster) -> TreeItem:
     """Return the cluster with all lines below it."""
     summary = summarize(cluster)
     slug = cluster.slug
-    bad = summary.worst_severity
+    bad = _severities(summary)
     lines = {entry.name: _line(slug, entry) for entry in CLUSTER_ENTRIES}
     lines |= {
         "roles": _counted(lines["roles"], "roles", summary.roles, bad["role"] if bad["role"] > 1 else 0),
@@ -166,7 +186,7 @@ def cluster_item(cluster: Cluster) -> TreeItem:
 
 def _storage(line: TreeItem, cluster: Cluster, summary: ClusterSummary) -> TreeItem:
     """Return the line of the disks. In a cluster with a pool, the line Pools is below it."""
-    bad = summary.worst_severity
+    bad = _severities(summary)
     disks = _counted(line, "storage", summary.disks, max(bad["disk"], bad["pool"]))
     if not state_of(cluster).all(StoragePool):
         return disks
@@ -228,7 +248,11 @@ def flatten(item: TreeItem) -> Iterator[TreeItem]:
 
 def _nodes(summary: ClusterSummary, opened: str = "") -> tuple[TreeItem, ...]:
     """Return the worst nodes that are not up, and the one whose page is open. The board has all of them."""
-    worst = nlargest(MAX_NODES, filter(states.node_severity, summary.nodes), key=states.node_severity)
+    notable = [node for node in summary.nodes if states.node_severity(node)]
+    if open_phase(summary):
+        named = {one.subject for one in (*summary.work, *(issue.problem for issue in summary.issues))}
+        notable = [node for node in notable if Key(Node.kind, node.id) in named]
+    worst = nlargest(MAX_NODES, notable, key=states.node_severity)
     shown = {opened, *(node.id for node in worst)}
     nodes = (node for node in summary.nodes if node.id in shown)
     language = get_language()

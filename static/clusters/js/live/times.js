@@ -114,7 +114,8 @@
                 ? (show === 'date' ? complete : day).format(at) +
                   (isMarked && isClockDifferent(element) ? ' (cluster)' : '')
                 : show === 'start'
-                  ? `${isOtherDay(at) ? `${day.format(at)} ` : ''}${short.format(at)}`
+                  ? `${isOtherDay(at) ? `${day.format(at)} ` : ''}${short.format(at)}` +
+                    (isMarked && isClockDifferent(element) ? ' (cluster)' : '')
                   : (Math.abs(old) > 72e6 ? dated : clock).format(at) +
                     (show !== 'wall' && isClockDifferent(element) ? ' (cluster)' : '');
     setText(element, text);

@@ -1,0 +1,1 @@
+"""How the overview, the strip and the tree show a cluster that shuts down, is shut down or starts."""

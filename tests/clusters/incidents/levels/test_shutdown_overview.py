@@ -1,0 +1,210 @@
+"""The overview, the strip and the tree of a cluster that shuts down and starts."""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+
+import pytest
+from django.template.loader import render_to_string
+from django.utils import timezone
+
+from clusters.domain.commands import StartCluster, StopCluster
+from clusters.domain.limits import refuse_all
+from clusters.domain.messages import say
+from clusters.domain.states import RoleState
+from clusters.models import Cluster
+from clusters.operations import services
+from clusters.presenters.current_state import load_state_once
+from clusters.presenters.dashboard.activity import newest, recent_incidents
+from clusters.presenters.lists.power import Server, Service, power_of
+from clusters.presenters.pages.overview import present_overview
+from clusters.presenters.pages.status_strip import present_strip
+from clusters.presenters.pages.tree import cluster_item, flatten
+from clusters.presenters.power.lines import lost_lines, server_lines
+from clusters.presenters.power.panels import present_panels
+from tests.clusters.incidents import test_plans
+from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE
+from tests.support.responses import text
+
+pytestmark = pytest.mark.slow
+
+SETUP = """cluster name=LAB profile=2022 nodes=3 witness=share
+csv vol1
+vm web on=N1
+vm db on=N2 priority=high
+vm lab on=N3 priority=none
+"""
+SECOND = timedelta(seconds=1)
+SWITCH_OFF = "You can switch the servers off now"
+
+
+@pytest.fixture
+def night(db, monkeypatch):
+    monkeypatch.setattr(test_plans, "SETUP", f"{SETUP}----\nok\n")
+    night = test_plans.Night(monkeypatch)
+    night.after(HOUR, steps=2)
+    return night
+
+
+def loaded():
+    return load_state_once(Cluster.objects.get())
+
+
+def words(html):
+    html = re.sub(r"<time.*?</time>", "T", html)
+    return " ".join(unescape(re.sub(r"<[^>]+>", "", re.sub(r"</(p|li|h2|th|td)>", " ", html))).split())
+
+
+def overview():
+    cluster = loaded()
+    context = {"cluster": cluster, "overview": present_overview(cluster)}
+    return words(render_to_string("clusters/overview/_overview.html", context))
+
+
+def strip():
+    return words(render_to_string("clusters/frame/_strip.html", {"strip": present_strip(loaded())}).split("</li>")[0])
+
+
+def badges():
+    items = (item for item in flatten(cluster_item(loaded())) if not item.dom_id.endswith("events"))
+    return {item.label: (item.badge.shape, item.badge.tone) for item in items if item.badge}
+
+
+def activity():
+    clusters = {loaded().pk: loaded()}
+    return [entry.title for entry in newest(clusters, recent_incidents(clusters, timezone.now()), timezone.now())]
+
+
+def shut_down(night):
+    services.request(night.cluster, StopCluster(), night.user, "Power <work>")
+    night.after(timedelta())
+    night.after(4 * MINUTE, steps=8)
+
+
+def test_the_servers_stay_on_until_every_role_has_stopped(night):
+    services.request(night.cluster, StopCluster(), night.user, "Power <work>")
+    night.after(SECOND, steps=2)
+    page = overview()
+    assert "Shutting down By root at T, T ago: “Power <work>” 0 of 3 roles have stopped Keep the servers on." in page
+    assert SWITCH_OFF not in page
+    assert strip() == "Shutting down 0 of 3 roles have stopped"
+    night.after(4 * MINUTE, steps=8)
+    page = overview()
+    assert f"Start cluster… All roles have stopped. {SWITCH_OFF}" in page
+    assert "N1 Responds Stopped" in page
+    assert "High 1 saved 1 Medium 1 saved 1 Stay off lab 1" in page
+    assert not re.search("uorum|itness|Unknown |is shut down|Can lose", page.split("Last known:")[1])
+    assert strip() == "Shut down by root at T"
+    assert badges() == {"LAB": ("power", "work")}
+    assert activity() == ["Shut down by root"]
+
+
+def test_a_good_start_ends_with_a_quiet_result(night):
+    shut_down(night)
+    night.after(35 * MINUTE)
+    services.request(night.cluster, StartCluster(), night.user)
+    night.after(SECOND, steps=2)
+    assert "The cluster was shut down for 39 min. 0 of 2 roles run" in overview()
+    assert strip() == "Starting 0 of 2 roles run"
+    night.after(4 * MINUTE, steps=16)
+    page = overview()
+    assert "Nothing is down All 2 roles run again. Started by root at T, which took" in page
+    assert "lab: Saved · It ran before, and stays off because its priority is No Auto Start. Start…" in page
+    assert activity() == ["Started by root", "Shut down by root"]
+
+
+def test_a_role_that_does_not_come_back_has_its_cause_and_its_step(night):
+    shut_down(night)
+    night.outside("fail start-fails web.vm")
+    night.request(StartCluster(), seconds=240)
+    night.after(20 * MINUTE, steps=4)
+    page = overview()
+    assert "1 role did not come back 1 of 2 runs again. Started by root" in page
+    assert re.search(r"web: Failed · .+? Start… lab: Saved", page)
+    assert "Roles did not come back" not in page
+    assert strip() == "Critical web did not come back."
+
+
+def test_a_node_that_stays_off_is_named(night):
+    shut_down(night)
+    night.outside("fail power N3")
+    assert "N3 No response since T" in overview()
+    night.request(StartCluster(), seconds=240)
+    night.after(20 * MINUTE, steps=4)
+    assert any("N3" in line.mark.word for line in present_overview(loaded()).dashboard.answer.lines)
+
+
+def test_a_cluster_that_stays_off_for_a_day_can_be_acknowledged(night):
+    shut_down(night)
+    night.after(DAY + MINUTE)
+    answer = present_overview(loaded()).phase.answer
+    assert (answer.mark.word, answer.mark.tone, answer.lines) == ("Shut down", "warn", ())
+    assert "Acknowledge…" in overview()
+
+
+def test_a_node_that_fails_during_the_shutdown_takes_the_headline(night):
+    night.outside("fail guest-slow web seconds=200\nfail power N3", seconds=300)
+    services.request(night.cluster, StopCluster(), night.user)
+    night.after(SECOND, steps=2)
+    page = overview()
+    assert page.index("N3 failed") < page.index("Shutting down · By root") < page.index("Keep the servers on.")
+    assert present_overview(loaded()).phase.answer.mark.tone == "crit"
+    assert [link.mark.word for link in present_strip(loaded()).drains] == ["Shutting down"]
+    assert badges()["Nodes"] == ("crit", "crit")
+
+
+def test_looking_back_offers_no_start(night, client):
+    shut_down(night)
+    then = night.now
+    night.after(10 * MINUTE)
+    client.force_login(night.user)
+    assert 'id="start-cluster"' in text(client.get("/clusters/lab/"))
+    page = text(client.get("/clusters/lab/", {"at": then.isoformat()}, follow=True))
+    assert "All roles have stopped." in page
+    assert 'id="start-cluster"' not in page
+
+
+def test_a_stop_from_outside_is_red_and_survives_silent_servers(calm_watch_of):
+    watch = calm_watch_of(SETUP)
+    watch.run("stop-cluster", 5 * MINUTE)
+    page = overview()
+    assert "Shut down from outside At T, T ago. All 3 nodes left the cluster in order. Start cluster…" in page
+    assert "It may have been UPS software. Acknowledge…" in page
+    assert badges() == {"LAB": ("power", "crit")}
+    assert activity() == ["Shut down from outside"]
+    watch.fall_silent()
+    watch.wait(HOUR)
+    page = overview()
+    assert "All roles have stopped. No server responds." in page
+    assert page.count("No response since T") == 3
+    shown = present_strip(loaded())
+    assert (shown.old, shown.failing_since, shown.quorum, shown.witness) == (False, None, "", "")
+    assert not cluster_item(loaded()).old
+
+
+def test_a_read_only_cluster_offers_no_start(calm_watch_of):
+    watch = calm_watch_of(SETUP)
+    watch.run("stop-cluster", 5 * MINUTE)
+    watch.see(refuse_all(watch.state, say("cluster-read-only")))
+    assert "Start cluster…" not in overview()
+
+
+def test_roles_that_were_not_seen_to_stop_are_named(night):
+    shut_down(night)
+    power = power_of(loaded())
+    (line,) = server_lines(loaded(), replace(power, not_stopped=power.expected))
+    assert line.mark.word == "db and web were not seen to stop."
+    assert SWITCH_OFF not in line.text
+
+
+def test_a_large_cluster_has_few_lines(night):
+    shut_down(night)
+    power = power_of(loaded())
+    node, role = power.servers[0].node, replace(power.expected[0], state=RoleState.FAILED)
+    servers = [Server(replace(node, id=f"N{n}", name=f"N{n}"), n != 40, Service.STOPPED) for n in range(64)]
+    roles = tuple(replace(role, name=f"vm{n}") for n in range(8000))
+    large = replace(power, servers=tuple(servers), expected=roles, lost=roles)
+    assert [line.name for line in present_panels(loaded(), large).servers] == ["N40", "63 nodes"]
+    lines = list(lost_lines(loaded(), large, ()))
+    assert (len(lines), lines[-1].text) == (6, "Also not back: vm5, vm6, vm7 and 7992 more.")
