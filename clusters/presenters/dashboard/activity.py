@@ -167,6 +167,8 @@ def _request(clusters: Mapping[int, Cluster], row: Operation, subjects: int) -> 
     cluster = clusters[row.cluster_id]
     name = subject_name(row, {})
     title, detail = f"{operation_label(row.action, row.command)}: {name}", ""
+    if row.action in POWER_SYMBOLS and len(clusters) == 1:
+        title = operation_label(row.action, row.command)
     if row.status != Status.SUCCEEDED:
         detail = states.mark(states.OPERATION, row.status).word.lower()
     elif _is_drain(row):

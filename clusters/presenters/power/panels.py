@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import ngettext
 
 from clusters.domain.incidents.conditions.power import STOPPED, PowerStage
 from clusters.domain.items import Role
@@ -97,7 +97,7 @@ def _server_line(cluster: Cluster, server: Server, tone_of_silence: str) -> Serv
         word = _("No response since") if server.silent_since else _("No response")
         mark = StateMark("warn" if tone_of_silence == "warn" else "off", tone_of_silence, word)
     service = {
-        Service.RUNNING: pgettext("service", "Running"),
+        Service.RUNNING: _("Running"),
         Service.WAITING: _("Waiting"),
         Service.STOPPED: _("Stopped"),
         Service.UNKNOWN: _("Unknown"),

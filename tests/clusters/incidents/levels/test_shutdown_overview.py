@@ -10,9 +10,12 @@ from django.template.loader import render_to_string
 from django.utils import timezone
 
 from clusters.domain.commands import StartCluster, StopCluster
+from clusters.domain.items import key_of
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState
+from clusters.domain.times.moments import with_moment
+from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.current_state import load_state_once
@@ -160,7 +163,8 @@ def test_looking_back_offers_no_start(night, client):
     night.after(10 * MINUTE)
     client.force_login(night.user)
     assert 'id="start-cluster"' in text(client.get("/clusters/lab/"))
-    page = text(client.get("/clusters/lab/", {"at": then.isoformat()}, follow=True))
+    night.request(StartCluster())
+    page = text(client.get(with_moment("/clusters/lab/", then), follow=True))
     assert "All roles have stopped." in page
     assert 'id="start-cluster"' not in page
 
@@ -181,6 +185,19 @@ def test_a_stop_from_outside_is_red_and_survives_silent_servers(calm_watch_of):
     shown = present_strip(loaded())
     assert (shown.old, shown.failing_since, shown.quorum, shown.witness) == (False, None, "", "")
     assert not cluster_item(loaded()).old
+
+
+def test_pacemaker_would_fence_a_silent_server(calm_watch_of):
+    watch = calm_watch_of(SETUP)
+    watch.run("stop-cluster", 5 * MINUTE)
+    watch.run("fail power N3", 5 * MINUTE)
+    assert "fences" not in overview()
+    info = replace(watch.state.cluster, traits=(Trait.FENCING,))
+    watch.see(watch.state.with_changes({key_of(info): info}))
+    Cluster.objects.update(backend="pacemaker")
+    page = overview()
+    assert "Switch N3 on before you start. Pacemaker fences a node that is missing." in page
+    assert "Name Server Pacemaker" in page
 
 
 def test_a_read_only_cluster_offers_no_start(calm_watch_of):
