@@ -29,6 +29,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.details.places import selected
 from clusters.presenters.incidents.listing import joined_paths, title_of_paths
 from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.circumstances import records_of
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import failure_title
 from clusters.presenters.lists.planned_work import upcoming_work
@@ -178,6 +179,7 @@ def _request(clusters: Mapping[int, Cluster], row: Operation, subjects: int) -> 
     elif row.action in POWER_SYMBOLS:
         wording = _("Shut down by %(name)s") if row.action == StopCluster.name else _("Started by %(name)s")
         title = _of_cluster(clusters, cluster, wording % {"name": row.requested_by_name})
+        detail = _time_off(cluster, row)
     if subjects > 1:
         detail = ", ".join(filter(None, (detail, _("and %(count)s more") % {"count": subjects - 1})))
     return Activity(
@@ -187,3 +189,11 @@ def _request(clusters: Mapping[int, Cluster], row: Operation, subjects: int) -> 
         href=selected("operations", cluster.slug, row.key),
         symbol="s-drain" if _is_drain(row) else POWER_SYMBOLS.get(row.action, "i-arrow-right"),
     )
+
+
+def _time_off(cluster: Cluster, row: Operation) -> str:
+    """Return how long the cluster was off, if this operation was its last shutdown and that is over."""
+    cycle = records_of(cluster).power if row.action == StopCluster.name else None
+    if cycle is None or cycle.formed_at is None or cycle.stop.operation != str(row.pk):
+        return ""
+    return _("for %(duration)s") % {"duration": _rounded(cycle.formed_at - cycle.stop.at)}

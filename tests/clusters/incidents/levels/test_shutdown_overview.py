@@ -27,7 +27,7 @@ from clusters.presenters.pages.tree import cluster_item, flatten
 from clusters.presenters.power.lines import lost_lines, server_lines
 from clusters.presenters.power.panels import present_panels
 from tests.clusters.incidents import test_plans
-from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE
+from tests.clusters.incidents.levels.watch import DAY, HOUR, MINUTE, LabWatch
 from tests.support.responses import text
 
 pytestmark = pytest.mark.slow
@@ -76,7 +76,8 @@ def badges():
 
 def activity():
     clusters = {loaded().pk: loaded()}
-    return [entry.title for entry in newest(clusters, recent_incidents(clusters, timezone.now()), timezone.now())]
+    entries = newest(clusters, recent_incidents(clusters, timezone.now()), timezone.now())
+    return [" ".join(f"{entry.title} {entry.detail}".split()) for entry in entries]
 
 
 def shut_down(night):
@@ -114,7 +115,7 @@ def test_a_good_start_ends_with_a_quiet_result(night):
     page = overview()
     assert "Nothing is down All 2 roles run again. Started by root at T, which took" in page
     assert "lab: Saved · It ran before, and stays off because its priority is No Auto Start. Start…" in page
-    assert activity() == ["Started by root", "Shut down by root"]
+    assert activity() == ["Started by root", "Shut down by root for 39 min"]
 
 
 def test_a_role_that_does_not_come_back_has_its_cause_and_its_step(night):
@@ -159,7 +160,7 @@ def test_a_node_that_fails_during_the_shutdown_takes_the_headline(night):
 
 def test_looking_back_offers_no_start(night, client):
     shut_down(night)
-    then = night.now
+    then = night.script.cluster.moment()
     night.after(10 * MINUTE)
     client.force_login(night.user)
     assert 'id="start-cluster"' in text(client.get("/clusters/lab/"))
@@ -187,13 +188,14 @@ def test_a_stop_from_outside_is_red_and_survives_silent_servers(calm_watch_of):
     assert not cluster_item(loaded()).old
 
 
-def test_pacemaker_would_fence_a_silent_server(calm_watch_of):
-    watch = calm_watch_of(SETUP)
+def test_pacemaker_would_fence_a_silent_server(db, monkeypatch):
+    watch = LabWatch(monkeypatch, "simulator", SETUP)
+    watch.wait(HOUR)
     watch.run("stop-cluster", 5 * MINUTE)
     watch.run("fail power N3", 5 * MINUTE)
     assert "fences" not in overview()
     info = replace(watch.state.cluster, traits=(Trait.FENCING,))
-    watch.see(watch.state.with_changes({key_of(info): info}))
+    watch.see(watch.state.with_changes([(key_of(info), info)]))
     Cluster.objects.update(backend="pacemaker")
     page = overview()
     assert "Switch N3 on before you start. Pacemaker fences a node that is missing." in page
