@@ -250,7 +250,7 @@ def _nodes(summary: ClusterSummary, opened: str = "") -> tuple[TreeItem, ...]:
     """Return the worst nodes that are not up, and the one whose page is open. The board has all of them."""
     notable = [node for node in summary.nodes if states.node_severity(node)]
     if open_phase(summary):
-        named = {one.subject for one in (*summary.work, *(issue.problem for issue in summary.issues))}
+        named = {work.subject for work in summary.work} | {issue.problem.subject for issue in summary.issues}
         notable = [node for node in notable if Key(Node.kind, node.id) in named]
     worst = nlargest(MAX_NODES, notable, key=states.node_severity)
     shown = {opened, *(node.id for node in worst)}
