@@ -85,7 +85,6 @@ def _power_cut(cluster: Cluster, region: PageRegion, audience: Audience) -> Mapp
 
 
 _start = presented("start", lambda clusters: present_start(all_clusters(clusters)))
-_rows = presented("shown", lambda clusters: present_rows(all_clusters(clusters)))
 
 
 def _split_tree(context: Mapping[str, Any]) -> Split:
@@ -108,6 +107,10 @@ def _split_operations(context: Mapping[str, Any]) -> Split:
     return Split(
         ("clusters/operations/_tray.html", "tray", pane), tuple(op.dom_id for op in pane.ops), (heading, *pieces)
     )
+
+
+def _rows(clusters: list[Cluster], region: PageRegion, audience: Audience) -> Mapping[str, Any]:
+    return {"shown": present_rows(all_clusters(clusters), audience)}
 
 
 def _split_rows(context: Mapping[str, Any]) -> Split:

@@ -41,7 +41,7 @@ def start(request: UserRequest) -> HttpResponse:
     audience = permissions.audience(request.user)
     context["copies"] = [(copy, origin_of(copy, audience)) for copy in readable if copy.is_copy]
     context |= {"off": selectors.disabled_clusters(request.user), "crumbs": (Crumb(_("All clusters")),)}
-    context["shown"] = present_rows(all_clusters(readable))
+    context["shown"] = present_rows(all_clusters(readable), audience)
     context["first_steps"] = present_first_steps(request.user, audience, readable)
     context["expiring_tokens"] = list(token_lists.expiring_for(request.user, timezone.now()))
     if request.user.is_superuser:

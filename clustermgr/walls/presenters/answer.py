@@ -12,13 +12,16 @@ from clustermgr.walls.presenters.next_work import NextWork, next_work
 from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import situation_of
 from clustermgr.walls.presenters.work import MOVING, moving_text
+from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
 from clusters.presenters.lists.down import headline
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.pages.power_line import stages_headline
 from clusters.presenters.words.counts import count_text
+from clusters.presenters.words.power import power_headline
 
 RUNNING = (RoleStatus.RUNNING, RoleStatus.ONLINE, RoleStatus.QUEUED, *MOVING)
 OFF = ("off", "offline", "stopped", "saved")
@@ -66,6 +69,8 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
         problem = first.title.strip("[]")  # the browser adds brackets of its own
         where = first.where if len(clusters) > 1 else ""
     why = _why(first, where, disabled)
+    if first.stage and first.harm is not Harm.WARNING:
+        why = f"{_about_phase(first, clusters, settings)} {disabled}".strip()
     return Answer(first.look, words, why, facts, upcoming, down, first.cause, unknown, problem)
 
 
@@ -77,14 +82,40 @@ def _disabled_text(count: int) -> str:
 
 def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster]) -> str:
     first = findings[0]
-    if first.harm is Harm.PLANNED and all(summarize(cluster).is_shut_down for cluster in clusters):
-        return summarize(clusters[0]).headline
+    summaries = [summarize(cluster) for cluster in clusters]
+    is_complete = not any(summary.unknown_roles for summary in summaries)
+    if first.harm >= Harm.WARNING and is_complete and not down and (planned := stages_headline(summaries)):
+        return planned
+    own = next(summarize(cluster) for cluster in clusters if cluster.pk == first.cluster)
+    if first.stage is PowerStage.OFF_FROM_OUTSIDE:
+        return power_headline(first.stage, 0)
+    if (
+        own.leading_power
+        and own.leading_power.lost
+        and first.harm <= Harm.CRITICAL
+        and is_complete
+        and down == len(own.leading_power.lost)
+    ):
+        return own.headline
     by_cluster = {cluster.pk: summarize(cluster).unknown_roles for cluster in clusters}
     unknown = sum(by_cluster.values())
     if first.harm is Harm.CRITICAL and not by_cluster.get(first.cluster):
         unknown = 0  # those of another cluster would seem to be its effect
     nodes = sum(finding.is_node_down for finding in findings) if first.is_node_down else 0
     return headline(first.harm, down, unknown, nodes)
+
+
+def _about_phase(phase: Finding, clusters: Sequence[Cluster], settings: WallSettings) -> str:
+    """Return the sentence below the headline of a stage. The lines name the further clusters."""
+    own = [cluster for cluster in clusters if (power := summarize(cluster).power) and power.stage is phase.stage]
+    name = next(settings.names(cluster).of_cluster for cluster in own if cluster.pk == phase.cluster)
+    if more := len(own) - 1:
+        name = f"{name} {_('and %(count)s more') % {'count': more}}"
+    if phase.stage is PowerStage.OFF_FROM_OUTSIDE:
+        return _("All roles of %(name)s are down.") % {"name": name}
+    if phase.stage is PowerStage.STARTING:
+        return _("%(name)s. Nothing has failed.") % {"name": name}
+    return _("%(name)s, on purpose. Nothing has failed.") % {"name": name}
 
 
 def _why(finding: Finding, cluster: str, ending: str) -> str:

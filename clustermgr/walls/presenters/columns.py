@@ -22,12 +22,14 @@ from clusters.incidents.records import summary_of
 from clusters.ledger.masked_numbers import kept_numbers
 from clusters.models import Cluster
 from clusters.presenters.board.names import short_labels
-from clusters.presenters.board.tiles import LOOK_OF, Tiles, tiles_by_node
+from clusters.presenters.board.power import quiet_roles
+from clusters.presenters.board.tiles import LOOK_OF, Tiles, tiles_by_node, with_marks
 from clusters.presenters.current_state import cached_until_change, snapshot_of, state_of
 from clusters.presenters.lists.causes import open_causes, restarting
 from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
+from clusters.presenters.pages.power_line import in_phase
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.states import StateMark, node_word
 
@@ -61,12 +63,14 @@ def columns(cluster: Cluster, settings: WallSettings, has_names: bool) -> Iterat
     numbers = role_numbers(cluster)
     named = role_names(cluster, settings) if has_names else None
     steps = steps_of_nodes(cluster) if settings.shows_moves else {}
+    has_phase, excused = bool(in_phase(summarize(cluster))), summarize(cluster).excused_nodes
     for place, node in enumerate(nodes):
         looks, roles = tiles.get(node.id, Tiles())
         mark = marks[node.id]
         data: dict[str, object] = {
             "label": labels[place],
             "look": NODE_LOOKS[mark.tone],
+            "sign": "power" if has_phase and node.id in excused else "",
             "status": _("Patching") if node.id in steps and mark.tone in ("work", "good") else mark.word,
             "memory": round(node.memory.percent) if node.memory and settings.shows_capacity else None,
             "looks": looks,
@@ -143,10 +147,13 @@ def _marks(cluster: Cluster) -> dict[str, StateMark]:
 @cached_until_change
 def _tiles(cluster: Cluster) -> dict[str, Tiles]:
     """Return the roles by node. A role that is down and has no node stands on the node whose failure has stopped it."""
-    by_node = tiles_by_node(cluster.pk, state_of(cluster)).tiles
+    quiet = quiet_roles(cluster)
+    by_node = {node: with_marks(own, quiet) for node, own in tiles_by_node(cluster.pk, state_of(cluster)).tiles.items()}
     tiles = {node: Tiles(letters.translate(ROLE_LOOKS), roles) for node, (letters, roles) in by_node.items()}
     if together := _roles_together(cluster):
         tiles = {node: _with_warnings(own, together) for node, own in tiles.items()}
+    if summarize(cluster).is_shut_down:
+        return tiles
     down = defaultdict[str, dict[str, str]](dict)
     for role in down_roles(cluster):
         down[role.owner][role.id] = RESTARTING if restarting([role]) else DOWN

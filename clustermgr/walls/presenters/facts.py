@@ -1,7 +1,7 @@
 """The facts beside the answer of a wall: for how long, whether it is getting better, and whether somebody is on it."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.utils.translation import gettext as _
@@ -10,6 +10,7 @@ from django.utils.translation import ngettext
 from clustermgr.walls.presenters.findings import Finding, Progress
 from clustermgr.walls.presenters.outages import last_outage
 from clustermgr.walls.presenters.settings import WallSettings
+from clusters.domain.incidents.conditions.power import STOPPED
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.values.role_statuses import UNKNOWN
 from clusters.incidents.margins import margin_now
@@ -17,6 +18,7 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes, restarting
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.power_line import in_phase
 
 MAX_PIPS = 20
 
@@ -48,18 +50,23 @@ def facts_of(findings: Sequence[Finding], clusters: Sequence[Cluster], settings:
         return (_last_outage(clusters), *_lowest_verdict(clusters, settings))
     first = findings[0]
     lasts = [Fact(_("For"), age_of=first.since, since=first.since)] if first.since else []
-    own = [cluster for cluster in clusters if cluster.pk == first.cluster]
-    return (*lasts, *(_progress(findings, clusters) or _lowest_verdict(own, settings)), *_who(first))
+    if first.stage in STOPPED:
+        lasts = [replace(fact, label=_("Shut down for")) for fact in lasts]
+    if first.stage and first.harm is Harm.PLANNED:  # a line has the person
+        limit = _who(replace(first, who=""))
+        return (*lasts, *_progress(findings, clusters), *_lowest_verdict(clusters, settings), *limit)[:3]
+    own = [cluster for cluster in clusters if cluster.pk == first.cluster and not in_phase(summarize(cluster))]
+    return (*lasts, *(_progress(findings, clusters) or _lowest_verdict(own or clusters, settings)), *_who(first))
 
 
 def _progress(findings: Sequence[Finding], clusters: Sequence[Cluster]) -> list[Fact]:
     """Roles that are down are added up, as in the headline."""
     first = findings[0]
     total = first.progress
-    if harmed := {one.cluster for one in findings if one.harm is Harm.ROLES_DOWN and one.progress}:
+    if harmed := {one.cluster for one in findings if one.harm is Harm.ROLES_DOWN and (one.progress or one.stage)}:
         parts = [_recovery(cluster) for cluster in clusters if cluster.pk in harmed]
         total = Progress(*map(sum, zip(*parts, strict=True)))
-    if total is None:
+    if total is None or not total.total:
         return []
     value = _("%(done)s of %(total)s") % {"done": total.done, "total": total.total}
     return [Fact(first.progress_label or _("Running again"), value, progress=total)]
@@ -95,10 +102,11 @@ def _last_outage(clusters: Sequence[Cluster]) -> Fact:
 
 
 def _lowest_verdict(clusters: Sequence[Cluster], settings: WallSettings) -> list[Fact]:
-    """Count only the nodes that can certainly fail."""
-    if not clusters:
+    """Count only the nodes that can certainly fail. A cluster that shuts down or starts has no verdict."""
+    running = [cluster for cluster in clusters if not in_phase(summarize(cluster))]
+    if not running:
         return []
-    cluster = min(clusters, key=_verdict_order)
+    cluster = min(running, key=_verdict_order)
     summary, name = summarize(cluster), settings.names(cluster).of_cluster
     if summary.contact.old or summary.never_responded or summary.quorum.severity == UNKNOWN:
         return [Fact(_("Can lose"), _("unknown"), name)]

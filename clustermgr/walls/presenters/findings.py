@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.incidents.harm import Harm, Rank
 
 LOOKS = {
@@ -45,6 +46,7 @@ class Finding:
     progress: Progress | None = None
     progress_label: str = ""
     is_node_down: bool = False
+    stage: PowerStage | None = None  # if this is the shutdown or start of the cluster
 
     @property
     def harm(self) -> Harm:
@@ -53,3 +55,7 @@ class Finding:
     @property
     def look(self) -> str:
         return LOOKS[self.harm]
+
+    @property
+    def sign(self) -> str:
+        return "power" if self.stage else self.look

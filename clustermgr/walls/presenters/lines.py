@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext_lazy as counted
 
 from clustermgr.walls.presenters.findings import LOOKS, Finding
+from clustermgr.walls.presenters.power import origin_line
 from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import situation_of
 from clusters.domain.incidents.harm import Harm
@@ -43,9 +44,18 @@ def present_lines(clusters: Sequence[Cluster], settings: WallSettings) -> Lines:
     by_harm = Counter({harm: by_harm[harm] for harm in harms if by_harm[harm]})
     room = max(2, int(MAX_LINES / max(settings.scale, 1) + 0.05))
     further = [finding for finding in situation.findings[1:] if finding.harm in harms]
+    if settings.shows_moves and by_harm.total() < room and (origin := _origin(situation.findings, clusters, settings)):
+        return Lines((origin, *further), len(clusters) > 1)
     shown = tuple(further[: room if by_harm.total() <= room else room - 1])
     if not (rest := by_harm - Counter(finding.harm for finding in shown)):
         return Lines(shown, len(clusters) > 1)
     counts = ", ".join(str(REST[harm] % {"count": count}) for harm, count in sorted(rest.items()))
     more = _("and %(count)s more") % {"count": rest.total()}
     return Lines(shown, len(clusters) > 1, more, counts, LOOKS[min(rest)])
+
+
+def _origin(findings: Sequence[Finding], clusters: Sequence[Cluster], settings: WallSettings) -> Finding | None:
+    if not findings or not findings[0].stage:
+        return None
+    own = next(cluster for cluster in clusters if cluster.pk == findings[0].cluster)
+    return origin_line(findings[0], settings.names(own).of_cluster)

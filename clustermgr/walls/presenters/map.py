@@ -8,6 +8,7 @@ from enum import IntEnum
 from django.utils.translation import gettext as _
 
 from clustermgr.walls.presenters.columns import Piece, columns, moves, node_looks, role_names
+from clustermgr.walls.presenters.findings import Finding
 from clustermgr.walls.presenters.problems import named_down
 from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import of_cluster
@@ -23,7 +24,9 @@ from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.cluster_counts import nodes_up
+from clusters.presenters.pages.power_line import in_phase, is_silent, roles_text
 from clusters.presenters.words.counts import count_text
+from clusters.presenters.words.power import WORDS, power_headline
 from clusters.presenters.words.states import node_word
 
 MAX_NODES = 130
@@ -77,6 +80,8 @@ def _pieces(cluster: Cluster, settings: WallSettings, detail: Detail) -> tuple[P
     first = next(iter(of_cluster(cluster, settings).findings), None)
     down = down_roles(cluster)
     caption, tone = _caption(summary)
+    if summary.is_shut_down:
+        down = ()  # the caption says that all are
     counted = down_or_unknown(len(down), summary.unknown_roles)
     names_all = down and not summary.unknown_roles and names.may_name(Role.kind)
     data = {
@@ -86,8 +91,9 @@ def _pieces(cluster: Cluster, settings: WallSettings, detail: Detail) -> tuple[P
         "tone": tone,
         "caption": f"{counted}. {caption}" if counted else caption,
         "named": f"{named_down(down, names)} {caption}" if names_all else "",
-        "short": _short(summary, first.harm) if first else "",
-        "isOld": summary.contact.old or summary.never_responded,
+        "short": _short(summary, first) if first else "",
+        "sign": "power" if first and first.stage else "",
+        "isOld": is_silent(summary) or summary.never_responded,
         "roles": summary.roles if settings.shows_roles else 0,
         "nodes": node_looks(cluster),
         "longestName": _longest_name(cluster, settings) if has_names else "",
@@ -102,8 +108,9 @@ def _caption(summary: ClusterSummary) -> tuple[str, str]:
     """Return the nodes that are not at work and the verdict, with their look."""
     margin = summary.quorum.margin
     verdict = margin.short if margin else summary.quorum.sentence
-    if summary.is_shut_down:
-        return summary.mark.word, summary.mark.tone
+    if (power := in_phase(summary)) and not is_silent(summary):
+        words = ". ".join(filter(None, (power_headline(power.stage, 0), roles_text(power))))
+        return words, TONES[CRITICAL if summary.down_roles else summary.severity]
     if summary.contact.old or summary.never_responded:
         return verdict, "unknown"
     up = [] if all(node_word(node) == "up" for node in summary.nodes) else [nodes_up(summary)]
@@ -113,16 +120,18 @@ def _caption(summary: ClusterSummary) -> tuple[str, str]:
     return ". ".join(parts), TONES[severity]
 
 
-def _short(summary: ClusterSummary, harm: Harm) -> str:
+def _short(summary: ClusterSummary, first: Finding) -> str:
     """Return the few words of a card."""
+    if first.stage:
+        return str(WORDS[first.stage])
     words = {
         Harm.ROLES_DOWN: summary.headline,
         Harm.CRITICAL: _("Critical"),
-        Harm.UNKNOWN: _("No response") if summary.contact.old else _("Unknown"),
+        Harm.UNKNOWN: _("No response") if is_silent(summary) else _("Unknown"),
         Harm.WARNING: _("Warning"),
         Harm.PLANNED: _("Planned work"),
     }
-    return words[harm]
+    return words[first.harm]
 
 
 def _longest_name(cluster: Cluster, settings: WallSettings) -> str:
@@ -132,10 +141,14 @@ def _longest_name(cluster: Cluster, settings: WallSettings) -> str:
 
 def _asides(summary: ClusterSummary, names: WallNames, settings: WallSettings) -> Iterator[dict[str, object]]:
     """Yield what could stand at the end of the caption, the most important first."""
+    if summary.is_shut_down:
+        return
     disks = sorted(state_of(names.cluster).all(Disk), key=lambda disk: disk.name)
     for disk in (disk for disk in disks if disk.state is DiskState.FAILED and settings.shows_problems):
         name = names.of_object(Disk.kind, disk.id, disk.name)
         yield {"text": f"{name}: {_('Failed')}", "isAlarm": True}
+    if in_phase(summary):
+        return
     known = {node.id for node in summary.nodes}
     if settings.shows_roles and (count := sum(n for node, n in summary.roles_on.items() if node not in known)):
         yield {"text": _("Without a node: %(roles)s") % {"roles": count_text("roles", count)}}

@@ -7,7 +7,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from clustermgr.walls.presenters.findings import Finding, Progress
+from clustermgr.walls.presenters.power import reason_of
 from clustermgr.walls.presenters.settings import WallSettings
+from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
 from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
 from clusters.domain.items import Role
@@ -18,7 +20,9 @@ from clusters.presenters.lists.causes import CommonCause, restarting
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.down import MAX_NAMES, are_down, failure_title
 from clusters.presenters.lists.issues import Issue, is_said_by_title
+from clusters.presenters.lists.power import Power
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.pages.power_line import is_phase_issue, stage_title
 from clusters.presenters.words.names import names_of
 
 
@@ -34,6 +38,8 @@ def problems(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
 
 
 def _is_about_silence(issue: Issue, summary: ClusterSummary) -> bool:
+    if is_phase_issue(summary, issue):
+        return True
     return issue.problem.rule in OF_CONTACT or (summary.contact.without_quorum and issue is summary.issues[0])
 
 
@@ -62,9 +68,13 @@ def _finding(cluster: Cluster, issue: Issue, settings: WallSettings) -> Finding:
         since=summarize(cluster).contact.failing_since if problem.rule in OF_CONTACT else None,
         is_node_down=problem.rule == RuleCode.NODE_DOWN and not problem.cause_ended_at,
     )
+    summary = summarize(cluster)
+    if summary.power and is_phase_issue(summary, issue):
+        finding = _as_phase(finding, summary.power, names, settings)
     if cause is None:
         return finding
     since = wall_time(cluster, cause.began_at)
+    has_progress = cause.affected and not finding.stage
     return replace(
         finding,
         rank=cause.rank._replace(began=since.timestamp()),
@@ -72,8 +82,18 @@ def _finding(cluster: Cluster, issue: Issue, settings: WallSettings) -> Finding:
         cause=cause.number,
         who=settings.account(cause.seen_by),
         acknowledged_at=cause.rows[0].acknowledged_at if cause.is_acknowledged else None,
-        progress=Progress(cause.running, restarting(cause.down), cause.affected) if cause.affected else None,
+        progress=Progress(cause.running, restarting(cause.down), cause.affected) if has_progress else None,
         progress_label=_("Running again"),
+    )
+
+
+def _as_phase(finding: Finding, power: Power, names: WallNames, settings: WallSettings) -> Finding:
+    """The names of a few roles would suggest that the others run."""
+    if power.stage is PowerStage.OFF_FROM_OUTSIDE:
+        return replace(finding, detail="", stage=power.stage)
+    detail = f"{_('Longer than planned.')} {reason_of(power, settings)}".strip()
+    return replace(
+        finding, title=stage_title(power.stage, names.of_cluster), detail=detail, where="", stage=power.stage
     )
 
 

@@ -11,6 +11,7 @@ from clustermgr.maintenance.domain.patching.run import Run
 from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clustermgr.maintenance.presenters.patching.open_run import open_run
 from clustermgr.walls.presenters.findings import Finding, Progress
+from clustermgr.walls.presenters.power import planned_phase
 from clustermgr.walls.presenters.settings import WallSettings
 from clusters.domain.incidents.harm import Harm, rank
 from clusters.domain.items import Node
@@ -24,6 +25,7 @@ from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.present_work import Work
 from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.power_line import is_phase_work
 from clusters.presenters.words.states import ROLE
 
 STEPS = (lazy("Drain"), lazy("Update"), lazy("Restart"), lazy("Resume"))
@@ -43,13 +45,16 @@ MOVING = frozenset(status for status, (shape, _tone, _word) in ROLE.items() if s
 
 @cached_until_change
 def planned_work(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
-    """Return the work. A cluster that does not respond has none, because nobody knows how far it is."""
+    """Return the work. Of a cluster that does not respond, only its shutdown or start is known."""
     summary = summarize(cluster)
-    if summary.contact.old and not summary.is_shut_down:
-        return ()
+    is_planned = any(is_phase_work(summary, work) for work in summary.work)
+    phase = planned_phase(cluster, settings) if is_planned else None
+    phases = (phase,) if phase else ()
+    if summary.contact.old:
+        return phases
     in_run = {Key(Node.kind, node) for node in steps_of_nodes(cluster)} if settings.shows_moves else set()
-    others = (work for work in summary.work if work.subject not in in_run)
-    return (*(_finding(cluster, work, settings) for work in others), *_of_run(cluster, settings))
+    others = (work for work in summary.work if work.subject not in in_run and not is_phase_work(summary, work))
+    return (*phases, *(_finding(cluster, work, settings) for work in others), *_of_run(cluster, settings))
 
 
 def steps_of_nodes(cluster: Cluster) -> dict[str, tuple[list[str], int]]:

@@ -9,6 +9,8 @@ from clusters.domain.placement.failover_load import FailoverLoad
 from clusters.models import Cluster
 from clusters.presenters.board.failures import Failures
 from clusters.presenters.board.tiles import TilesByNode
+from clusters.presenters.lists.power import Power
+from clusters.presenters.words.states import StateMark
 
 
 class Look(StrEnum):
@@ -37,4 +39,6 @@ class BoardFacts:
     arriving: Mapping[str, Sequence[Role]] = field(default_factory=dict)
     departed: Mapping[str, int] = field(default_factory=dict)
     stayed: Mapping[str, str] = field(default_factory=dict)
+    power: Power | None = None  # while the cluster shuts down, is off or starts
+    quiet: Mapping[str, StateMark] = field(default_factory=dict)  # the marks that this gives to roles
     without_paths: frozenset[str] = frozenset()  # nodes that reach a shared volume only through others

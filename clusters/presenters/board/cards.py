@@ -20,11 +20,12 @@ from clusters.presenters.board.drawing import Drawing, TileSize, draw
 from clusters.presenters.board.gauges import Gauge, memory_gauge
 from clusters.presenters.board.machines import MachineTile, present_machines
 from clusters.presenters.board.notes import card_notes
-from clusters.presenters.board.tiles import Tiles
+from clusters.presenters.board.tiles import Tiles, with_marks
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION
 from clusters.presenters.words import counts, states
+from clusters.presenters.words.power import stage_mark
 from clusters.presenters.words.states import StateMark
 
 PATTERN = TileSize(across=4, down=4, space=1, in_row=24, mark=9)
@@ -70,6 +71,9 @@ def present_card(board: BoardFacts, node: Node) -> NodeCard:
     )
     if excused := excused_nodes(board.cluster).get(node.id):
         card = replace(card, mark=excused)
+        if board.power:  # it went with its cluster, so it has no vote to lose and no failure to explain
+            card = replace(card, facts=card.facts[:1])
+            return _with_roles(card, board, (node.id,))
     if board.look is not Look.PATTERNS:
         failure = board.failures.nodes.get(node.id)
         since = failure.began_at if failure and node.state is NodeState.DOWN else None
@@ -106,6 +110,9 @@ def present_homeless(board: BoardFacts, owners: Sequence[str]) -> NodeCard:
     roles = [role for owner in owners for role in board.tiles.roles[owner].values()]
     # On Pacemaker, a role that somebody has stopped has no node.
     are_stopped = not any(role.persistent_online or role.severity >= NEEDS_ATTENTION for role in roles)
+    mark = states.mark(states.ROLE, RoleStatus.STOPPED) if are_stopped else states.mark(states.CLUSTER, 2)
+    if board.power and not board.power.lost:
+        mark = stage_mark(board.power.stage, "work")
     card = NodeCard(
         dom_id=dom_id(Key("node", ""), "card"),
         id="",
@@ -113,7 +120,7 @@ def present_homeless(board: BoardFacts, owners: Sequence[str]) -> NodeCard:
         label=_("Without a node"),
         href="",
         menu="",
-        mark=states.mark(states.ROLE, RoleStatus.STOPPED) if are_stopped else states.mark(states.CLUSTER, 2),
+        mark=mark,
         facts=(counts.count_text("roles", len(roles)),),
         look=board.look,
     )
@@ -126,7 +133,7 @@ def _with_roles(card: NodeCard, board: BoardFacts, owners: Sequence[str]) -> Nod
         roles = [role for owner in owners for role in board.tiles.roles.get(owner, {}).values()]
         return replace(card, machines=present_machines(board, card.id, roles))
     tiles = [board.tiles.tiles.get(owner, Tiles()) for owner in owners]
-    letters = "".join(tile.letters for tile in tiles)
+    letters = "".join(with_marks(tile, board.quiet).letters for tile in tiles)
     rows = max(1, -(-len(letters) // PATTERN.in_row))
     return replace(card, drawing=draw(letters, PATTERN), height=rows * PATTERN.down)
 

@@ -60,12 +60,14 @@ def words_of(role: Role) -> str:
 
 def _severity(board: BoardFacts, role: Role) -> int:
     """Return the severity. A role that could not leave, or whose state the console does not know, needs attention."""
+    if role.id in board.quiet:
+        return 0
     is_known = role.status in states.ROLE and role.id not in board.stayed
     return max(role_severity(role), 0 if is_known else NEEDS_ATTENTION)
 
 
 def _tile(board: BoardFacts, node: str, role: Role, is_arriving: bool) -> MachineTile:
-    mark = states.role_mark(role)
+    mark = board.quiet.get(role.id) or states.role_mark(role)
     severity = _severity(board, role)
     if severity >= NEEDS_ATTENTION and mark.tone in ("calm", "work"):
         mark = StateMark("warn", "warn", mark.word)  # could not leave, was changed outside, or does not replicate

@@ -70,6 +70,15 @@ def letter(role: Role) -> str:
     return LETTERS[shape, tone]
 
 
+def with_marks(tiles: Tiles, marks: Mapping[str, states.StateMark]) -> Tiles:
+    """Return the tiles in which some roles have another mark than that of their state."""
+    if not marks:
+        return tiles
+    pairs = zip(tiles.letters, tiles.roles, strict=True)
+    letters = (LETTERS[marks[role].shape, marks[role].tone] if role in marks else own for own, role in pairs)
+    return Tiles("".join(letters), tiles.roles)
+
+
 def _updated(before: TilesByNode, removed: Iterable[Item | None], added: Iterable[Item | None]) -> TilesByNode:
     """Return the tiles after these changes. The earlier ones stay as they are, because other threads may use them."""
     roles = dict(before.roles)

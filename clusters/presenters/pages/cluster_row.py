@@ -19,6 +19,14 @@ from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import AttentionLine, attention_lines, silence_title
 from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, running_count, status_counts
 from clusters.presenters.pages.patching_link import patching_link
+from clusters.presenters.pages.power_line import (
+    PowerLine,
+    in_phase,
+    is_phase_issue,
+    is_phase_work,
+    is_silent,
+    power_line,
+)
 from clusters.presenters.words.states import StateMark
 
 
@@ -57,6 +65,8 @@ class ClusterRow(NamedTuple):
     more: int
     hint: str
     patching: StateLink | None
+    power: PowerLine | None  # in place of the figures
+    start_href: str = ""  # for those who may start the cluster
     operations: int = 0
 
 
@@ -75,7 +85,7 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
         kind=kind_text(summary, is_brief=True),
         words=" ".join((cluster.name, *(node.name for node in summary.nodes))).lower(),
         mark=summary.page_mark,
-        is_old=summary.contact.old,
+        is_old=is_silent(summary),
         can_lose=_can_lose(summary),
         limit=summary.quorum.margin.limit if summary.quorum.margin else "",
         nodes_up=summary.mark_if_old(nodes_up(summary)) if is_read else _("unknown"),
@@ -85,11 +95,12 @@ def present_row(cluster: Cluster, form: RowForm = RowForm.DETAILED) -> ClusterRo
         memory=memory_fullness(cluster),
         volume=fullest_volume(cluster),
         missing=_("not reported") if is_read else _("unknown"),
-        down=down_or_unknown(summary.down_roles, summary.unknown_roles),
+        down="" if summary.is_shut_down else down_or_unknown(summary.down_roles, summary.unknown_roles),
         worst=_worst(cluster),
-        more=max((summary.issue_count or summary.work_count) - 1, 0),
+        more=_count_more(summary),
         hint=_hint(summary),
         patching=patching_link(cluster),
+        power=power_line(cluster),
     )
 
 
@@ -109,15 +120,27 @@ def _can_lose(summary: ClusterSummary) -> str:
     return _("no node")
 
 
+def _count_more(summary: ClusterSummary) -> int:
+    """Return how many lines follow the worst one. The phase has a cell of its own."""
+    issues = summary.issue_count - sum(is_phase_issue(summary, issue) for issue in summary.issues)
+    work = summary.work_count - sum(is_phase_work(summary, work) for work in summary.work)
+    return max((issues or work) - 1, 0)
+
+
 def _hint(summary: ClusterSummary) -> str:
     """A cause from before the last answer can be the worst one. The row must still say why its figures are old."""
+    if in_phase(summary) and not is_silent(summary):
+        return ""
     silence = silence_title(summary, summary.name)
     return f"{silence}." if silence and summary.issues and summary.issues[0].kind != "cluster" else summary.hint
 
 
 def _worst(cluster: Cluster) -> AttentionLine | None:
     """The page compares clusters, so it has the clock of the console only."""
-    line = next(iter(attention_lines(cluster)), None)
+    summary = summarize(cluster)
+    of_phase = {issue.title for issue in summary.issues if is_phase_issue(summary, issue)}
+    of_phase |= {work.title for work in summary.work if is_phase_work(summary, work)}
+    line = next((line for line in attention_lines(cluster) if line.mark.word.strip("()") not in of_phase), None)
     if line and line.since and line.clock != "wall":
         until = wall_time(cluster, line.until) if line.until else None
         return replace(line, since=wall_time(cluster, line.since), until=until, clock="wall")

@@ -7,7 +7,9 @@ from datetime import datetime
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
+from clusters.domain.incidents.harm import Harm
 from clusters.domain.items import Node
 from clusters.domain.operations import OPEN
 from clusters.domain.placement.recovery import preferred_node
@@ -26,6 +28,7 @@ from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.pages.all_clusters import cluster_rank, needs_attention
+from clusters.presenters.pages.power_line import PowerLine, in_phase, is_phase_work, power_line, stages_headline
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
@@ -47,6 +50,7 @@ class HandoverLine:
     reason: str = ""
     at: datetime | None = None
     until: datetime | None = None
+    power: PowerLine | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,7 +114,9 @@ def _answer(worst_first: list[Cluster]) -> IncidentAnswer:
         text = _("All %(count)s clusters are normal.") % {"count": len(summaries)}
     else:
         text = _("The cluster is normal.")
-    return IncidentAnswer(roles or worst.headline, text, worst.mark.tone, shape)
+    has_failure = bool(worst.issues) and worst.issues[0].rank.harm < Harm.WARNING
+    planned_stage = "" if has_failure else stages_headline(summaries)
+    return IncidentAnswer(roles or planned_stage or worst.headline, text, worst.mark.tone, shape)
 
 
 def _absent(things: Sequence[str]) -> str:
@@ -152,8 +158,11 @@ def section(name: str, title: str, empty: str, lines: Sequence[HandoverLine]) ->
 
 def _verdict(cluster: Cluster) -> HandoverLine:
     summary = summarize(cluster)
-    parts = summary.mark_if_old(summary.down), f"{summary.quorum.sentence}.", summary.margin_detail
     href = reverse("cluster", args=[cluster.slug])
+    if power := power_line(cluster):
+        down = "" if summary.is_shut_down else summary.mark_if_old(summary.down)
+        return HandoverLine(cluster.name, href, cluster.name, summary.page_mark, down, power=power)
+    parts = summary.mark_if_old(summary.down), f"{summary.quorum.sentence}.", summary.margin_detail
     return HandoverLine(cluster.name, href, cluster.name, summary.page_mark, " ".join(filter(None, parts)))
 
 
@@ -163,7 +172,9 @@ def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
     summary = summarize(cluster)
     names = names_of(state)
     info = summary.info
-    if info is not None and info.has_quorum is not True:
+    if summary.is_shut_down:
+        return
+    if info is not None and info.has_quorum is not True and not in_phase(summary):
         href = reverse("cluster", args=[cluster.slug])
         yield HandoverLine(cluster.name, href, cluster.name, summary.mark, f"{summary.quorum.sentence}.")
     down = set(down_roles(cluster))
@@ -180,16 +191,21 @@ def _nodes(cluster: Cluster) -> Iterator[HandoverLine]:
     summary = summarize(cluster)
     names = names_of(state)
     for node in state.nodes():
-        if node.state is not NodeState.UP or node.paused or node.drain is not DrainState.NONE:
+        if summary.is_shut_down or (in_phase(summary) and node.id in summary.excused_nodes):
+            if node.paused:  # it will be after the start, too
+                mark = StateMark("maint", "work", pgettext("node", "Paused"))
+                yield HandoverLine(node.name, reverse("node", args=[cluster.slug, node.id]), cluster.name, mark, "")
+        elif node.state is not NodeState.UP or node.paused or node.drain is not DrainState.NONE:
             text = summary.mark_if_old(sentence(node.information, names))
             href = reverse("node", args=[cluster.slug, node.id])
             yield HandoverLine(node.name, href, cluster.name, summary.unseen_mark(node), text)
 
 
 def _other_work(cluster: Cluster) -> Iterator[HandoverLine]:
-    """Yield the planned work that is not about a node. The page has the clock of the console."""
-    for work in summarize(cluster).work:
-        if work.subject.kind != Node.kind:
+    """Yield the planned work that is not about a node, nor the phase. The page has the clock of the console."""
+    summary = summarize(cluster)
+    for work in summary.work:
+        if work.subject.kind != Node.kind and not is_phase_work(summary, work):
             text = _("Not requested in the console") if work.is_from_outside else ""
             since = wall_time(cluster, work.since) if work.since else None
             until = wall_time(cluster, work.until) if work.until else None
@@ -216,6 +232,8 @@ def _roles(cluster: Cluster) -> Iterable[HandoverLine]:
     """Yield the roles that run on another node than the one that the administrators prefer."""
     state = state_of(cluster)
     summary = summarize(cluster)
+    if in_phase(summary):
+        return
     for role in sorted(shown_roles(state), key=lambda role: (role.name, role.id)):
         preferred = state.find(Node, preferred_node(role))
         if not role.owner or preferred is None or preferred.id == role.owner:

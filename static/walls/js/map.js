@@ -136,6 +136,7 @@
       name = text(cluster.name, x + 8, top + 19, 20, { weight: isCalm ? 440 : 640, width: room, isName: true });
     if (isCalm)
       return ['g', attributes, plate, name, ...marks(cluster, !isOld && readings?.clusters[cluster.id]?.nodes, place)];
+    const usualSign = look === 'outage' ? 'down' : look;
     const status = text(isSilent ? silentWord : cluster.short, x + 8, top + 40, 20, { weight: 600, width: room });
     return [
       'g',
@@ -143,7 +144,7 @@
       plate,
       name,
       status,
-      sign(look === 'outage' ? 'down' : look, x + width - 31, y + height / 2 - 12, 24),
+      sign((!isSilent && cluster.sign) || usualSign, x + width - 31, y + height / 2 - 12, 24),
     ];
   };
 

@@ -18,7 +18,7 @@
     if (!isCalm)
       return [
         label,
-        hasSign && sign(node.look, x + width - 36, y + 11, 26),
+        hasSign && sign(node.sign || node.look, x + width - 36, y + 11, 26),
         text(node.status, x + 10, y + 62, 21, { weight: 600, width: width - 18 }),
       ];
     const left = x + 22 + measure(node.label, size, 600),
@@ -45,7 +45,7 @@
       left = x + 15 + measure(node.label, 20, 480);
     const label = text(words, x + 7, y + 24, 20, { weight: isCalm ? 480 : 600, width: room, isName: true });
     if (down) return [label, text(String(down), x + width - 7, y + 24, 20, { weight: 700, anchor: 'end' })];
-    if (!isCalm) return [label, sign(node.look, x + width - 25, y + 8, 18)];
+    if (!isCalm) return [label, sign(node.sign || node.look, x + width - 25, y + 8, 18)];
     return [
       label,
       ...(node.memory !== null && x + width - left >= 20 ? bar(node.memory, left, y + 13, x + width - 7 - left) : []),

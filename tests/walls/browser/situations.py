@@ -10,11 +10,16 @@ from django.test.utils import setup_test_environment
 from clustermgr.backends.simulator.machines import samples
 from clustermgr.maintenance.domain.patching.run import NodeWork, Run
 from clustermgr.maintenance.services import patching
-from clusters.domain.commands import Failback, PauseNode, ResumeNode
+from clusters.domain.commands import Failback, PauseNode, ResumeNode, StartCluster, StopCluster
 from clusters.domain.faults import FaultType
+from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.items import Role
 from clusters.domain.states import DrainState, NodeState, RoleState
 from clusters.live import updates
+from clusters.models import Cluster
+from clusters.operations import services
+from clusters.presenters.current_state import load_state_once
+from clusters.presenters.lists.summary import summarize
 from tests.walls.browser.room import Room
 
 AMS, UTR = "AMS-CLUSTER01", "UTR-CLUSTER01"
@@ -155,10 +160,37 @@ def long_names(room):
     room.record("failed")
 
 
+def power_work(room):
+    room.add_demo()
+    room.add("RTD-CLUSTER01", nodes=3, machines=9)
+    room.measure([0])
+    room.open()
+
+    def stage(name):
+        power = summarize(load_state_once(Cluster.objects.get(name=name))).power
+        return power.stage if power else None
+
+    services.request(room.clusters[AMS].cluster, StopCluster(), room.user, "Power work in hall 2, CHG-20817")
+    room.wait(1)
+    room.wait(4)
+    room.record("stopping")
+    room.wait_until(lambda: stage(AMS) is PowerStage.OFF, AMS, seconds=10)
+    room.wait(1500)
+    room.record("off")
+    room.clusters["UTR-CLUSTER01"].engine.submit("outside", StopCluster())
+    room.wait_until(lambda: stage("UTR-CLUSTER01") is PowerStage.OFF_FROM_OUTSIDE, seconds=10)
+    room.wait(120)
+    room.record("outside")
+    room.request(AMS, StartCluster())
+    room.wait(20)
+    room.record("starting")
+
+
 SITUATIONS = {
     "calm": (demo, {}),
     "planned work": (planned_work, {}),
     "paused": (paused, {"metres": 8}),
+    "power work": (power_work, {}),
     "failover": (failover, {}),
     "masked": (failover, {"masked": True}),
     "crisis": (crisis, {}),

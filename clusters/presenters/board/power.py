@@ -1,0 +1,34 @@
+"""The tiles of roles while their cluster shuts down or starts."""
+
+from collections.abc import Mapping
+
+from clusters.domain.values.role_statuses import RoleStatus
+from clusters.models import Cluster
+from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.lists.problems import down_roles
+from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts
+from clusters.presenters.lists.summary import summarize
+from clusters.presenters.pages.power_line import in_phase
+from clusters.presenters.words import states
+from clusters.presenters.words.power import WORDS
+from clusters.presenters.words.states import StateMark
+
+
+@cached_until_change
+def quiet_roles(cluster: Cluster) -> Mapping[str, StateMark]:
+    """Return the marks of the roles whose state only follows from the phase. They replace the mark of that state.
+
+    None says that a role is off, because it may not have been seen to stop.
+    """
+    summary = summarize(cluster)
+    power = in_phase(summary)
+    if power is None:
+        return {}
+    roles = role_counts(cluster).with_issues.values()
+    if summary.is_shut_down:
+        mark = StateMark("maint", "work", str(WORDS[power.stage]))
+        return {role.id: mark for role in roles if role.severity >= NEEDS_ATTENTION}
+    down = {role.id for role in down_roles(cluster)}
+    waiting = states.mark(states.ROLE, RoleStatus.WAITING)
+    coming = (role for role in power.coming if role.id not in down)
+    return {role.id: waiting for role in coming if states.role_mark(role).tone != "work"}
