@@ -55,8 +55,8 @@ def facts_of(findings: Sequence[Finding], clusters: Sequence[Cluster], settings:
     if first.stage and first.harm is Harm.PLANNED:  # a line has the person
         limit = _who(replace(first, who=""))
         return (*lasts, *_progress(findings, clusters), *_lowest_verdict(clusters, settings), *limit)[:3]
-    own = [cluster for cluster in clusters if cluster.pk == first.cluster and not in_phase(summarize(cluster))]
-    return (*lasts, *(_progress(findings, clusters) or _lowest_verdict(own or clusters, settings)), *_who(first))
+    own = [cluster for cluster in clusters if cluster.pk == first.cluster]
+    return (*lasts, *(_progress(findings, clusters) or _lowest_verdict(own, settings)), *_who(first))
 
 
 def _progress(findings: Sequence[Finding], clusters: Sequence[Cluster]) -> list[Fact]:

@@ -2,11 +2,12 @@
 
 from collections.abc import Mapping
 
+from clusters.domain.items import Role
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.problems import down_roles
-from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts
+from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts, role_severity
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.power_line import in_phase
 from clusters.presenters.words import states
@@ -27,8 +28,13 @@ def quiet_roles(cluster: Cluster) -> Mapping[str, StateMark]:
     roles = role_counts(cluster).with_issues.values()
     if summary.is_shut_down:
         mark = StateMark("maint", "work", str(WORDS[power.stage]))
-        return {role.id: mark for role in roles if role.severity >= NEEDS_ATTENTION}
+        return {role.id: mark for role in roles if role_severity(role) >= NEEDS_ATTENTION}
     down = {role.id for role in down_roles(cluster)}
     waiting = states.mark(states.ROLE, RoleStatus.WAITING)
     coming = (role for role in power.coming if role.id not in down)
-    return {role.id: waiting for role in coming if states.role_mark(role).tone != "work"}
+    return {role.id: waiting for role in coming if _looks_wrong(role)}
+
+
+def _looks_wrong(role: Role) -> bool:
+    """A role that has not begun to start looks stopped, unknown, or held by a dependency."""
+    return states.role_mark(role).tone != "work" or role_severity(role) >= NEEDS_ATTENTION

@@ -24,7 +24,7 @@ from clusters.presenters.operations.pane import count_in_progress
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import situation_stamp
 from clusters.presenters.pages.cluster_row import ClusterRow, RowForm, present_row
-from clusters.presenters.pages.power_line import by_stage, in_phase, is_silent, stage_count, stage_title
+from clusters.presenters.pages.power_line import by_stage, in_phase, is_phase_issue, is_silent, stage_count, stage_title
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.power import stage_mark
 from clusters.presenters.words.states import StateMark
@@ -67,6 +67,8 @@ def present_start(clusters: list[Cluster]) -> Start:
         counts.count_text("roles", sum(summary.roles for summary in summaries)),
     )
     worst = min(clusters, key=cluster_rank, default=None)
+    named = worst.slug if worst and _leads_with_phase(summarize(worst)) else None
+    unnamed = (summary for summary in summaries if summary.slug != named)
     return Start(
         totals=" · ".join(totals),
         health=attention_text(clusters),
@@ -75,8 +77,12 @@ def present_start(clusters: list[Cluster]) -> Start:
         href=page_url("cluster", worst.slug) if worst else "",
         unreachable=sum(contact.old and not contact.is_reading for contact in contacts),
         partly_unreachable=sum(bool(one.failing_since) and not (one.old or one.is_incomplete) for one in contacts),
-        phases=tuple(_stage_link(stage, own) for stage, own in by_stage(summaries).items()),
+        phases=tuple(_stage_link(stage, own) for stage, own in by_stage(unnamed).items()),
     )
+
+
+def _leads_with_phase(summary: ClusterSummary) -> bool:
+    return bool(summary.issues) and is_phase_issue(summary, summary.issues[0])
 
 
 def _level(summary: ClusterSummary) -> StateMark:
@@ -139,8 +145,9 @@ def cluster_rank(cluster: Cluster) -> tuple[bool, Rank, bool, str]:
 
 def _headline(cluster: Cluster) -> str:
     summary = summarize(cluster)
-    if summary.power and summary.power.stage is PowerStage.OFF_FROM_OUTSIDE:
-        return summary.issues[0].title
+    if summary.power and _leads_with_phase(summary):
+        is_from_outside = summary.power.stage is PowerStage.OFF_FROM_OUTSIDE
+        return summary.issues[0].title if is_from_outside else stage_title(summary.power.stage, cluster.name)
     down = summary.mark_if_old(summary.down)
     if cluster.name in down.split():
         return down

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -18,20 +19,20 @@ from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.power import Power
 from clusters.presenters.lists.present_work import TITLES, Work
 from clusters.presenters.lists.summary import ClusterSummary, summarize
+from clusters.presenters.words.power import by_whom_wording, start_progress, stop_progress
 
 OF_PHASE = frozenset({SHUT_DOWN_OUTSIDE, *PLANS.values()})
 """The summaries of the issues that are the phase itself."""
-PLAN_TITLES: Mapping[PowerStage, object] = {stage: TITLES[code] for stage, code in PLANS.items()}
+PLAN_TITLES: Mapping[PowerStage, Promise] = {stage: TITLES[code] for stage, code in PLANS.items()}
 
 
 @dataclass(frozen=True, slots=True)
 class PowerLine:
     """The content of `clusters/start/power.html`. `cause` is the number of the incident, if the phase has one."""
 
-    origin: str
+    origin: tuple[str, str]  # around `since`
     since: datetime
     until: datetime | None
-    reason: str
     figures: str
     cause: int | None
     seen_by: str
@@ -71,33 +72,33 @@ def power_line(cluster: Cluster) -> PowerLine | None:
         origin=_origin(power),
         since=wall_time(cluster, power.since),
         until=wall_time(cluster, until) if until else None,
-        reason=power.reason,
         figures=" · ".join(filter(None, (roles_text(power), _servers_text(power)))),
         cause=cause.number if cause else None,
         seen_by=cause.seen_by if cause else "",
     )
 
 
-def _origin(power: Power) -> str:
-    if power.who:
-        return _("By %(name)s") % {"name": power.who}
+def _origin(power: Power) -> tuple[str, str]:
+    """Return the words before the time, and those after it."""
+    wording = by_whom_wording(power.who, power.reason)
     if power.stage is PowerStage.OFF_FROM_OUTSIDE:
-        return _("From outside the console")
-    return _("Not requested in the console") if power.operation is None else _("Requested in the console")
+        wording = _("From outside the console at %(time)s.")
+    before, _time, after = wording.partition("%(time)s")
+    values = {"name": power.who, "reason": power.reason}
+    return before % values, after % values
 
 
 def roles_text(power: Power) -> str:
     """Return how far the roles are; "" if none has to stop or start."""
+    count = len(power.expected)
     if power.stage is PowerStage.STOPPING:
-        done, count = power.stopped, power.ran_before
-        text = ngettext("%(done)s of %(count)s role stopped", "%(done)s of %(count)s roles stopped", count)
-    elif power.stage is PowerStage.STARTING:
-        done, count = power.back, len(power.expected)
-        text = ngettext("%(done)s of %(count)s role is back", "%(done)s of %(count)s roles are back", count)
-    else:
-        done, count = 0, len(power.expected)
-        text = ngettext("%(count)s role starts with the cluster", "%(count)s roles start with the cluster", count)
-    return text % {"done": done, "count": count} if count else ""
+        return stop_progress(power.stopped, power.ran_before).text if power.ran_before else ""
+    if not count:
+        return ""
+    if power.stage is PowerStage.STARTING:
+        return start_progress(power.back, count).text
+    text = ngettext("%(count)s role starts with the cluster", "%(count)s roles start with the cluster", count)
+    return text % {"count": count}
 
 
 def _servers_text(power: Power) -> str:

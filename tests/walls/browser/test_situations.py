@@ -109,6 +109,20 @@ def test_a_drain_shows_each_way_and_a_patched_node_its_step(screen):
     assert not wall.page.locator(".critical, .down").count()
 
 
+@pytest.mark.parametrize("size", [FULL_HD, PORTRAIT, PHONE])
+def test_a_shutdown_is_blue_until_another_cluster_is_shut_down_from_outside(screen, size):
+    wall = screen("power work", size)
+    assert wall.show("stopping").text("#wall-answer h1") == "1 cluster shutting down"
+    assert wall.show("off").text("#wall-answer h1") == "1 cluster shut down"
+    assert not wall.page.locator("#wall-answer.down, #wall-drawing :is(.critical, .down, .unknown, .old)").count()
+    assert not wall.faults()
+    assert wall.show("outside").text("#wall-answer.down h1") == "Shut down from outside"
+    assert "until" in wall.text("#wall-lines")
+    assert not wall.faults()
+    assert "AMS-CLUSTER01 is starting" in wall.show("starting").text("#wall-lines")
+    assert not wall.page.locator("#wall-drawing :is(.critical, .down, .warning, .unknown)").count()
+
+
 def test_a_paused_node_says_so_until_it_resumes(screen):
     wall = screen("paused").show("paused")
     assert "AMS-HV02 is paused." in wall.text("#wall-answer .why")
