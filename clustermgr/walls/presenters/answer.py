@@ -9,6 +9,7 @@ from django.utils.translation import ngettext
 from clustermgr.walls.presenters.facts import Fact, facts_of
 from clustermgr.walls.presenters.findings import Finding
 from clustermgr.walls.presenters.next_work import NextWork, next_work
+from clustermgr.walls.presenters.problems import named_down
 from clustermgr.walls.presenters.settings import WallSettings
 from clustermgr.walls.presenters.situation import situation_of
 from clustermgr.walls.presenters.work import MOVING, moving_text
@@ -18,6 +19,7 @@ from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.models import Cluster
 from clusters.presenters.lists.down import headline
+from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.power_line import stages_headline
 from clusters.presenters.words.counts import count_text
@@ -71,6 +73,10 @@ def present_answer(clusters: Sequence[Cluster], settings: WallSettings) -> Answe
     why = _why(first, where, disabled)
     if first.stage and first.harm is not Harm.WARNING:
         why = f"{_about_phase(first, clusters, settings)} {disabled}".strip()
+    elif first.lost and first.lost == down and not unknown:  # the headline takes the place of the title
+        own = next(cluster for cluster in clusters if cluster.pk == first.cluster)
+        words = power_headline(PowerStage.STARTED, first.lost)
+        why = f"{settings.names(own).of_cluster}: {named_down(down_roles(own), settings.names(own))} {disabled}".strip()
     return Answer(first.look, words, why, facts, upcoming, down, first.cause, unknown, problem)
 
 
@@ -86,17 +92,8 @@ def _headline(findings: Sequence[Finding], down: int, clusters: Sequence[Cluster
     is_complete = not any(summary.unknown_roles for summary in summaries)
     if first.harm >= Harm.WARNING and is_complete and not down and (planned := stages_headline(summaries)):
         return planned
-    own = next(summarize(cluster) for cluster in clusters if cluster.pk == first.cluster)
     if first.stage is PowerStage.OFF_FROM_OUTSIDE:
         return power_headline(first.stage, 0)
-    if (
-        own.leading_power
-        and own.leading_power.lost
-        and first.harm <= Harm.CRITICAL
-        and is_complete
-        and down == len(own.leading_power.lost)
-    ):
-        return own.headline
     by_cluster = {cluster.pk: summarize(cluster).unknown_roles for cluster in clusters}
     unknown = sum(by_cluster.values())
     if first.harm is Harm.CRITICAL and not by_cluster.get(first.cluster):

@@ -70,7 +70,7 @@ def columns(cluster: Cluster, settings: WallSettings, has_names: bool) -> Iterat
         data: dict[str, object] = {
             "label": labels[place],
             "look": NODE_LOOKS[mark.tone],
-            "sign": "power" if has_phase and node.id in excused else "",
+            "sign": "power" if has_phase and node.id in excused and mark.tone == "work" else "",
             "status": _("Patching") if node.id in steps and mark.tone in ("work", "good") else mark.word,
             "memory": round(node.memory.percent) if node.memory and settings.shows_capacity else None,
             "looks": looks,

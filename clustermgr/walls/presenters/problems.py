@@ -71,6 +71,8 @@ def _finding(cluster: Cluster, issue: Issue, settings: WallSettings) -> Finding:
     summary = summarize(cluster)
     if summary.power and is_phase_issue(summary, issue):
         finding = _as_phase(finding, summary.power, names, settings)
+    elif summary.power and problem.rule == RuleCode.NOT_BACK:
+        finding = replace(finding, lost=len(summary.power.lost))
     if cause is None:
         return finding
     since = wall_time(cluster, cause.began_at)

@@ -71,8 +71,10 @@ def present_card(board: BoardFacts, node: Node) -> NodeCard:
     )
     if excused := excused_nodes(board.cluster).get(node.id):
         card = replace(card, mark=excused)
-        if board.power:  # it went with its cluster, so it has no vote to lose and no failure to explain
-            card = replace(card, facts=card.facts[:1])
+        if (
+            board.power and excused.tone == "work"
+        ):  # it went with its cluster, so it has no vote to lose and no failure to explain
+            card = replace(card, mark=replace(excused, shape="power"), facts=card.facts[:1])
             return _with_roles(card, board, (node.id,))
     if board.look is not Look.PATTERNS:
         failure = board.failures.nodes.get(node.id)

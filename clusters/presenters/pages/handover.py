@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.incidents.harm import Harm
 from clusters.domain.items import Node
 from clusters.domain.operations import OPEN
@@ -31,6 +32,7 @@ from clusters.presenters.pages.all_clusters import cluster_rank, needs_attention
 from clusters.presenters.pages.power_line import PowerLine, in_phase, is_phase_work, power_line, stages_headline
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
+from clusters.presenters.words.power import power_headline
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.states import StateMark
 
@@ -114,6 +116,8 @@ def _answer(worst_first: list[Cluster]) -> IncidentAnswer:
         text = _("All %(count)s clusters are normal.") % {"count": len(summaries)}
     else:
         text = _("The cluster is normal.")
+    if worst.power and worst.power.stage is PowerStage.OFF_FROM_OUTSIDE:
+        roles = power_headline(worst.power.stage, 0)  # its roles are not counted as down
     has_failure = bool(worst.issues) and worst.issues[0].rank.harm < Harm.WARNING
     planned_stage = "" if has_failure else stages_headline(summaries)
     return IncidentAnswer(roles or planned_stage or worst.headline, text, worst.mark.tone, shape)

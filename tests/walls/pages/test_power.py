@@ -147,7 +147,8 @@ def test_the_start_page_and_the_handover_say_each_phase_once(site, client):
     start = present_start(site.loaded())
     assert (start.mark.word, start.headline) == ("Critical", "UTR was shut down from outside the console")
     assert ([phase.mark.word for phase in start.phases], start.unreachable) == (["RTD is shut down"], 0)
-    assert present_handover(site.loaded()).sections == ()
+    handover = present_handover(site.loaded())
+    assert (handover.answer.headline, handover.sections) == ("Shut down from outside", ())
     client.force_login(site.user)
     for url in ("/", "/handover/"):
         page = words(client.get(url))
@@ -196,7 +197,7 @@ def test_roles_that_did_not_come_back_lead_the_wall(site):
     site.request("AMS", StartCluster())
     site.reach("AMS", PowerStage.STARTED)
     site.wait(1200)
-    assert site.answer() == ("down", "1 role did not come back", "VM-0001 is down. (AMS)")
+    assert site.answer() == ("down", "1 role did not come back", "AMS: VM-0001 is down.")
     assert sorted("".join(node["looks"] for node in site.drawn("AMS")[1:])) == ["d", "r"]
     row = present_rows(site.loaded()).rows[0]
     assert (row.power, row.mark.tone, row.down) == (None, "crit", "1 role down")
