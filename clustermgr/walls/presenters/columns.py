@@ -29,7 +29,7 @@ from clusters.presenters.lists.causes import open_causes, restarting
 from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
-from clusters.presenters.pages.power_line import in_phase
+from clusters.presenters.power.phase import open_phase
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.states import StateMark, node_word
 
@@ -63,7 +63,7 @@ def columns(cluster: Cluster, settings: WallSettings, has_names: bool) -> Iterat
     numbers = role_numbers(cluster)
     named = role_names(cluster, settings) if has_names else None
     steps = steps_of_nodes(cluster) if settings.shows_moves else {}
-    has_phase, excused = bool(in_phase(summarize(cluster))), summarize(cluster).excused_nodes
+    has_phase, excused = bool(open_phase(summarize(cluster))), summarize(cluster).excused_nodes
     for place, node in enumerate(nodes):
         looks, roles = tiles.get(node.id, Tiles())
         mark = marks[node.id]

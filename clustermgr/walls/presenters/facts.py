@@ -18,7 +18,7 @@ from clusters.models import Cluster
 from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.causes import open_causes, restarting
 from clusters.presenters.lists.summary import summarize
-from clusters.presenters.pages.power_line import in_phase
+from clusters.presenters.power.phase import open_phase
 
 MAX_PIPS = 20
 
@@ -103,7 +103,7 @@ def _last_outage(clusters: Sequence[Cluster]) -> Fact:
 
 def _lowest_verdict(clusters: Sequence[Cluster], settings: WallSettings) -> list[Fact]:
     """Count only the nodes that can certainly fail. A cluster that shuts down or starts has no verdict."""
-    running = [cluster for cluster in clusters if not in_phase(summarize(cluster))]
+    running = [cluster for cluster in clusters if not open_phase(summarize(cluster))]
     if not running:
         return []
     cluster = min(running, key=_verdict_order)

@@ -24,7 +24,8 @@ from clusters.presenters.lists.down import down_or_unknown
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import ClusterSummary, summarize
 from clusters.presenters.pages.cluster_counts import nodes_up
-from clusters.presenters.pages.power_line import in_phase, is_silent, roles_text
+from clusters.presenters.pages.power_line import is_silent, roles_text
+from clusters.presenters.power.phase import open_phase
 from clusters.presenters.words.counts import count_text
 from clusters.presenters.words.power import WORDS, power_headline
 from clusters.presenters.words.states import node_word
@@ -108,7 +109,7 @@ def _caption(summary: ClusterSummary) -> tuple[str, str]:
     """Return the nodes that are not at work and the verdict, with their look."""
     margin = summary.quorum.margin
     verdict = margin.short if margin else summary.quorum.sentence
-    if (power := in_phase(summary)) and not is_silent(summary):
+    if (power := open_phase(summary)) and not is_silent(summary):
         words = ". ".join(filter(None, (power_headline(power.stage, 0), roles_text(power))))
         return words, TONES[CRITICAL if summary.down_roles else summary.severity]
     if summary.contact.old or summary.never_responded:
@@ -147,7 +148,7 @@ def _asides(summary: ClusterSummary, names: WallNames, settings: WallSettings) -
     for disk in (disk for disk in disks if disk.state is DiskState.FAILED and settings.shows_problems):
         name = names.of_object(Disk.kind, disk.id, disk.name)
         yield {"text": f"{name}: {_('Failed')}", "isAlarm": True}
-    if in_phase(summary):
+    if open_phase(summary):
         return
     known = {node.id for node in summary.nodes}
     if settings.shows_roles and (count := sum(n for node, n in summary.roles_on.items() if node not in known)):

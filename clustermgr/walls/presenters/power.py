@@ -12,6 +12,7 @@ from clusters.models import Cluster
 from clusters.presenters.lists.power import Power
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.power_line import power_line, stage_title
+from clusters.presenters.power.phase import progress_of
 from clusters.presenters.words.power import WORDS
 
 PLACES = {PowerStage.STOPPING: 3, PowerStage.STARTING: 2, PowerStage.OFF: 1}
@@ -23,6 +24,7 @@ def planned_phase(cluster: Cluster, settings: WallSettings) -> Finding | None:
     power, line = summarize(cluster).power, power_line(cluster)
     if power is None or line is None or power.stage not in PLACES:
         return None
+    progress = progress_of(power)
     return Finding(
         cluster=cluster.pk,
         rank=rank(Harm.PLANNED, PLACES[power.stage], 0, False, line.since),
@@ -31,7 +33,7 @@ def planned_phase(cluster: Cluster, settings: WallSettings) -> Finding | None:
         since=line.since,
         until=line.until,
         who=settings.account(power.who),
-        progress=_progress(power),
+        progress=Progress(progress.done, 0, progress.total) if progress else None,
         progress_label=_("Stopped") if power.stage is PowerStage.STOPPING else _("Running again"),
         stage=power.stage,
     )
@@ -39,14 +41,6 @@ def planned_phase(cluster: Cluster, settings: WallSettings) -> Finding | None:
 
 def reason_of(power: Power, settings: WallSettings) -> str:
     return f"“{power.reason}”" if power.reason and not settings.masked else ""
-
-
-def _progress(power: Power) -> Progress | None:
-    if power.stage is PowerStage.STOPPING and power.ran_before:
-        return Progress(power.stopped, 0, power.ran_before)
-    if power.stage is PowerStage.STARTING and power.expected:
-        return Progress(power.back, 0, len(power.expected))
-    return None
 
 
 def origin_line(phase: Finding, cluster: str) -> Finding | None:

@@ -25,7 +25,7 @@ from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.present_work import Work
 from clusters.presenters.lists.summary import summarize
-from clusters.presenters.pages.power_line import is_phase_work
+from clusters.presenters.power.phase import is_phase
 from clusters.presenters.words.states import ROLE
 
 STEPS = (lazy("Drain"), lazy("Update"), lazy("Restart"), lazy("Resume"))
@@ -47,13 +47,13 @@ MOVING = frozenset(status for status, (shape, _tone, _word) in ROLE.items() if s
 def planned_work(cluster: Cluster, settings: WallSettings) -> tuple[Finding, ...]:
     """Return the work. Of a cluster that does not respond, only its shutdown or start is known."""
     summary = summarize(cluster)
-    is_planned = any(is_phase_work(summary, work) for work in summary.work)
+    is_planned = any(is_phase(work) for work in summary.work)
     phase = planned_phase(cluster, settings) if is_planned else None
     phases = (phase,) if phase else ()
     if summary.contact.old:
         return phases
     in_run = {Key(Node.kind, node) for node in steps_of_nodes(cluster)} if settings.shows_moves else set()
-    others = (work for work in summary.work if work.subject not in in_run and not is_phase_work(summary, work))
+    others = (work for work in summary.work if work.subject not in in_run and not is_phase(work))
     return (*phases, *(_finding(cluster, work, settings) for work in others), *_of_run(cluster, settings))
 
 

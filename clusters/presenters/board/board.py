@@ -28,7 +28,7 @@ from clusters.presenters.current_state import cache_id, cached_until_change, sta
 from clusters.presenters.lists.node_order import nodes_in_order
 from clusters.presenters.lists.role_counts import role_counts
 from clusters.presenters.lists.summary import ContactSummary, contact_of, summarize
-from clusters.presenters.pages.power_line import in_phase
+from clusters.presenters.power.phase import open_phase
 from clusters.presenters.words import counts
 from clusters.presenters.words.names import names_of
 
@@ -69,7 +69,7 @@ def _facts_of(cluster: Cluster, state: State, chosen: str) -> BoardFacts:
     look = look_for(len(nodes), role_counts(cluster).total, chosen)
     labels = dict(zip([node.id for node in nodes], _labels([node.name for node in nodes], look), strict=True))
     board = BoardFacts(cluster, look, names, labels, tiles, failover_loads(nodes))
-    if power := in_phase(summarize(cluster)):
+    if power := open_phase(summarize(cluster)):
         board = replace(board, power=power, quiet=quiet_roles(cluster), loads={})
     if look is Look.PATTERNS:
         return board  # without room for anything else

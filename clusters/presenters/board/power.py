@@ -9,7 +9,7 @@ from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.role_counts import NEEDS_ATTENTION, role_counts, role_severity
 from clusters.presenters.lists.summary import summarize
-from clusters.presenters.pages.power_line import in_phase
+from clusters.presenters.power.phase import open_phase
 from clusters.presenters.words import states
 from clusters.presenters.words.power import WORDS
 from clusters.presenters.words.states import StateMark
@@ -22,7 +22,7 @@ def quiet_roles(cluster: Cluster) -> Mapping[str, StateMark]:
     None says that a role is off, because it may not have been seen to stop.
     """
     summary = summarize(cluster)
-    power = in_phase(summary)
+    power = open_phase(summary)
     if power is None:
         return {}
     roles = role_counts(cluster).with_issues.values()

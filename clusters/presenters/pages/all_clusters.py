@@ -24,7 +24,8 @@ from clusters.presenters.operations.pane import count_in_progress
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import situation_stamp
 from clusters.presenters.pages.cluster_row import ClusterRow, RowForm, present_row
-from clusters.presenters.pages.power_line import by_stage, in_phase, is_phase_issue, is_silent, stage_count, stage_title
+from clusters.presenters.pages.power_line import by_stage, is_phase_issue, is_silent, stage_count, stage_title
+from clusters.presenters.power.phase import open_phase
 from clusters.presenters.words import counts, states
 from clusters.presenters.words.power import stage_mark
 from clusters.presenters.words.states import StateMark
@@ -60,7 +61,7 @@ class Start:
 def present_start(clusters: list[Cluster]) -> Start:
     """Return the summary of these clusters."""
     summaries = [summarize(cluster) for cluster in clusters]
-    contacts = [summary.contact for summary in summaries if is_silent(summary) or not in_phase(summary)]
+    contacts = [summary.contact for summary in summaries if is_silent(summary) or not open_phase(summary)]
     totals = (
         ngettext("%(count)s cluster", "%(count)s clusters", len(clusters)) % {"count": len(clusters)},
         counts.count_text("nodes", sum(len(hosts_among(summary.nodes)) for summary in summaries)),
@@ -87,7 +88,7 @@ def _leads_with_phase(summary: ClusterSummary) -> bool:
 
 def _level(summary: ClusterSummary) -> StateMark:
     """The strip names a phase together with its cluster."""
-    if not in_phase(summary):
+    if not open_phase(summary):
         return summary.page_mark
     return replace(states.mark(states.CLUSTER, summary.severity), tone=summary.page_mark.tone)
 
@@ -140,7 +141,7 @@ def cluster_rank(cluster: Cluster) -> tuple[bool, Rank, bool, str]:
     """Return a key that sorts the worst first, then those that shut down or start. Other work moves no cluster."""
     summary = summarize(cluster)
     issues = summary.issues
-    return not issues, issues[0].rank if issues else LAST, not in_phase(summary), cluster.name
+    return not issues, issues[0].rank if issues else LAST, not open_phase(summary), cluster.name
 
 
 def _headline(cluster: Cluster) -> str:

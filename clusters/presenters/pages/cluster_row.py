@@ -19,14 +19,8 @@ from clusters.presenters.page_urls import page_url
 from clusters.presenters.pages.attention import AttentionLine, attention_lines, silence_title
 from clusters.presenters.pages.cluster_counts import kind_text, nodes_up, running_count, status_counts
 from clusters.presenters.pages.patching_link import patching_link
-from clusters.presenters.pages.power_line import (
-    PowerLine,
-    in_phase,
-    is_phase_issue,
-    is_phase_work,
-    is_silent,
-    power_line,
-)
+from clusters.presenters.pages.power_line import PowerLine, is_phase_issue, is_silent, power_line
+from clusters.presenters.power.phase import is_phase, open_phase
 from clusters.presenters.words.states import StateMark
 
 
@@ -123,13 +117,13 @@ def _can_lose(summary: ClusterSummary) -> str:
 def _count_more(summary: ClusterSummary) -> int:
     """Return how many lines follow the worst one. The phase has a cell of its own."""
     issues = summary.issue_count - sum(is_phase_issue(summary, issue) for issue in summary.issues)
-    work = summary.work_count - sum(is_phase_work(summary, work) for work in summary.work)
+    work = summary.work_count - sum(is_phase(work) for work in summary.work)
     return max((issues or work) - 1, 0)
 
 
 def _hint(summary: ClusterSummary) -> str:
     """A cause from before the last answer can be the worst one. The row must still say why its figures are old."""
-    if in_phase(summary) and not is_silent(summary):
+    if open_phase(summary) and not is_silent(summary):
         return ""
     silence = silence_title(summary, summary.name)
     return f"{silence}." if silence and summary.issues and summary.issues[0].kind != "cluster" else summary.hint
@@ -139,7 +133,7 @@ def _worst(cluster: Cluster) -> AttentionLine | None:
     """The page compares clusters, so it has the clock of the console only."""
     summary = summarize(cluster)
     of_phase = {issue.title for issue in summary.issues if is_phase_issue(summary, issue)}
-    of_phase |= {work.title for work in summary.work if is_phase_work(summary, work)}
+    of_phase |= {work.title for work in summary.work if is_phase(work)}
     line = next((line for line in attention_lines(cluster) if line.mark.word.strip("()") not in of_phase), None)
     if line and line.since and line.clock != "wall":
         until = wall_time(cluster, line.until) if line.until else None

@@ -29,7 +29,8 @@ from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.operations.pane import present_op
 from clusters.presenters.pages.all_clusters import cluster_rank, needs_attention
-from clusters.presenters.pages.power_line import PowerLine, in_phase, is_phase_work, power_line, stages_headline
+from clusters.presenters.pages.power_line import PowerLine, power_line, stages_headline
+from clusters.presenters.power.phase import is_phase, open_phase
 from clusters.presenters.words import states
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.power import power_headline
@@ -178,7 +179,7 @@ def _failures(cluster: Cluster) -> Iterator[HandoverLine]:
     info = summary.info
     if summary.is_shut_down:
         return
-    if info is not None and info.has_quorum is not True and not in_phase(summary):
+    if info is not None and info.has_quorum is not True and not open_phase(summary):
         href = reverse("cluster", args=[cluster.slug])
         yield HandoverLine(cluster.name, href, cluster.name, summary.mark, f"{summary.quorum.sentence}.")
     down = set(down_roles(cluster))
@@ -195,7 +196,7 @@ def _nodes(cluster: Cluster) -> Iterator[HandoverLine]:
     summary = summarize(cluster)
     names = names_of(state)
     for node in state.nodes():
-        if summary.is_shut_down or (in_phase(summary) and node.id in summary.excused_nodes):
+        if summary.is_shut_down or (open_phase(summary) and node.id in summary.excused_nodes):
             if node.paused:  # it will be after the start, too
                 mark = StateMark("maint", "work", pgettext("node", "Paused"))
                 yield HandoverLine(node.name, reverse("node", args=[cluster.slug, node.id]), cluster.name, mark, "")
@@ -209,7 +210,7 @@ def _other_work(cluster: Cluster) -> Iterator[HandoverLine]:
     """Yield the planned work that is not about a node, nor the phase. The page has the clock of the console."""
     summary = summarize(cluster)
     for work in summary.work:
-        if work.subject.kind != Node.kind and not is_phase_work(summary, work):
+        if work.subject.kind != Node.kind and not is_phase(work):
             text = _("Not requested in the console") if work.is_from_outside else ""
             since = wall_time(cluster, work.since) if work.since else None
             until = wall_time(cluster, work.until) if work.until else None
@@ -236,7 +237,7 @@ def _roles(cluster: Cluster) -> Iterable[HandoverLine]:
     """Yield the roles that run on another node than the one that the administrators prefer."""
     state = state_of(cluster)
     summary = summarize(cluster)
-    if in_phase(summary):
+    if open_phase(summary):
         return
     for role in sorted(shown_roles(state), key=lambda role: (role.name, role.id)):
         preferred = state.find(Node, preferred_node(role))

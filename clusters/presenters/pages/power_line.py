@@ -8,7 +8,6 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.conditions.power import PLANS, PowerStage
 from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.rules import RuleCode
@@ -17,9 +16,10 @@ from clusters.presenters.current_state import cached_until_change
 from clusters.presenters.lists.clocks import wall_time
 from clusters.presenters.lists.issues import Issue
 from clusters.presenters.lists.power import Power
-from clusters.presenters.lists.present_work import TITLES, Work
+from clusters.presenters.lists.present_work import TITLES
 from clusters.presenters.lists.summary import ClusterSummary, summarize
-from clusters.presenters.words.power import by_whom_wording, start_progress, stop_progress
+from clusters.presenters.power.phase import is_phase, open_phase, progress_of
+from clusters.presenters.words.power import by_whom_wording
 
 OF_PHASE = frozenset({SHUT_DOWN_OUTSIDE, *PLANS.values()})
 """The summaries of the issues that are the phase itself."""
@@ -38,35 +38,24 @@ class PowerLine:
     seen_by: str
 
 
-def in_phase(summary: ClusterSummary) -> Power | None:
-    """Return the phase while it replaces the usual figures. After the start, they are true again."""
-    power = summary.power
-    return power if power and power.stage is not PowerStage.STARTED else None
-
-
 def is_silent(summary: ClusterSummary) -> bool:
     """Return whether the cluster does not respond, although no phase explains that."""
     if not summary.contact.old or summary.is_shut_down:
         return False
-    return not in_phase(summary) or any(issue.problem.rule == RuleCode.NO_RESPONSE for issue in summary.issues)
+    return not open_phase(summary) or any(issue.problem.rule == RuleCode.NO_RESPONSE for issue in summary.issues)
 
 
 def is_phase_issue(summary: ClusterSummary, issue: Issue) -> bool:
-    return bool(in_phase(summary)) and issue.problem.summary.code in OF_PHASE
-
-
-def is_phase_work(summary: ClusterSummary, work: Work) -> bool:
-    power = in_phase(summary)
-    return power is not None and work.subject == CLUSTER and work.wording == str(PLAN_TITLES.get(power.stage))
+    return bool(open_phase(summary)) and issue.problem.summary.code in OF_PHASE
 
 
 @cached_until_change
 def power_line(cluster: Cluster) -> PowerLine | None:
     summary = summarize(cluster)
-    power = in_phase(summary)
+    power = open_phase(summary)
     if power is None:
         return None
-    until = next((work.until for work in summary.work if is_phase_work(summary, work)), None)
+    until = next((work.until for work in summary.work if is_phase(work)), None)
     cause = next((issue.cause for issue in summary.issues if is_phase_issue(summary, issue)), None)
     return PowerLine(
         origin=_origin(power),
@@ -90,13 +79,11 @@ def _origin(power: Power) -> tuple[str, str]:
 
 def roles_text(power: Power) -> str:
     """Return how far the roles are; "" if none has to stop or start."""
+    if progress := progress_of(power):
+        return progress.text
     count = len(power.expected)
-    if power.stage is PowerStage.STOPPING:
-        return stop_progress(power.stopped, power.ran_before).text if power.ran_before else ""
     if not count:
         return ""
-    if power.stage is PowerStage.STARTING:
-        return start_progress(power.back, count).text
     text = ngettext("%(count)s role starts with the cluster", "%(count)s roles start with the cluster", count)
     return text % {"count": count}
 
