@@ -118,7 +118,7 @@ def _answer(worst_first: list[Cluster]) -> IncidentAnswer:
     else:
         text = _("The cluster is normal.")
     if worst.power and worst.power.stage is PowerStage.OFF_FROM_OUTSIDE:
-        roles = power_headline(worst.power.stage, 0)  # its roles are not counted as down
+        roles = power_headline(worst.power.stage, 0)
     has_failure = bool(worst.issues) and worst.issues[0].rank.harm < Harm.WARNING
     planned_stage = "" if has_failure else stages_headline(summaries)
     return IncidentAnswer(roles or planned_stage or worst.headline, text, worst.mark.tone, shape)
