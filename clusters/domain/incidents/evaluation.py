@@ -12,7 +12,7 @@ from typing import NamedTuple
 from clusters.domain.incidents import outcomes
 from clusters.domain.incidents.assessment import assess
 from clusters.domain.incidents.circumstances import Circumstances, Last, Latest, OpenProblem, Records, Transitions
-from clusters.domain.incidents.conditions.power import MISSING_ROLES, phase_of
+from clusters.domain.incidents.conditions.power import MISSING_ROLES, PowerPhase, PowerStage, awaited_roles, phase_of
 from clusters.domain.incidents.conditions.problems import NOT_RUNNING, Thresholds, is_healthy, partners
 from clusters.domain.incidents.failures import beginning, continued, interrupted, new, returned, stopped_at
 from clusters.domain.incidents.incident import (
@@ -102,11 +102,11 @@ def follow_step(known: Iterable[Incident], step: ObservedStep, thresholds: Thres
             role = step.after.find(Role, problem.subject.id)
             changes[problem.subject.id] = RoleChange(problem.subject.id, role, role)
     phase = phase_of(step.after, circumstances, step.until or step.at)
-    lost = phase.lost if phase and step.after.cluster.has_quorum else ()
-    changes |= {role.id: RoleChange(role.id, role, role) for role in lost if role.id not in changes}
+    identity, held = _held_by(phase, step.after, circumstances, before)
+    changes |= {role.id: RoleChange(role.id, role, role) for role in held if role.id not in changes}
     evaluation = _Evaluation(before, step, list(changes.values()), due, records.latest)
     evaluation.update_causes()
-    evaluation.add_roles_not_back(lost)
+    evaluation.add_roles(identity, held)
     evaluation.update_roles({role.id for role in phase.coming} if phase else ())
     evaluation.merge_into_shutdown()
     evaluation.finish()
@@ -114,6 +114,21 @@ def follow_step(known: Iterable[Incident], step: ObservedStep, thresholds: Thres
     waiting = {key: one for key, one in step.waiting.items() if key[1].kind == Role.kind and key[1].id not in assessed}
     waiting |= {problem.identity: problem for problem in problems if problem.standing is not Standing.DUE}
     return StepResult(changed, waiting)
+
+
+def _held_by(
+    phase: PowerPhase | None, state: State, known: Circumstances, incidents: Mapping[Identity, Incident]
+) -> tuple[Identity, Sequence[Role]]:
+    """Return the incident of the phase, and the roles that it does not wait for yet. They have stopped in order."""
+    if phase is None:
+        return QUORUM, ()
+    if phase.stage is PowerStage.OFF_FROM_OUTSIDE:
+        identity, roles = QUORUM, tuple(awaited_roles(state, known).values())
+    else:
+        identity, roles = MISSING_ROLES, phase.lost if state.cluster.has_quorum else ()
+    incident = incidents.get(identity)
+    present = {role.id for role in incident.roles} if incident and incident.is_open else set()
+    return identity, [role for role in roles if role.id not in present]
 
 
 def open_problems(incidents: Iterable[Incident]) -> dict[Identity, OpenProblem]:
@@ -182,13 +197,13 @@ class _Evaluation:
             if identity not in self._causes and not _follows_role(identity):
                 self._end_cause(identity)
 
-    def add_roles_not_back(self, roles: Iterable[Role]) -> None:
-        """Move these roles from the incident of a shutdown, if it had one, to that of the start."""
+    def add_roles(self, identity: Identity, roles: Iterable[Role]) -> None:
+        """Those that did not come back leave the incident of the shutdown, if it had one."""
         for role in roles:
             if self._incident_of.get(role.id) == QUORUM:
                 del self._incident_of[role.id], self._roles_of(QUORUM)[role.id]
             if role.id not in self._incident_of:
-                self._add_role(MISSING_ROLES, RoleChange(role.id, role, role))
+                self._add_role(identity, RoleChange(role.id, role, role))
 
     def update_roles(self, starting: Collection[str]) -> None:
         """Follow the changed roles: in the incident that interrupted them, or in incidents of their own.
@@ -206,7 +221,7 @@ class _Evaluation:
                 self._follow(identity, change, last.get(change.key))
 
     def merge_into_shutdown(self) -> None:
-        """Windows takes its roles offline before anything shows a shutdown. They had not failed."""
+        """In a long shutdown from outside, roles get incidents of their own first. They had not failed."""
         shutdown = self.incidents.get(QUORUM)
         if QUORUM not in self._causes or shutdown is None or shutdown.summary.code != SHUT_DOWN_OUTSIDE:
             return

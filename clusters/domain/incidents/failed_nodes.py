@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from clusters.domain.incidents.incident import Incident
-from clusters.domain.incidents.lost_quorum import is_missing, may_lack_quorum, waits_for_quorum
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE, is_missing, may_lack_quorum, waits_for_quorum
 from clusters.domain.incidents.maintenance import STOPPED_IN_ORDER
 from clusters.domain.incidents.node_evidence import Absence
 from clusters.domain.incidents.rules import is_node_failure
@@ -56,6 +56,8 @@ def removal_hint(node: Node) -> Message:
 
 
 def _lacks_quorum(incident: Incident, state: State) -> bool:
-    """While Pacemaker elects a coordinator, the quorum and all nodes are unknown."""
+    """While Pacemaker elects a coordinator, the quorum and all nodes are unknown. After a shutdown, none failed."""
+    if incident.summary.code == SHUT_DOWN_OUTSIDE:
+        return False
     is_lost = waits_for_quorum(incident) and state.cluster.has_quorum is not None
     return is_lost or may_lack_quorum(incident, state)

@@ -22,11 +22,12 @@ CHECK_MS = 1_000
 def start(engine: Engine, key: str, command: StartCluster) -> None:
     """Start the Cluster service on all nodes; the cluster forms when enough nodes can communicate."""
     engine.memo.pop("stopped", None)
+    waiting = NOTHING if engine.facts.cluster.has_quorum else services.why_not_member(engine)
     with engine.caused_by(ChangeReason(Cause.USER, NOTHING, key)):
         for node, service in sorted(engine.services.items()):
             engine.memo.pop(f"joins-only:{node}", None)
             if service is Service.STOPPED:
-                services.set_service(engine, node, Service.TRYING)
+                services.set_service(engine, node, Service.TRYING, waiting)
         membership.check_heartbeats(engine)
     starting.check_cluster_start(engine, key)
 

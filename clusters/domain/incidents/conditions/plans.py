@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from clusters.domain.incidents.circumstances import SAME_MOMENT, Circumstances, Departure, Failure
-from clusters.domain.incidents.conditions.problems import is_down, is_failed
+from clusters.domain.incidents.conditions.problems import NOT_RUNNING, is_down, is_failed
 from clusters.domain.incidents.incident import ObjectProblem, Standing, problem_of
 from clusters.domain.incidents.maintenance import is_missing_since_shutdown, is_planned
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode, family, is_node_failure
@@ -17,6 +17,7 @@ from clusters.domain.state import State
 from clusters.domain.states import DrainState, NodeState, RoleState
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.values.role_statuses import WAITING_STATUSES
+from clusters.domain.values.traits import Trait
 
 REQUESTED = timedelta(hours=24)
 """For work that was requested in the console."""
@@ -29,6 +30,8 @@ JOINING = timedelta(minutes=10)
 """For a node that is missing after the cluster has started."""
 ROLE_STOPPED = timedelta(minutes=30)
 """For a role that should run, but is off because of other work."""
+STOPS_WITHIN = timedelta(minutes=2)
+"""Windows takes its roles offline before anything shows that somebody shuts the cluster down."""
 
 NODE_OFF = "incident-node-left-off"
 NODE_PAUSED = "incident-left-paused"
@@ -134,11 +137,14 @@ def of_stopped_roles(
     new = {key: role for key, role in off.items() if (RuleCode.ROLE_FAILED.value, key) not in known.open}
     explained = _explained_stops(new, known)
     for problem in failures:
-        if problem.rule != RuleCode.ROLE_FAILED or problem.subject not in explained:
+        if problem.rule != RuleCode.ROLE_FAILED:
             yield problem
+        elif problem.subject not in explained:
+            may_be_shutdown = Trait.WINDOWS in state.cluster.traits and problem.summary.code == NOT_RUNNING
+            yield replace(problem, standing=Standing.EARLY, wait=STOPS_WITHIN) if may_be_shutdown else problem
     for key, role in off.items():
         if key in explained or not is_failed(role):
-            problem = problem_of(RuleCode.ROLE_FAILED, role, role.information or say("incident-role-not-running"))
+            problem = problem_of(RuleCode.ROLE_FAILED, role, role.information or say(NOT_RUNNING))
             yield replace(problem, standing=Standing.PLANNED, wait=ROLE_STOPPED, operation=explained.get(key, ""))
 
 

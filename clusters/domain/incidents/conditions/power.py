@@ -47,6 +47,7 @@ PLANS = {
     PowerStage.OFF: CLUSTER_OFF,
     PowerStage.STARTING: CLUSTER_STARTING,
 }
+"""The summaries of the stages that are planned work."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,10 +122,15 @@ def _other_cycle(state: State, known: Circumstances) -> PowerCycle | None:
     return None
 
 
+def awaited_roles(state: State, known: Circumstances) -> dict[str, Role]:
+    """Return the roles that start with the cluster, and do not run."""
+    notable = state.all(Role) if known.notable is None else known.notable
+    return {role.id: role for role in notable if is_awaited(role) and not is_held(role)}
+
+
 def _after_forming(state: State, known: Circumstances, now: datetime) -> PowerPhase | None:
     """Only a cluster with roles that do not run needs its history."""
-    notable = state.all(Role) if known.notable is None else known.notable
-    awaited = {role.id: role for role in notable if is_awaited(role) and not is_held(role)}
+    awaited = awaited_roles(state, known)
     cycle = known.records.power if awaited else None
     if cycle is None or cycle.stopped_at is None or cycle.formed_at is None:
         return _earlier_shutdown(cycle, now)
@@ -162,8 +168,10 @@ def of_phase(phase: PowerPhase, state: State) -> Iterator[ObjectProblem]:
     elif phase.stage is PowerStage.STARTING:
         formed = replace(beginning, at=phase.cycle.formed_at or beginning.at)
         yield plans.planned(state.cluster, say(CLUSTER_STARTING), formed, START)
-    elif phase.stage in PLANS:
-        yield plans.planned(state.cluster, say(PLANS[phase.stage]), beginning)
+    elif phase.stage is PowerStage.STOPPING:
+        yield plans.planned(state.cluster, say(CLUSTER_STOPPING), beginning)
+    elif phase.stage is PowerStage.OFF:
+        yield plans.planned(state.cluster, say(CLUSTER_OFF), beginning)
     if phase.lost and state.cluster.has_quorum:
         summary = say(FAILED_TO_START if phase.coming else NOT_BACK, names=listed(phase.lost), count=len(phase.lost))
         yield problem_of(RuleCode.NOT_BACK, state.cluster, summary)

@@ -9,7 +9,7 @@ from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.operations import Status
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL
 from clusters.incidents.records import incident_of
-from clusters.models import Incident
+from clusters.models import Incident, NodeAbsence
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.power import Service, finished_start, power_of
 from clusters.presenters.lists.summary import summarize
@@ -117,8 +117,8 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     assert summarize(lab.cluster).headline == "Shut down from outside"
     assert power_of(lab.cluster).may_switch_off
     lab.wait_an_hour()
-    assert [one.rule for one in open_incidents()] == ["quorum"]
-    incident, alert = lab.alarms()[-2:]
+    assert {"db", "files", "web"} <= set(names(open_incidents()[0].roles))
+    incident, alert = lab.alarms()
     assert incident == OUTSIDE
     assert alert.startswith("[Simulated] LAB was shut down from outside the console")
     assert lab.severities[-1] == CRITICAL
@@ -129,7 +129,7 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     lab.outside("heal")
     assert headlines(lab, 120, 60) == ["Shut down from outside"]
     assert headlines_of_start(lab) == {"Starting"}
-    assert (open_incidents(), Incident.objects.filter(kind="cluster").count()) == ([], 1)
+    assert (open_incidents(), Incident.objects.count(), NodeAbsence.objects.count()) == ([], 1, 0)
 
 
 def test_a_power_cut_of_all_nodes_is_no_shutdown(lab):
@@ -195,3 +195,11 @@ def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
     lab.wait_an_hour()
     assert power_of(lab.cluster).stage is PowerStage.OFF
     assert [incident.rule for incident in open_incidents()] == ["node-down"]
+
+
+def test_a_long_shutdown_from_outside_takes_over_the_incidents_of_its_roles(lab):
+    lab.outside("set vm db offline=shut-down\nfail guest-slow db seconds=200\nstop-cluster")
+    headlines(lab, 300, 20)
+    lab.read_logs()
+    (incident,) = open_incidents()
+    assert {"db", "files", "web"} <= set(names(incident.roles))
