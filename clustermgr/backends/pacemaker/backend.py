@@ -38,12 +38,13 @@ from clustermgr.backends.pacemaker.observing.event_reader import EventReader
 from clustermgr.backends.pacemaker.observing.failure_output import FailureOutput
 from clustermgr.backends.pacemaker.observing.queries import EXISTS
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View, find_node, node_name
-from clustermgr.backends.pacemaker.starting import StartingCluster
+from clustermgr.backends.pacemaker.powering import LastSeen, PoweringCluster
 from clustermgr.backends.pacemaker.state import overrides
 from clustermgr.backends.pacemaker.state.moves import MoveConstraint, MoveKind, lease_end, parent_key, read_moves
 from clustermgr.backends.pacemaker.state.overrides import Argv
+from clustermgr.backends.pacemaker.whole_cluster.refusals import single_start_refusal
 from clusters.contract.backend import Observation, Refused, Unreachable
-from clusters.contract.ssh.errors import TransportError, common_reason
+from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import (
     BringOnline,
@@ -59,13 +60,16 @@ from clusters.domain.commands import (
     ResumeNode,
     SetResource,
     SetRole,
+    StartCluster,
+    StartNode,
     StartRole,
+    StopCluster,
     StopNode,
     StopRole,
 )
 from clusters.domain.commands.latest_start import late_start_refusal
 from clusters.domain.keys import Key
-from clusters.domain.messages import Message, say, to_parameter
+from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.operations import ENDINGS, RUNNING, Phase, Task
 from clusters.domain.values.delays import MAX_DELAY, MAX_DELAY_MINUTES
 from clusters.domain.values.migration_transport import MigrationTransport
@@ -74,7 +78,7 @@ from clusters.domain.verdicts.steering import Arrival
 KEEP_ENDED_SECONDS = 3.0  # the constraint of an ended move stays that long, so that other consoles observe the end
 
 
-class Pacemaker(StartingCluster):
+class Pacemaker(PoweringCluster):
     """Has one transport for each node. `name` is shown until the cluster reports its own. Keys of this console's
     operations begin with `own`; constraints of other consoles are observed but never removed."""
 
@@ -86,8 +90,9 @@ class Pacemaker(StartingCluster):
         now: Callable[[], datetime] = wall_time,
         patch_command: Argv = (),
         migration_transport: MigrationTransport | None = None,
+        last_seen: LastSeen | None = None,
     ) -> None:
-        super().__init__(transports, name, own, now)
+        super().__init__(transports, name, own, now, last_seen)
         self._cleanup = SingleTask()
         self._event_reader = EventReader()
         self._failure_output = FailureOutput()
@@ -100,21 +105,26 @@ class Pacemaker(StartingCluster):
     # observing
 
     async def observe(self, cursor: str) -> Observation:
-        """Raises Unreachable if no node reports the state of the cluster."""
+        """Raises Unreachable if no node reports the state of the cluster, or that Pacemaker is stopped."""
         answers, errors, chosen = await self._read()
         self.observation_trigger.block_for(self._observer.min_interval_s)
         self._is_observed = True
+        self._notice(errors)
         if chosen is None:
             self.chosen = None
             self._executor.trusted_node = ""
-            raise Unreachable(common_reason(errors))
+            return await self._observe_outage(cursor)
         chosen = replace(chosen, view=await self._failure_output.with_output(chosen.view, self.transports))
         await self._compare_clocks(chosen.view)
         before = self._state
         await self._store(chosen, answers)
+        self.outage = None
         view = chosen.view
         at = self._cluster_time(chosen.view)
-        tasks = await self._tasks(chosen, at)
+        runs = await self._continue_runs(lambda run: run.in_cluster(chosen))
+        tasks = await self._tasks(chosen, at) | runs
+        if not chosen.trusted:
+            self._state = self._with_stopped_nodes(self._state)
         self._state = move_cancellation.hide_cancelled_migrations(self._state, before, self._operations.ended, view)
         state = self._draining.with_stopped_drains(self._queue.with_queued_moves(self._state, view), view)
         log, transitions, cursor = self._event_reader.read(chosen, self._state, cursor, at)
@@ -125,10 +135,10 @@ class Pacemaker(StartingCluster):
             state=state,
             tasks=tasks,
             transitions=transitions,
-            log=log,
+            log=(*log, *self._departure_events(state, at)),
             logs_transitions=False,
             cursor=cursor,
-            sources=tuple(self._source_status.sources(chosen, errors, pause_s, self._notifications.is_complete)),
+            sources=tuple(self._source_status.sources(chosen.reason, errors, pause_s, self._notifications.is_complete)),
             interval_s=self._observer.pause_s(moving or is_anything_migrating(view)),
         )
 
@@ -211,11 +221,23 @@ class Pacemaker(StartingCluster):
             return self._patch_commands.refusal()
         if not self._is_observed:
             return commands.unsupported_refusal(command)
-        return self.why_untrusted(command) or commands.refusal(command, key, self._trusted_view(command))
+        if command is StopCluster:
+            return self._shutdown_refusal()
+        if command is StartCluster:
+            return self._start_refusal()
+        if reason := self.why_untrusted(command) or commands.refusal(command, key, self._trusted_view(command)):
+            return reason
+        return single_start_refusal(key.id, self._trusted_view(command)) if command is StartNode else NOTHING
 
     async def submit(self, key: str, command: Command) -> None:
         """Raises Refused with the reason, or Unreachable if there is no trusted view now."""
         if key in self._operations or key in self._queue.queued:
+            return
+        if isinstance(command, StopCluster):
+            await self._shut_down(key)
+            return
+        if isinstance(command, StartCluster):
+            await self._start(key)
             return
         view = self._trusted_view(type(command))
         if isinstance(command, MoveRole):
@@ -369,6 +391,7 @@ class Pacemaker(StartingCluster):
     async def close(self) -> None:
         self.observation_trigger.cancel()
         await asyncio.gather(self._cleanup.close(), self._background.close(), self._patch_commands.close())
+        await self._sending.close()
         await self._notifications.close()
         await self._observer.close()
         for transport in self.transports.values():

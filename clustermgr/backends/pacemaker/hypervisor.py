@@ -3,6 +3,8 @@
 from collections.abc import Collection, Mapping, Sequence
 from typing import Protocol
 
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.whole_cluster.hold import StopPace
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import Command
 
@@ -22,6 +24,9 @@ class Hypervisor(Protocol):
     def down_nodes(self) -> frozenset[str]:
         """Return the ids of the nodes whose hypervisor was down at the last observation."""
 
+    def stop_pace(self, view: View) -> StopPace:
+        """Return how the machines stop when the whole cluster shuts down."""
+
 
 class NoHypervisor:
     """For a cluster that is managed without its virtual machines."""
@@ -37,3 +42,6 @@ class NoHypervisor:
 
     def down_nodes(self) -> frozenset[str]:
         return frozenset()
+
+    def stop_pace(self, view: View) -> StopPace:
+        return StopPace()

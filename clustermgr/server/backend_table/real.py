@@ -79,11 +79,16 @@ def create_pacemaker(cluster: Cluster, secrets: Secrets) -> Backend:
     nodes = transports(cluster.options, secrets)
     command = patch_command(cluster.options)
     transport = migration_transport(cluster.options)
-    backend = Libvirt(
-        Pacemaker(nodes, cluster.name, cluster.key_prefix, patch_command=command, migration_transport=transport),
-        guest_password=guest_passwords.read,
-        last_seen=partial(_last_seen, cluster),
+    last_seen = partial(_last_seen, cluster)
+    pacemaker = Pacemaker(
+        nodes,
+        cluster.name,
+        cluster.key_prefix,
+        patch_command=command,
+        migration_transport=transport,
+        last_seen=last_seen,
     )
+    backend = Libvirt(pacemaker, guest_password=guest_passwords.read, last_seen=last_seen)
     # Without this option, actions are allowed. The wizard and `addcluster` always store it, and begin with read-only.
     return with_access(backend, cluster, has_tags=True, acts=bool(cluster.options.get("acts", True)))
 

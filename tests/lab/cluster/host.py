@@ -44,6 +44,7 @@ class Host:
 
     def __init__(self) -> None:
         self._running: dict[str, int] = {}
+        self._ending: dict[str, signal.Signals] = {}  # by service, until it starts again
         self._changed = asyncio.Event()
 
     async def serve(self) -> None:
@@ -53,8 +54,11 @@ class Host:
         for ignored in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
             loop.add_signal_handler(ignored, int)
         server = await asyncio.start_unix_server(self._answer, "/run/init.sock")
+        await asyncio.start_unix_server(self._answer_states, "/run/init-states.sock")
+        Path("/run/init-states.sock").chmod(0o666)
         for service in SERVICES:
-            await self._start(service)
+            if not Path("/etc/lab-disabled", service).exists():
+                await self._start(service)
         await server.serve_forever()
 
     def _collect(self) -> None:
@@ -65,15 +69,27 @@ class Host:
 
     async def _answer(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         verb, *services = json.loads(await reader.readline())
-        answer: Answer = (0, "")
-        for service in services:
+        answer: Answer = self._states(services) if verb == "is-active" else (0, "")
+        for service in services if verb != "is-active" else ():
             answer = await self._do(verb, service) if service in SERVICES else (5, f"Unit {service} not found.")
         writer.write(json.dumps(answer).encode() + b"\n")
         writer.close()
 
+    async def _answer_states(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        _verb, *services = json.loads(await reader.readline())
+        writer.write(json.dumps(self._states(services)).encode() + b"\n")
+        writer.close()
+
+    def _states(self, services: list[str]) -> Answer:
+        states = [self._state(service) for service in services]
+        return 0 if "active" in states else 3, "\n".join(states)
+
+    def _state(self, service: str) -> str:
+        if service in self._running:
+            return "deactivating" if service in self._ending else "active"
+        return "failed" if self._ending.get(service) == signal.SIGKILL else "inactive"
+
     async def _do(self, verb: str, service: str) -> Answer:
-        if verb == "is-active":
-            return (0, "active") if service in self._running else (3, "inactive")
         if verb != "start":
             await self._end(service, SIGNALS.get(verb, signal.SIGTERM))
         if verb in ("start", "restart"):
@@ -85,6 +101,7 @@ class Host:
             await self._start(DEPENDENCIES[service])
         if service in self._running:
             return
+        self._ending.pop(service, None)
         log = os.open(f"/var/log/lab-{service}.log", os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o644)
         duplicates = [(os.POSIX_SPAWN_DUP2, log, 1), (os.POSIX_SPAWN_DUP2, log, 2)]
         argv = SERVICES[service]
@@ -100,7 +117,8 @@ class Host:
         ):
             await self._end(other, how)
         pid = self._running.get(service)
-        if pid:
+        if pid and self._ending.get(service) != how:
+            self._ending[service] = how
             os.kill(pid, how)
         while pid and self._running.get(service) == pid:
             self._changed.clear()

@@ -215,6 +215,7 @@ def refusal(kind: type, key: Key, view: View) -> Message:
     return unsupported_refusal(kind) or HANDLERS[kind].refusal(key.id, view)
 
 
+WITHOUT_HANDLER = (commands.MoveRole, commands.MoveDisk, commands.StopCluster, commands.StartCluster)
 OWN_TOOLS: dict[type, Message] = {
     **dict.fromkeys(
         (commands.CreateRole, commands.RemoveRole, commands.AddResource, commands.RemoveResource),
@@ -239,7 +240,7 @@ def unsupported_refusal(kind: type) -> Message:
         return other_tools.REASONS[kind]
     if kind in (commands.SetWitness, commands.SetNode):
         return say("quorum-set-in-corosync")
-    is_supported = kind in (commands.MoveRole, commands.MoveDisk) or kind in HANDLERS
+    is_supported = kind in WITHOUT_HANDLER or kind in HANDLERS
     return NOTHING if is_supported else say("not-with-pacemaker", command=getattr(kind, "name", kind.__name__))
 
 

@@ -234,6 +234,14 @@ class HarmChecks:
         name = node_name(node, view)
         return harm_gate.stop_refusal(name, await self._proof(name, self.hypervisor.running), self._now()) or NOTHING
 
+    async def shutdown_refusal(self, view: View) -> Message:
+        """Check a shutdown of the cluster, which takes the volumes from machines that Pacemaker does not stop."""
+        online = (node for node in view.monitor.nodes if node.online is True and node.name in self._transports)
+        folders = {node.name: folders_of(resources_to_stop(node.id, view), view.cib) for node in online}
+        stopping = frozenset(unit.id for unit in view.monitor.units if unit.nodes)
+        unmounted = {node: frozenset(own) for node, own in folders.items() if own}
+        return await self._refusal(SideEffects(unmounted=unmounted, leaving=stopping))
+
     async def _new_effects(self, effects: SideEffects, cib: str, view: View, at: datetime) -> SideEffects:
         """Return the effects that Pacemaker has not planned anyway. That takes a second plan."""
         if not effects:

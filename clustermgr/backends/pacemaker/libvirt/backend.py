@@ -61,6 +61,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.restores import Restores
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
+from clustermgr.backends.pacemaker.libvirt.stopped_machines import StoppedMachines
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
 from clustermgr.backends.pacemaker.libvirt.subjects import CompletedMachines, read_subjects
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
@@ -69,6 +70,7 @@ from clustermgr.backends.pacemaker.observing.last_limits import LastLimits
 from clustermgr.backends.pacemaker.observing.notifications import Notifications
 from clustermgr.backends.pacemaker.observing.queries import query_monitor
 from clustermgr.backends.pacemaker.observing.quiet import QuietPace
+from clustermgr.backends.pacemaker.whole_cluster.outage import Outage
 from clusters.contract.access_checks import Secrets
 from clusters.contract.backend import Answer, Observation, Question, Refused, Source, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
@@ -134,6 +136,7 @@ class Libvirt:
         self._restores = Restores()
         self._saved_memory = SavedMemoryChecks()
         self._shutdowns = Shutdowns()
+        self._stopped = StoppedMachines()
         self._guests = GuestShutdowns(self._jobs, self._managed)
         self._machine_names: dict[str, str] = {}  # by role
         self._cannot_save: dict[str, Message] = {}  # by role: why a machine is shut down instead of saved
@@ -146,6 +149,8 @@ class Libvirt:
         self._own_changes.begin_observation()
         observation = await self._cluster.observe(cursor)
         unreachable = {source.name for source in observation.sources if source.error}
+        if outage := self._cluster.outage:
+            return await self._in_outage(observation, outage, unreachable)
         readers = self._readers(unreachable)
         subjects = await read_subjects(
             self._needs.with_volumes(observation.state), self._cluster.view, self._storage, readers
@@ -201,6 +206,18 @@ class Libvirt:
             readings=self._traffic.complete(readings, subjects, by_id, self._now()),
         )
         return self._paced(observation)
+
+    async def _in_outage(self, observation: Observation, outage: Outage, unreachable: set[str]) -> Observation:
+        """After a restart of the console, the cluster's state is the stored one, which has the machines."""
+        state = outage.applied_to(self._state if self._state.nodes() else observation.state)
+        hosts, errors = await self._hosts_at_once.gather(unreachable)
+        self._answered_at |= {node: host.at for node, host in hosts.items()}
+        ids = {node.name: node.id for node in state.nodes()}
+        state = self._stopped.with_hosts(state, hosts_by_id(hosts, ids), self._roles)
+        if state != self._state:
+            self._state = self._cluster.harm_checks.confirmations.state = state
+        sources = (*observation.sources, *self._sources(errors))
+        return replace(observation, state=self._state, tasks=self._jobs.with_tasks(observation.tasks), sources=sources)
 
     def _paced(self, observation: Observation) -> Observation:
         version = self._cluster.builds
@@ -301,6 +318,7 @@ class Libvirt:
         """Return whether an event needs a new observation. New devices need a new definition, too."""
         self._shutdowns.read_event(line)
         self._guests.read_event(line)
+        self._stopped.read_event(line)
         return self._host_queries.read_event(line) or is_relevant(line)
 
     # Commands

@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.parsing.cib import Definition
-from clustermgr.backends.pacemaker.parsing.document import parse_bool
+from clustermgr.backends.pacemaker.parsing.document import parse_bool, parse_seconds
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clustermgr.backends.pacemaker.state.roles import is_virtual_machine
@@ -20,6 +20,7 @@ from vms.domain.items import OfflineAction
 AGENT = "VirtualMachine"
 PARAMETER = "offline_action"
 STOP_ATTRIBUTE = "offline-action"  # meta attribute that holds the action of one stop
+STOP_SECONDS = 20  # Pacemaker's default timeout of an operation
 ACTIONS = {
     "save": OfflineAction.SAVE,
     "shutdown": OfflineAction.SHUT_DOWN,
@@ -55,6 +56,10 @@ def offline_action(definition: Definition | None) -> OfflineAction:
     if parse_bool(params.get("force_stop", "").lower()):
         return OfflineAction.TURN_OFF
     return OfflineAction.SAVE if params.get("snapshot") else OfflineAction.SHUT_DOWN_FORCED
+
+
+def stop_timeout_s(definition: Definition, view: View) -> int:
+    return definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or STOP_SECONDS
 
 
 def refusal(definition: Definition | None, *actions: OfflineAction) -> Message:

@@ -8,6 +8,7 @@ from clustermgr.backends.pacemaker.observing.notifications import ObservationTri
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.state.moves import MoveKind
 from clustermgr.backends.pacemaker.state.overrides import Argv
+from clustermgr.backends.pacemaker.whole_cluster.outage import Outage
 from clusters.contract.backend import Backend
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.keys import Key
@@ -24,6 +25,8 @@ class PacemakerPort(Backend, Protocol):
     def transports(self) -> Mapping[str, Transport]: ...
     @property
     def view(self) -> View | None: ...
+    @property
+    def outage(self) -> Outage | None: ...
     @property
     def builds(self) -> int: ...
     @property

@@ -4,7 +4,10 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.hosts import DEADLINE_SECONDS, VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.stop_pace import stop_pace
 from clustermgr.backends.pacemaker.parsing.document import Element, UnreadableOutput, parse_xml
+from clustermgr.backends.pacemaker.parsing.node_views import View
+from clustermgr.backends.pacemaker.whole_cluster.hold import StopPace
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import Command
@@ -30,6 +33,9 @@ class RunningMachines:
 
     def down_nodes(self) -> frozenset[str]:
         return frozenset(node.id for node in self._state().nodes() if hypervisors.is_down(node))
+
+    def stop_pace(self, view: View) -> StopPace:
+        return stop_pace(self._state(), view)
 
     async def running(self, node: Transport) -> frozenset[str] | None:
         machines = await self._machines(node)

@@ -5,7 +5,9 @@ from collections.abc import Mapping
 
 from clustermgr.backends.pacemaker.observing.reuse import Kept
 from clusters.domain.actions import registry
-from clusters.domain.limits import Can, as_limits, refusals_by_command, with_limits
+from clusters.domain.commands import CLUSTER, StartCluster
+from clusters.domain.limits import ANY, Can, as_limits, refusals_by_command, with_limits
+from clusters.domain.messages import NOTHING
 from clusters.domain.operations import ENDINGS, Task
 from clusters.domain.state import State
 
@@ -25,4 +27,7 @@ class LastLimits:
         for of_command in refusals_by_command(state, registry.commands(), self._can):
             refusals.append(of_command)
             await asyncio.sleep(0)  # a thread would read the operations while they change
+        # The start needs no trusted view. Named without a reason, it is accepted while the main source has an error.
+        if not state.cluster.has_quorum and not self._can(StartCluster, CLUSTER):
+            refusals.append((StartCluster.name, {ANY: NOTHING}))
         return self._kept.keep(inputs, with_limits(state, as_limits(refusals)))

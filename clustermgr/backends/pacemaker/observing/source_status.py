@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from clustermgr.backends.pacemaker.parsing.node_views import ChosenView, View
 from clusters.contract.backend import MAIN_SOURCE, Source
 from clusters.contract.ssh.errors import TransportError
-from clusters.domain.messages import NOTHING
+from clusters.domain.messages import NOTHING, Message
 
 
 class SourceStatus:
@@ -23,11 +23,14 @@ class SourceStatus:
         if chosen.trusted:
             self._at[MAIN_SOURCE] = self._at[chosen.view.node]
 
+    def record_answers(self, sources: Collection[str], now: datetime) -> None:
+        """Record sources that have answered without a view."""
+        self._at |= dict.fromkeys(sources, now)
+
     def sources(
-        self, chosen: ChosenView, errors: Mapping[str, TransportError], every_s: float, pushes: bool
+        self, reason: Message, errors: Mapping[str, TransportError], every_s: float, pushes: bool
     ) -> Iterator[Source]:
-        """Return the status of the cluster, then of each node."""
-        reason = NOTHING if chosen.trusted else chosen.reason
+        """Return the status of the cluster, with the `reason` against its view, then of each node."""
         yield Source(MAIN_SOURCE, self._at.get(MAIN_SOURCE), reason, every_s, pushes)
         for node in self._nodes:
             yield Source(node, self._at.get(node), errors[node].message if node in errors else NOTHING)

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from clustermgr.backends.pacemaker.parsing.cib import Cib
+from clustermgr.backends.pacemaker.parsing.document import parse_bool
 from clustermgr.backends.pacemaker.parsing.drbd import read_mirrors
 from clustermgr.backends.pacemaker.parsing.links import Links
 from clustermgr.backends.pacemaker.parsing.locations import Location
@@ -22,6 +23,7 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.pools.mirrors import Mirror
 
 ConfigVersion = tuple[int, int]
+SHUTDOWN_MARK = "console-shutdown"  # on the nodes of a cluster that a console shuts down; see `whole_cluster.hold`
 WAIT_FOR_ALL = "WaitForAll"  # in the output of corosync-quorumtool
 
 
@@ -51,7 +53,8 @@ class View:
     def __post_init__(self) -> None:
         """Add what crm_mon does not report: some roles, and which nodes a console keeps free. Drop constraints that
         have expired."""
-        object.__setattr__(self, "monitor", _with_closed_nodes(add_unreported_roles(self.monitor, self.cib), self.cib))
+        monitor = _with_closed_nodes(add_unreported_roles(self.monitor, self.cib), self.cib)
+        object.__setattr__(self, "monitor", _without_standby_of_shutdown(monitor, self.cib))
         if (tied := self.cib.constraints.without_expired(self.monitor.reference_time)) is not self.cib.constraints:
             object.__setattr__(self, "cib", replace(self.cib, constraints=tied))
         object.__setattr__(self, "attributes", read_attributes(self.monitor, self.cib))
@@ -103,6 +106,21 @@ def _with_closed_nodes(monitor: Monitor, cib: Cib) -> Monitor:
         return monitor
     nodes = tuple(replace(node, closed_for=purposes.get(node.name, "")) for node in monitor.nodes)
     return replace(monitor, nodes=nodes)
+
+
+def _without_standby_of_shutdown(monitor: Monitor, cib: Cib) -> Monitor:
+    """Return the view in which nodes are not paused only because a console shuts the cluster down."""
+    held = set()
+    for node in monitor.nodes:
+        if node.standby and not node.standby_onfail and (node.id, SHUTDOWN_MARK) in cib.transient:
+            own = cib.transient.get((node.id, "standby")) or cib.attributes.get((node.id, "standby"), "")
+            if not parse_bool(own):
+                held.add(node.id)
+    if not held:
+        return monitor
+    return replace(
+        monitor, nodes=tuple(replace(one, standby=False) if one.id in held else one for one in monitor.nodes)
+    )
 
 
 @dataclass(frozen=True, slots=True)

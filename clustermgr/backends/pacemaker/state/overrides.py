@@ -79,7 +79,7 @@ def create(changes: Iterable[Labelled], cib: Cib) -> Argv:
         for number, override in enumerate(wanted):
             primitive = _resource_element(resources, override.resource, cib)
             if override.meta:
-                primitive.append(_attribute_set(f"{label}--meta-{number}", override.meta, until))
+                primitive.append(attribute_set(f"{label}--meta-{number}", override.meta, until))
             if override.stop:
                 primitive.append(_stop_operation(f"{label}--stop-{number}", override, cib, until))
             if override.monitor:
@@ -104,7 +104,7 @@ def renew(date_expression: str, until: datetime) -> Argv:
 
 def unmanaged_until(label: str, until: datetime) -> Element:
     """Return the set that keeps a new resource unmanaged."""
-    return _attribute_set(f"{label}--meta-0", {"is-managed": "false"}, until)
+    return attribute_set(f"{label}--meta-0", {"is-managed": "false"}, until)
 
 
 def unmanage_permanently(resource: str, cib: Cib) -> Argv:
@@ -122,7 +122,7 @@ def cancel(move: MoveConstraint, cib: Cib) -> Argv:
     live migration."""
     top = Element("configuration")
     role = _resource_element(SubElement(top, "resources"), move.role, cib)
-    role.append(_attribute_set(cancel_mark(move), {"console-cancelled": "true"}, move.until))
+    role.append(attribute_set(cancel_mark(move), {"console-cancelled": "true"}, move.until))
     return merge(top)
 
 
@@ -138,7 +138,7 @@ def keep_orphans(key: str, role: str, until: datetime, maintained: str = "") -> 
     SubElement(options, "nvpair", {"id": f"{label}-{role}", "name": "stop-orphan-resources", "value": "false"})
     if maintained:
         node = SubElement(SubElement(top, "nodes"), "node", {"id": maintained})
-        node.append(_attribute_set(f"{label[:-1]}1", {"maintenance": "true"}, until, "instance_attributes"))
+        node.append(attribute_set(f"{label[:-1]}1", {"maintenance": "true"}, until, "instance_attributes"))
     return merge(top)
 
 
@@ -238,7 +238,7 @@ def _resource_element(resources: Element, identity: str, cib: Cib) -> Element:
     return element
 
 
-def _attribute_set(
+def attribute_set(
     identity: str, values: Mapping[str, str], until: datetime | None, tag: str = "meta_attributes"
 ) -> Element:
     created = Element(tag, {"id": identity, "score": STRONGEST})
@@ -260,7 +260,7 @@ def _add_expiry(created: Element, until: datetime) -> None:
 def _monitor_operations(identity: str, override: Override, cib: Cib, until: datetime | None) -> Element:
     operations = Element("operations")
     for monitor in cib.definitions[override.resource].monitor_ids:
-        attributes = _attribute_set(f"{identity}-{monitor}", override.monitor, until)
+        attributes = attribute_set(f"{identity}-{monitor}", override.monitor, until)
         SubElement(operations, "op", {"id": monitor}).append(attributes)
     return operations
 
@@ -276,5 +276,5 @@ def _stop_operation(identity: str, override: Override, cib: Cib, until: datetime
     operations = Element("operations")
     new = {"name": "stop", "interval": "0", **(definition.template_stop if definition else {})}
     new["id"] = identity.replace("--stop-", "--op-")
-    SubElement(operations, "op", {"id": own} if own else new).append(_attribute_set(identity, override.stop, until))
+    SubElement(operations, "op", {"id": own} if own else new).append(attribute_set(identity, override.stop, until))
     return operations

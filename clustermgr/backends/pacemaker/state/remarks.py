@@ -113,6 +113,9 @@ def _without_quorum(view: View) -> Iterator[Message]:
 
 def _cluster(view: View) -> Iterator[Message]:
     monitor = view.monitor
+    members = [node for node in monitor.nodes if node.type in MEMBERS and node.online is True and not node.pending]
+    if members and all(node.shutdown for node in members):
+        yield say("all-nodes-shutting-down")
     for attempt in monitor.fencings:
         if attempt.status == "pending":
             yield say("fencing-in-progress", node=attempt.target, action=attempt.action)

@@ -11,6 +11,7 @@ from clustermgr.backends.pacemaker.words import (
     placement_reasons,
     supervision,
     switching,
+    whole_cluster,
 )
 from clusters.presenters.words.sentences import register_sentences
 
@@ -25,4 +26,5 @@ TEXTS = register_sentences(
     placement_reasons.SENTENCES,
     supervision.SENTENCES,
     switching.SENTENCES,
+    whole_cluster.SENTENCES,
 )

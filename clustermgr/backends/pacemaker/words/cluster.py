@@ -331,7 +331,7 @@ CONNECTION_ERRORS = {
     "view-older-than-seen": lazy(
         "%(node)s reports an older configuration than the console has already read, so the console does not use it."
     ),
-    "cluster-service-stopped": lazy("Pacemaker is not running on %(node)s. Start it there."),
+    "cluster-service-stopped": lazy("Pacemaker is not running on %(node)s."),
     "libvirt-stopped": lazy("libvirt does not respond on %(node)s. Start it there."),
     "ssh-wrong-host-key": lazy(
         "The host key of %(node)s does not match the one in %(file)s. Compare the key on the machine itself before "

@@ -12,11 +12,10 @@ from clustermgr.backends.pacemaker.acting import start_stop
 from clustermgr.backends.pacemaker.acting.move_results import find_unit
 from clustermgr.backends.pacemaker.acting.settings import role_of
 from clustermgr.backends.pacemaker.libvirt import hosts
-from clustermgr.backends.pacemaker.libvirt.offline import definition_of, has_choice, offline_action
+from clustermgr.backends.pacemaker.libvirt.offline import definition_of, has_choice, offline_action, stop_timeout_s
 from clustermgr.backends.pacemaker.libvirt.pacemaker_port import PacemakerPort
 from clustermgr.backends.pacemaker.observing.queries import program_error
 from clustermgr.backends.pacemaker.parsing.cib import Definition
-from clustermgr.backends.pacemaker.parsing.document import parse_seconds
 from clustermgr.backends.pacemaker.parsing.node_views import View, find_node
 from clustermgr.backends.pacemaker.state.roles import is_wanted
 from clusters.contract.backend import Refused
@@ -31,7 +30,6 @@ from vms.domain.items import OfflineAction, Power
 from vms.domain.offline import EFFECTS, move_step
 
 MAX_REMEMBERED = 512
-STOP_SECONDS = 20  # Pacemaker's default timeout of an operation
 RESERVE_SECONDS = 5  # VirtualDomain turns the guest off this long before the timeout
 GRACE_SECONDS = 10  # of a forced shutdown, unless the agent has another setting
 DESTROYED = ": Stopped Destroyed"
@@ -170,8 +168,7 @@ def _deadline_message(role: str, action: OfflineAction | None, view: View) -> Me
 
 
 def _seconds_until_turned_off(definition: Definition, action: OfflineAction, view: View) -> int:
-    timeout = definition.stop_timeout_s or parse_seconds(view.cib.op_defaults.get("timeout")) or STOP_SECONDS
-    until_timeout = max(0, timeout - RESERVE_SECONDS)
+    until_timeout = max(0, stop_timeout_s(definition, view) - RESERVE_SECONDS)
     grace = definition.params.get("forced_grace", "")
     forced = has_choice(definition) and action is OfflineAction.SHUT_DOWN_FORCED
     if forced:

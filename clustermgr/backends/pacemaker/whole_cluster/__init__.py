@@ -1,0 +1,1 @@
+"""Shutting a whole cluster down and starting it, and what is known while Pacemaker runs nowhere."""

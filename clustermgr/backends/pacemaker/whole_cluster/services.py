@@ -1,0 +1,77 @@
+"""Starts and stops the services of several nodes at the same time, and asks systemd for their state."""
+
+import asyncio
+import re
+from collections.abc import Collection, Mapping
+from typing import NamedTuple
+
+from clustermgr.backends.pacemaker.acting.maintenance import QUORUM_DEVICE
+from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF, OK, output_or_empty, run_or_error
+from clustermgr.backends.pacemaker.parsing.votes import read_device
+from clustermgr.backends.pacemaker.state.overrides import Argv
+from clusters.contract.ssh.errors import ProgramFailed, TransportError
+from clusters.contract.ssh.transport import Finished, Transport
+from clusters.domain.messages import NOTHING, Message, say
+
+SYSTEMCTL = ("systemctl", "--no-ask-password")
+START_COROSYNC = (*SYSTEMCTL, "start", "corosync")
+START_PACEMAKER = (*SYSTEMCTL, "--no-block", "start", "pacemaker")
+STOP_PACEMAKER = (*SYSTEMCTL, "--no-block", "stop", "pacemaker")
+STOP_COROSYNC = (*SYSTEMCTL, "--no-block", "stop", "corosync")  # systemd also stops the quorum device, which needs it
+STATES = ("systemctl", "is-active", "pacemaker", "corosync")
+STATES_DEADLINE_SECONDS = 5.0
+DENIED = re.compile("authentication required|access denied|permission denied", re.IGNORECASE)
+RIGHT = "org.freedesktop.systemd1.manage-units"
+ENDED = ("inactive", "failed")
+
+
+class ServiceStates(NamedTuple):
+    """As `systemctl is-active` prints them; "" if unknown."""
+
+    pacemaker: str = ""
+    corosync: str = ""
+
+    @property
+    def is_orderly(self) -> bool:
+        """Whether Pacemaker has stopped its resources and ended, or has not run since the boot."""
+        return self.pacemaker in ("inactive", "deactivating")
+
+
+async def read_states(transports: Mapping[str, Transport], nodes: Collection[str]) -> dict[str, ServiceStates]:
+    """Return the states by the name of the node."""
+    queries = (run_or_error(transports[node], STATES, STATES_DEADLINE_SECONDS) for node in nodes)
+    states = {}
+    for node, finished in zip(nodes, await asyncio.gather(*queries), strict=True):
+        words = output_or_empty(finished).split()
+        states[node] = ServiceStates(*words) if len(words) == len(ServiceStates._fields) else ServiceStates()
+    return states
+
+
+async def corosync_start(node: Transport) -> Argv:
+    """Return the program that starts Corosync, with the quorum device, which systemd does not start by itself."""
+    has_device = read_device(output_or_empty(await run_or_error(node, COROSYNC_CONF))) is not None
+    return (*START_COROSYNC, QUORUM_DEVICE) if has_device else START_COROSYNC
+
+
+async def run_together(transports: Mapping[str, Transport], programs: Mapping[str, Argv], by_hand: str) -> Message:
+    """Run each node's program. Return why one has failed, or NOTHING. `by_hand` does the same without the console."""
+    results = await asyncio.gather(*(run_or_error(transports[node], argv) for node, argv in programs.items()))
+    failures = {
+        node: result
+        for node, result in sorted(zip(programs, results, strict=True))
+        if not isinstance(result, Finished) or result.code != OK
+    }
+    if denied := [node for node, result in failures.items() if _is_denied(result)]:
+        return say("service-right-missing", nodes=", ".join(denied), right=RIGHT, command=by_hand)
+    return next((_reason(node, result) for node, result in failures.items()), NOTHING)
+
+
+def _is_denied(result: Finished | TransportError) -> bool:
+    return isinstance(result, Finished) and DENIED.search(result.err) is not None
+
+
+def _reason(node: str, result: Finished | TransportError) -> Message:
+    if isinstance(result, TransportError):
+        return result.message
+    reason = result.err.strip().partition("\n")[0][:300]
+    return ProgramFailed(node, program=SYSTEMCTL[0], exit=f"rc {result.code}", reason=reason).message
