@@ -13,6 +13,7 @@ from clusters.access.permissions import Audience
 from clusters.access.throttle import MustWait
 from clusters.api.problems import ApiProblem
 from clusters.domain.actions.definition import Tier
+from clusters.domain.actions.first_releases import first_release
 from clusters.domain.actions.origins import action_of
 from clusters.domain.commands import Command
 from clusters.domain.messages import say
@@ -93,7 +94,7 @@ class Caller:
     def require_release_for(self, commands: Iterable[Command], state: State) -> None:
         """Do the same for commands that are already stored, and are to be approved, repeated or undone."""
         for action in filter(None, (action_of(command, state) for command in commands)):
-            self.require_release(action.since)
+            self.require_release(first_release(action, state))
 
 
 class ApiRequest(HttpRequest):

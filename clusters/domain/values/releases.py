@@ -21,7 +21,7 @@ class Release(IntEnum):
 
 FIRST = min(Release)
 PRESENT = max(Release)
-LAST_CHANGE = Release.V1_3
+LAST_CHANGE = Release.V1_7
 """The last version that changed what a scope or a ready set of actions allows."""
 
 

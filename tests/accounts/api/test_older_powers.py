@@ -8,9 +8,11 @@ from clusters.domain.actions.permits import LimitKind, PermitScope
 from clusters.domain.requests.rights import requests
 from clusters.domain.requests.rights.action_sets import ActionSet, permit_of
 from clusters.domain.requests.scopes import Scope
+from clusters.domain.state import State
 from clusters.domain.values.releases import PRESENT, Release
 from clusters.models import ApiToken, ApprovalRule, Grant, LimitedPermission, Operation
 from clusters.presenters.current_state import state_of
+from tests.backends.pacemaker import recordings
 from tests.clusters.pages.limits.people import browser_of
 from tests.fixtures.api import user_with
 from tests.project.test_version import SECTIONS
@@ -54,6 +56,18 @@ def test_the_menu_and_the_check_know_what_an_older_token_lacks(api):
     assert (refusals["clone-machine"], refusals["set-priority"]) == ("token-is-older", None)
     assert api.post(f"{ACTIONS}/clone-machine", CLONE, check="yes").json()["may_request"] is False
     assert api.post(f"{ACTIONS}/clone-machine", CLONE).json()["code"] == "token-is-older"
+
+
+@pytest.mark.parametrize("action", ["stop-cluster", "start-cluster"])
+@pytest.mark.parametrize("is_pacemaker", [True, False])
+def test_an_older_token_gets_no_power_over_a_whole_pacemaker_cluster(api, monkeypatch, action, is_pacemaker):
+    ApiToken.objects.filter(pk=api.token.pk).update(release=Release.V1_6)
+    if is_pacemaker:
+        monkeypatch.setattr(State, "cluster", recordings.state("healthy").cluster)
+    menu = {one["name"]: (one["refusal"] or {}).get("code") for one in api.get(ACTIONS).json()["items"]}
+    answer = api.post(f"{ACTIONS}/{action}", {}).json()
+    assert (answer.get("code") == "token-is-older") is is_pacemaker
+    assert (menu[action] == "token-is-older") is is_pacemaker
 
 
 def test_an_older_token_cannot_repeat_a_newer_action(api):
