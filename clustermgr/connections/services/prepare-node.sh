@@ -51,6 +51,21 @@ END_OF_AGENT
 chmod 755 "${agent%/*}/.new"
 mv "${agent%/*}/.new" "$agent"
 
+# Whether the console may stop a whole cluster is your decision, so this rule is only offered.
+rule=/usr/local/share/cluster-console/50-$account.rules
+install -d -m 755 "${rule%/*}"
+cat >"$rule" <<END_OF_RULE
+polkit.addRule(function (action, subject) {
+    if (action.id == "org.freedesktop.systemd1.manage-units" && subject.user == "$account" &&
+        /^(pacemaker|corosync|corosync-qdevice)[.]service$/.test(action.lookup("unit")) &&
+        /^(start|stop)$/.test(action.lookup("verb"))) {
+        return polkit.Result.YES;
+    }
+});
+END_OF_RULE
+[ "$(id -u "$account")" = 0 ] || [ -e "/etc/polkit-1/rules.d/${rule##*/}" ] ||
+    echo "To let the console stop and start this node and the cluster, run: install -m 644 $rule /etc/polkit-1/rules.d/"
+
 # The owner of a shared volume is your decision, so these commands are only printed.
 cibadmin --query --xpath "//clone//primitive[@type='Filesystem']//nvpair[@name='directory']" </dev/null 2>/dev/null |
     sed -n 's/.* value="\([^"]*\)".*/\1/p' | while read -r folder; do
