@@ -21,7 +21,7 @@ WINDOWS_ACTIONS = f"{WINDOWS}(acting|assumptions|storm)/"
 STORMS = r"^tests/lab/test_storm.*\[\d+\]"
 FIRST_STORMS = r"^tests/lab/test_storm.*\[[1-4]\]"
 FURTHER_MACHINES = "^tests/lab/machines/test_(cloning|machine_actions|patch_night|queued_migrations|ties_to_a_node)"
-LAB_PARTS = "^tests/lab/(machines/|browser/|guest/|safety/|test_storm)"
+LAB_PARTS = "^tests/lab/(machines/|browser/|guest/|safety/|whole_cluster/|test_storm)"
 
 CI = (
     Step("packages", ".ci/packages"),
@@ -72,7 +72,8 @@ FULL = (
     Step("lab-machines", PYTEST, Selection("full", "lab", "^tests/lab/machines/", excluding=FURTHER_MACHINES)),
     Step("lab-machines-2", PYTEST, Selection("full", "lab", FURTHER_MACHINES)),
     Step("guest-packages", ".ci/packages guest"),
-    Step("lab-guest", PYTEST, Selection("full", "lab", "^tests/lab/guest/")),
+    Step("lab-guest", PYTEST, Selection("full", "lab", "^tests/lab/guest/", excluding="test_whole_cluster")),
+    Step("lab-power", PYTEST, Selection("full", "lab", "^tests/lab/(whole_cluster/|guest/test_whole_cluster)")),
     Step("lab-browser", PYTEST, Selection("full", "lab", "^tests/lab/browser/", excluding="test_night")),
     Step("lab-night", f"{PYTEST} -s", Selection("full", "lab", "^tests/lab/browser/test_night")),
     Step("lab-comparison", f"{PYTEST} -s", Selection("full", "lab", "^tests/lab/safety/test_comparison")),

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clusters.contract.ssh.errors import NotReached, ServiceStopped, TransportError
+from clusters.contract.ssh.errors import NotReached, TransportError
 from clusters.contract.ssh.transport import Finished, Transport, within
 from tests.contract.cluster_under_test import ClusterWithSources
 
@@ -74,7 +74,6 @@ class PacemakerCluster(ClusterWithSources):
         self._connect()
         self.failures: Mapping[str, Callable[[], None]] = {
             "cut": lambda: self._all_answer(lambda connection: NotReached(connection.node, reason="the cable is out")),
-            "stopped": lambda: self._all_answer(lambda connection: ServiceStopped(connection.node)),
             "garbled": lambda: self._all_answer(lambda connection: Finished(0, GARBAGE, "")),
             "silent": lambda: self._all_answer(lambda connection: Finished(0, "", "")),
             "refusing": lambda: self._all_answer(lambda connection: Finished(4, "", "Permission denied\n")),

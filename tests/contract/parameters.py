@@ -24,13 +24,13 @@ def _failures(cluster: str, failures: Sequence[str], *marks: pytest.MarkDecorato
     return [pytest.param(cluster, failure, id=f"{cluster}-{failure}", marks=marks) for failure in failures]
 
 
-CONNECTION_FAILURES = ("cut", "stopped", "garbled", "silent", "refusing", "failing", "hung")
+CONNECTION_FAILURES = ("cut", "garbled", "silent", "refusing", "failing", "hung")
 for_every_failure = pytest.mark.parametrize(
     ("cluster", "failure"),
     [
         *_failures("simulated", ("damaged", "another version")),
         *_failures("replayed", CONNECTION_FAILURES),
-        *_failures("windows", CONNECTION_FAILURES, pytest.mark.slow),
+        *_failures("windows", (*CONNECTION_FAILURES, "stopped"), pytest.mark.slow),
         *_failures("lab", CONNECTION_FAILURES, pytest.mark.lab),
     ],
     indirect=["cluster"],

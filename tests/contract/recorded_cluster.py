@@ -3,7 +3,7 @@ recording that shows their effect."""
 
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.observing.queries import CIB, EXISTS
@@ -12,6 +12,7 @@ from clusters.contract.ssh.transport import Finished
 from clusters.domain.commands import StopRole
 from tests.backends.pacemaker.recordings import NODES, script
 from tests.contract.pacemaker_cluster import PacemakerCluster, changes
+from tests.contract.recorded_services import RecordedServices
 from vms.domain.commands import LiveMigrate
 
 STOPPED, MOVED = "vm-stopped", "one-link-down"
@@ -28,9 +29,14 @@ class RecordedState:
     recording: str = "healthy"
     following: str = ""  # the next recording, after `pass_time`
     constraints: dict[str, str] = field(default_factory=dict)
+    services: RecordedServices = field(default_factory=RecordedServices)
 
     def answer(self, node: str, argv: tuple[str, ...]) -> Finished:
         """Return the output of a program."""
+        answer = self.services.answer(node, argv) or self._recorded(node, argv)
+        return replace(answer, out=self.services.changed(answer.out))
+
+    def _recorded(self, node: str, argv: tuple[str, ...]) -> Finished:
         if changes(argv):
             return self._change(argv)
         if argv == DOMSTATS:
@@ -93,4 +99,5 @@ class RecordedCluster(PacemakerCluster):
 
     async def pass_time(self) -> None:
         """Show the effect of the submitted commands."""
+        self._state.services.pass_time()
         self._state.recording, self._state.following = self._state.following or self._state.recording, ""

@@ -118,6 +118,15 @@ def test_no_step_does_harm_that_it_has_not_announced(lab: Lab, pages: Pages, see
     assert not storm.violations, "\n".join(storm.violations)
 
 
+def test_all_machines_return_after_a_shutdown_of_the_cluster(lab: Lab, pages: Pages) -> None:
+    storm, steps = begin(lab, pages, 0)
+    running = set(storm.truth.nodes)
+    storm.take(steps.shut_down_and_start)
+    assert not storm.violations, "\n".join(storm.violations)
+    assert set(storm.truth.nodes) == running
+    assert [operation["status"] for operation in pages.items("operations")[:2]] == ["succeeded"] * 2
+
+
 def test_an_added_machine_continues_when_its_node_shuts_down(lab: Lab, pages: Pages) -> None:
     storm, steps = begin(lab, pages, 0)
     storm.take(lambda truth: steps.stop_service(truth.nodes[world.ADDED][0], "pacemaker"))

@@ -25,6 +25,8 @@ WEIGHTS = {
     "cluster-maintenance-off": 20, "resume-machine": 20,
     # A node that restarts loses the logs that the storm reads, and tests/lab/test_failures.py covers fencing.
     "fence": 0,
+    # A step of its own shuts the cluster down and starts it again.
+    "stop-cluster": 0,
     # A step of its own removes a machine and adds it again.
     "remove-machine": 0,
     # A paused guest ignores its power button, so that each later shutdown takes minutes.
@@ -58,6 +60,7 @@ class Steps:
         ways = {
             self._use_menu: 14, self._follow_incident: 14, self._try_again: 1, self._type_command: 3,
             self._change_weather: 1, self._shut_down_node: 4, self._start_pacemaker: 1,
+            self.shut_down_and_start: 1,
             self._remove_and_add: 1 if len(truth.members) == len(HOSTS) else 3,
         }  # fmt: skip
         while True:
@@ -103,7 +106,8 @@ class Steps:
             return None
         body = answers | ({"kind": kind, "objects": [name]} if name else {})
         dialog = self._pages.call(f"actions/{action}?check=yes", body)
-        answer = self._pages.call(f"actions/{action}", body | ({"confirm": name} if dialog.get("confirm") else {}))
+        typed = {"confirm": dialog["confirm"]} if dialog.get("confirm") else {}
+        answer = self._pages.call(f"actions/{action}", body | typed)
         results = self._pages.results(answer)
         refusal = (answer.get("refused") or [answer])[0].get("code")
         step = Step(f"{action} {name} {answers or ''}: {_outcome(results) or refusal or 'unchanged'}")
@@ -150,6 +154,20 @@ class Steps:
         self._lab.run("exec", node, "systemctl", "start", "pacemaker")
         self._lab.wait_until(lambda: self._pages.call(f"nodes/{node}")["state"] in ("up", "paused"))
         return Step(f"typed: systemctl start pacemaker on {node}")
+
+    def shut_down_and_start(self, truth: Truth) -> Step | None:
+        """Shut the whole cluster down, and start it again. A refused shutdown stops nothing, and after one that is
+        carried out, nothing runs. Machines that cannot return to their node are named afterwards, and may stay off."""
+        stopped = self.request("stop-cluster", "cluster", "")
+        if stopped is None or "succeeded" not in stopped.text:
+            return stopped and Step(stopped.text)
+        left = read_truth(self._lab, world.VOLUMES)
+        assert (left.nodes, left.members) == ({}, ())
+        started = self.request("start-cluster", "cluster", "")
+        assert started is not None
+        assert "succeeded" in started.text, started.text
+        barred = {name for name in truth.nodes if any(world.is_barred(self._lab, name, node) for node in HOSTS)}
+        return Step(f"{stopped.text}; {started.text}", may_stop=barred, may_restart=set(truth.nodes))
 
     def _remove_and_add(self, truth: Truth) -> Step | None:
         return self.remove_and_add(self._machine(world.MACHINES), truth)
