@@ -276,11 +276,10 @@ def _content_of(
     unlogged = [change for change in content.changes if change.key not in logged_keys]
     added = narration.transitions(stored.state, unlogged, possible_causes, observation.at)
     transitions = (*observation.transitions, *added)
-    logged_events = {(entry.code, entry.subject) for entry in observation.log}
     keys_with_events = logged_keys if observation.logs_transitions else replaced
     without_events = (change for change in content.changes if change.key not in keys_with_events)
     entries = () if observation.has_own_log else narration.entries(without_events, observation.at)
-    events = (*observation.log, *(entry for entry in entries if (entry.code, entry.subject) not in logged_events))
+    events = (*observation.log, *narration.not_logged(entries, observation.log))
     clock_jumped = _has_clock_jumped(stored, observation, now)
     return _Content(
         content.changes,

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 
 from clusters.domain.bookings import INACTIVE
 from clusters.domain.commands import PauseNode, SetResource, SetRole, role_settings
+from clusters.domain.incidents.orderly_stops import NODE_REMOVED, SERVICE_STOPPED
 from clusters.domain.items import ClusterInfo, Item, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
 from clusters.domain.log import Cause, ChangeReason, Level, LogEntry, Transition, field_text
@@ -217,13 +218,21 @@ def entries(changes: Iterable[ItemChange], at: datetime) -> tuple[LogEntry, ...]
     )
 
 
+def not_logged(derived: Iterable[LogEntry], log: Iterable[LogEntry]) -> Iterator[LogEntry]:
+    """Return the derived events that the backend's log lacks. A node that has left in order was not removed."""
+    logged = {(entry.code, entry.subject) for entry in log}
+    logged |= {(NODE_REMOVED, subject) for code, subject in logged if code == SERVICE_STOPPED}
+    return (entry for entry in derived if (entry.code, entry.subject) not in logged)
+
+
 def _events(before: Item, after: Item) -> Iterator[Event]:
     match before, after:
         case Node(), Node():
             yield from _node_events(before, after)
         # Also if quorum was unknown (None): it is often lost together with the coordinator.
         case ClusterInfo(), ClusterInfo() if before.has_quorum is not False and after.has_quorum is False:
-            yield 1177, Level.CRITICAL, {"cluster": after.name}
+            if after.votes_present or not after.votes:  # otherwise no node runs that could have lost it
+                yield 1177, Level.CRITICAL, {"cluster": after.name}
         case ClusterInfo(), ClusterInfo() if after.has_quorum and before.has_quorum is False:
             yield 1061, Level.INFORMATION, {"cluster": after.name}
         case Resource(), Resource() if _became(before.state, after.state, ResourceState.FAILED):

@@ -13,6 +13,7 @@ EventText = tuple[Promise, Promise]
 NODES: dict[int, EventText] = {
     1011: (lazy("Node evicted"), lazy("Node %(node)s was evicted from the cluster.")),
     1062: (lazy("Node joined"), lazy("Node %(node)s joined the cluster.")),
+    1063: (lazy("Cluster service stopped"), lazy("The Cluster service on node %(node)s was stopped.")),
     1135: (
         lazy("Node removed"),
         lazy("Node %(node)s was removed from the active cluster membership. It stopped or lost its connection."),

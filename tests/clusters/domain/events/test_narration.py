@@ -7,10 +7,10 @@ from itertools import product
 import pytest
 
 from clusters.domain.commands import MoveRole, PauseNode, ResumeNode, SetRole
-from clusters.domain.events.narration import RECORDED_FIELDS, entries, transitions
+from clusters.domain.events.narration import RECORDED_FIELDS, entries, not_logged, transitions
 from clusters.domain.items import ClusterInfo, Disk, Item, Network, Node, Resource, Role, VolumeAccess, Witness
 from clusters.domain.keys import Key
-from clusters.domain.log import Cause, Level, Transition
+from clusters.domain.log import Cause, Level, LogEntry, Transition
 from clusters.domain.messages import say
 from clusters.domain.observing.changes import diff
 from clusters.domain.operations import Operation
@@ -236,3 +236,13 @@ def test_a_disk_with_a_new_owner_is_recorded_without_an_event() -> None:
     disk = Disk("d", "d", owner="N1")
     assert events(disk, replace(disk, owner="N2")) == []
     assert [t.what for t in transitions_after(replace(disk, owner="N2"), before=(disk,))] == ["owner"]
+
+
+def test_an_orderly_stop_of_all_nodes_is_no_removal_and_no_lost_quorum():
+    at = datetime(2027, 1, 4, tzinfo=UTC)
+    info = ClusterInfo("self", "lab", has_quorum=True, votes=2, votes_present=2)
+    nodes = [Node("1", "node1"), Node("2", "node2")]
+    stopped = [replace(info, has_quorum=False, votes_present=0), *(replace(one, state=NodeState.DOWN) for one in nodes)]
+    derived = entries(diff(State.of([info, *nodes]), State.of(stopped)), at)
+    log = [LogEntry(at, Level.INFORMATION, 1063, Key("node", "1"))]
+    assert [(entry.code, entry.subject.id) for entry in not_logged(derived, log)] == [(1135, "2")]
