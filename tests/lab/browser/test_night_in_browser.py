@@ -11,6 +11,7 @@ from tests.alerts.delivery.receivers import Webhook
 from tests.clients.ansible_collection.cluster_api import ClusterApi
 from tests.lab.administrator import Administrator
 from tests.lab.conftest import HOSTS
+from tests.lab.whole_cluster import power_work
 from tests.support.console_process import Console
 
 pytestmark = [pytest.mark.lab, pytest.mark.timeout(1200)]
@@ -62,7 +63,7 @@ def night(lab, reset_machines, repaired, chromium, tmp_path):
         command = "patch_command=sh /root/patch {deadline}"
         console.manage("addcluster", "lab", "--acts", "--user", "root", "--option", command, *files, *nodes)
         console.manage("shell", "-c", SET_UP.format(url=webhook.url))
-        token = console.manage("createtoken", "night", "--user", "admin", "--scope", "act").strip()
+        token = console.manage("createtoken", "night", "--user", "admin", "--scope", "destroy").strip()
         api = ClusterApi(console.address, token, "lab")
         api.wait_until_observed()
         context = chromium.new_context(base_url=console.address, viewport={"width": 1920, "height": 1080})
@@ -149,6 +150,46 @@ def test_a_full_volume_offers_to_resume_its_machine(lab, night):
         for node in HOSTS:
             lab.run("exec", node, "umount", SMALL)
         lab.run("rm-volume", "Small")
+
+
+def carry_out(night, action, **body):
+    (operation,) = night.api.send(f"actions/{action}", body)["operations"]
+    while not (operation := night.api.send(f"operations/{operation['id']}?wait=30"))["ended"]:
+        pass
+    assert operation["status"] == "succeeded", operation
+
+
+def test_a_shutdown_a_power_cut_and_a_start_are_no_alarm(lab, night, reset_machines):
+    try:
+        carry_out(night, "stop-cluster", confirm="lab", reason="Power work")
+        power_work.cut_power(lab)
+        lab.wait_until(lambda: night.api.send("")["stale"])
+        power_work.boot(lab)
+        lab.wait_until(lambda: not night.api.send("")["stale"], patience_s=120)
+        carry_out(night, "start-cluster")
+        says(night.wall, "Nothing is down")
+        time.sleep(70)  # an incident that has ended is reported after a minute
+    finally:
+        power_work.restore(lab)
+    assert (night.api.items("incidents"), alerts(night.webhook)) == ([], [])
+    assert {look for _at, look, _text in night.wall.evaluate("answers")} <= {"calm", "work"}
+
+
+def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab, night):
+    try:
+        for service in ("pacemaker", "corosync"):  # as `pcs cluster stop --all` does
+            for node in HOSTS:
+                lab.run("exec", node, "systemctl", "--no-block", "stop", service)
+            lab.wait_until(lambda: power_work.has_ended(lab))
+        wait_for_alert(lab, night, "shut down")
+        (incident,) = night.api.items("incidents")
+        story = open_incident(night, incident["rule"])
+        story.get_by_role("button", name="Start cluster").first.click()
+        night.page.locator("#dialog").get_by_role("button", name="Start").click()
+        says(night.wall, "Nothing is down")
+        lab.wait_until(lambda: not lab.temporary_settings())
+    finally:
+        power_work.restore(lab)
 
 
 def test_a_power_cut_of_all_nodes_is_told_afterwards(lab, night, reset_machines):

@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from itertools import count
 
@@ -131,9 +131,10 @@ def cut_power(lab: Lab, *, starts_at_boot: bool = False) -> None:
         lab.run("power-off", node)
 
 
-def boot(lab: Lab, nodes: Iterable[str] = HOSTS) -> None:
+def boot(lab: Lab, nodes: Sequence[str] = HOSTS) -> None:
     for node in nodes:
         lab.run("power-on", node)
+    lab.wait_until(lambda: all(lab.run("exec", node, "virsh", "uri", exit_codes=(0, 1)).strip() for node in nodes))
 
 
 def fenced_nodes(lab: Lab) -> list[str]:

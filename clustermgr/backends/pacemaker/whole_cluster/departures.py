@@ -8,13 +8,13 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import datetime
 
 from clusters.contract.ssh.errors import AnswerUnreadable, ProgramFailed, ServiceStopped, TimedOut, TransportError
+from clusters.domain.incidents.orderly_stops import SERVICE_STOPPED
 from clusters.domain.items import key_of
 from clusters.domain.log import Level, LogEntry
 from clusters.domain.state import State
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
 
-SERVICE_STOPPED = 1063
 LEFT_IN_ORDER = (ServiceStopped.code, "node-left")
 MAX_LATE_SECONDS = 10.0  # a node that saves its machines may answer late, but no server boots in this time
 ANSWERS = (ServiceStopped, ProgramFailed, AnswerUnreadable)  # the last two while Pacemaker ends
