@@ -82,7 +82,7 @@ def _running(
     by_uuid = {machine.uuid: machine.role for machine in machines if machine.uuid}
     by_name = {name: role.id for role in state.all(Role) for name in role.machines}
     by_name |= {machine.name: machine.role for machine in machines} | dict(roles)
-    running = {}
+    running: dict[str, tuple[str, Power]] = {}
     has_strangers = False
     for node, host in hosts.items():
         for name, stats in host.machines.items():

@@ -73,7 +73,7 @@ class Outage:
         unproven = self._unproven_roles(before, nodes)
         has_quorum = None if error else False
         info = replace(before.cluster, has_quorum=has_quorum, votes_present=0, survives=0, current_host="", remarks=())
-        items = (info, *nodes, *_roles_and_parts(before, unproven), *_connections(before))
+        items: tuple[Item, ...] = (info, *nodes, *_roles_and_parts(before, unproven), *_connections(before))
         state = before.with_changes((key_of(item), item) for item in items)
         state = state.with_changes((key_of(access), None) for access in before.all(VolumeAccess))
         state = with_limits(state, [Limits(ANY, refuses=((StartNode.name, START_TOGETHER),))])
