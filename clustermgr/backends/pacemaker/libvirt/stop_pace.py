@@ -11,7 +11,7 @@ from clustermgr.backends.pacemaker.libvirt.machines import UP
 from clustermgr.backends.pacemaker.libvirt.offline import definition_of, has_choice, stop_timeout_s
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clustermgr.backends.pacemaker.whole_cluster.hold import StopPace
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import say
 from clusters.domain.state import State
 from vms.domain.items import OfflineAction, VirtualMachine
 
@@ -53,16 +53,16 @@ def stop_pace(state: State, view: View) -> StopPace:
     fitting = min(int(save.allowed_s / save.alone_s) for save in tight)
     limit = max(fitting, ceil((all_s + guests_s) / MAX_STRETCHED_SECONDS))
     late = [save for save in tight if save.alone_s * limit > save.allowed_s]
-    warnings = [
-        _warning("saves-may-fence", [save for save in late if save.fences]),
-        _warning("saves-may-time-out", [save for save in late if not save.fences]),
-    ]
+    warnings = []
+    if names := [save.name for save in late if save.fences]:
+        warnings.append(say("saves-may-fence", machines=_some(names), count=len(names), speed=STORAGE_MB_S))
+    if names := [save.name for save in late if not save.fences]:
+        warnings.append(say("saves-may-time-out", machines=_some(names), count=len(names), speed=STORAGE_MB_S))
     if limit >= len(saves):
-        return StopPace(0, longest_s, tuple(filter(None, warnings)))
-    return StopPace(limit, longest_s, (*filter(None, warnings), say("stops-are-limited", limit=limit)))
+        return StopPace(0, longest_s, tuple(warnings))
+    return StopPace(limit, longest_s, (*warnings, say("stops-are-limited", limit=limit)))
 
 
-def _warning(code: str, saves: list[Save]) -> Message | None:
-    names = sorted(save.name for save in saves)
-    shown = ", ".join(names[:MAX_NAMES]) + (", …" if len(names) > MAX_NAMES else "")
-    return say(code, machines=shown, count=len(names), speed=STORAGE_MB_S) if names else None
+def _some(names: list[str]) -> str:
+    shown = ", ".join(sorted(names)[:MAX_NAMES])
+    return f"{shown}, …" if len(names) > MAX_NAMES else shown
