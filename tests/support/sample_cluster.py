@@ -95,6 +95,7 @@ def machine(
             memory_mb=memory_mb,
             information=information,
             drift=changes(vm),
+            persistent_online=not off,
         ),
         Resource(f"{key}-cfg", f"Virtual Machine Configuration {name}", key, "virtual-machine-configuration", resource),
         Resource(f"{key}-vm", f"Virtual Machine {name}", key, "virtual-machine", resource, (f"{key}-cfg",)),

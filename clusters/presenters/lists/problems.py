@@ -25,11 +25,18 @@ NEVER_FULL = 101  # percent
 @cached_until_change
 def problems_of(cluster: Cluster) -> tuple[ObjectProblem, ...]:
     """Return the problems, including planned work. Roles that an incident waits for belong to that."""
-    state, counts, causes = state_of(cluster), role_counts(cluster), open_causes(cluster)
-    affected = {role for cause in causes for role in cause.roles}
-    roles = (role for role in counts.with_issues.values() if role.id not in affected)
-    found = assess(state, roles, circumstances_of(cluster), _thresholds(cluster), assessed_at(cluster))
+    affected = {role for cause in open_causes(cluster) for role in cause.roles}
+    roles = (role for role in _suspect_roles(cluster) if role.id not in affected)
+    found = assess(state_of(cluster), roles, circumstances_of(cluster), _thresholds(cluster), assessed_at(cluster))
     return tuple(problem for problem in found if problem.standing is not Standing.USUAL)
+
+
+def _suspect_roles(cluster: Cluster) -> Iterable[Role]:
+    """Windows shows a role as just offline although it should run. During a phase, that is true of all roles."""
+    counts, phase = role_counts(cluster), power_phase(cluster)
+    if phase and phase.stage is not PowerStage.STARTED:
+        return counts.with_issues.values()
+    return (counts.with_issues | counts.awaited).values()
 
 
 def _thresholds(cluster: Cluster) -> Thresholds:
@@ -59,7 +66,7 @@ def down_roles(cluster: Cluster) -> tuple[Role, ...]:
     planned = {problem.identity for problem in problems_of(cluster) if problem.standing is Standing.PLANNED}
     by_state = [
         role
-        for role in _outside_phase(role_counts(cluster).with_issues.values(), phase)
+        for role in _outside_phase(_suspect_roles(cluster), phase)
         if is_down(role) and (RuleCode.ROLE_FAILED, Key(Role.kind, role.id)) not in planned
     ]
     by_state += phase.lost if phase else ()

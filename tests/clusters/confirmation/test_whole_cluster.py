@@ -154,7 +154,10 @@ def test_a_start_counts_the_roles_and_names_those_that_stay_off(alice, cluster):
     page = opened(alice, START)
     starting, *others = rows(page)
     assert (Block(page).answer, Block(page).tone) == (f"{starting[1]} roles will start", "")
-    assert [row[2:] for row in others] == [["DC-01, DEV-03", "No Auto Start"], ["DC-02", "Stopped earlier"]]
+    assert [row[2:] for row in others] == [
+        ["DC-01, DEV-03", "No Auto Start"],
+        ["DC-02, SQL-TST-02", "Stopped earlier"],
+    ]
 
 
 @pytest.mark.parametrize(
