@@ -71,5 +71,5 @@ def test_no_dutch_text_uses_an_unwanted_word() -> None:
 
 
 def _dutch(catalogue: Path) -> list[str]:
-    written = re.sub(r"%\(\w+\)s|--\w+|\w+=\w+|/\S+", "", catalogue.read_text(encoding="utf-8"))
+    written = re.sub(r"%\(\w+\)s|--[\w-]+|\w+=\w+|/\S+", "", catalogue.read_text(encoding="utf-8"))
     return re.findall(r'^msgstr(?:\[\d\])? "(.*)"$', written, re.MULTILINE)

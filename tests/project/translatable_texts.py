@@ -12,7 +12,7 @@ from tests.support.source_code import PRODUCT, ROOT, calls, modules
 WITHOUT_CONTEXT = frozenset(
     {"_", "gettext", "lazy", "gettext_lazy", "ngettext", "gettext_noop", "ngettext_lazy", "counted"}
 )
-WITH_CONTEXT = frozenset({"pgettext", "pgettext_lazy"})
+WITH_CONTEXT = frozenset({"pgettext", "pgettext_lazy", "npgettext_lazy"})
 TEXT = r"""u?("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')"""
 CALL = re.compile(rf"\b(gettext|ngettext|pgettext|_)\({TEXT}(?:, {TEXT})?")
 

@@ -93,7 +93,8 @@ def _as_phase(finding: Finding, power: Power, names: WallNames, settings: WallSe
     """The names of a few roles would suggest that the others run."""
     if power.stage is PowerStage.OFF_FROM_OUTSIDE:
         return replace(finding, detail="", stage=power.stage)
-    detail = f"{_('Longer than planned.')} {reason_of(power, settings)}".strip()
+    overdue = _("Longer than planned.")
+    detail = f"{overdue} {reason_of(power, settings)}".strip()
     return replace(
         finding, title=stage_title(power.stage, names.of_cluster), detail=detail, where="", stage=power.stage
     )

@@ -57,7 +57,7 @@ def _shutdown(sources: Sources) -> WholeCluster:
     state = sources.state
     table = groups_of_shutdown(state, sources.forecast.terminated)
     count = sum(node.state in IN_SERVICE for node in state.nodes())
-    servers = ngettext("The server stays on.", "The %(count)s servers stay on.", count) % {"count": count}
+    servers = ngettext("%(count)s server stays on.", "The %(count)s servers stay on.", count) % {"count": count}
     if Trait.FENCING in state.cluster.traits:
         stopping = _("Only Pacemaker and Corosync stop.")
     else:

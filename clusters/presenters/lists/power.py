@@ -3,44 +3,18 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from enum import StrEnum
 
-from clusters.contract.backend import PARTLY
-from clusters.domain import codec
 from clusters.domain.incidents.circumstances import RUNNING, PowerCycle
 from clusters.domain.incidents.conditions.power import START, STOPPED, PowerPhase, PowerStage
-from clusters.domain.incidents.lost_quorum import SERVICES_STOPPED, WITHOUT_QUORUM, is_missing
-from clusters.domain.items import Node, Role, key_of
-from clusters.domain.messages import Message
-from clusters.domain.placement.guest_nodes import hosts_among
+from clusters.domain.items import Role
 from clusters.domain.placement.recovery import by_priority
-from clusters.domain.states import NodeState, Priority, RoleState
-from clusters.domain.values.node_states import IN_SERVICE
-from clusters.incidents import history
-from clusters.ledger.snapshots import cluster_time
-from clusters.ledger.sources import MAIN
-from clusters.models import Cluster, Operation
-from clusters.presenters.current_state import cached_until_change, snapshot_of, state_of
-from clusters.presenters.lists.circumstances import assessed_at, power_phase, records_of, sources_of
+from clusters.domain.states import Priority, RoleState
+from clusters.models import Cluster, Incident, Operation
+from clusters.presenters.current_state import cached_until_change, state_of
+from clusters.presenters.lists.circumstances import assessed_at, power_phase, records_of
+from clusters.presenters.lists.servers import Server, Service, have_returned, servers_of
 
 RESULT_SHOWN = timedelta(hours=1)
-
-
-class Service(StrEnum):
-    """The state of the Cluster service, or of Pacemaker, on one server."""
-
-    RUNNING = "running"
-    WAITING = "waiting"  # for the quorum, or to join
-    STOPPED = "stopped"
-    UNKNOWN = "unknown"
-
-
-@dataclass(frozen=True, slots=True)
-class Server:
-    node: Node
-    responds: bool
-    service: Service
-    silent_since: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +38,7 @@ class Power:
     coming: tuple[Role, ...]  # of the expected ones: they wait, or are starting
     lost: tuple[Role, ...]  # of the expected ones: they did not come back
     ended_at: datetime | None = None  # of the start
+    have_servers_returned: bool = False  # all respond, after some have been silent
 
     @property
     def ran_before(self) -> int:
@@ -99,13 +74,17 @@ def power_of(cluster: Cluster) -> Power | None:
 
 @cached_until_change
 def finished_start(cluster: Cluster) -> Power | None:
-    """Return the result of a recent start after which all expected roles came back. It costs several queries."""
+    """Return the result of a recent start, while all its roles run and nothing has failed since. It takes queries."""
     if power_phase(cluster) or not state_of(cluster).cluster.has_quorum:
         return None
     cycle = records_of(cluster).power
     if cycle is None or cycle.formed_at is None or assessed_at(cluster) - cycle.formed_at > RESULT_SHOWN:
         return None
-    return _present(cluster, PowerPhase(PowerStage.STARTED, cycle))
+    start = _present(cluster, PowerPhase(PowerStage.STARTED, cycle))
+    if any(role.status not in RUNNING for role in start.expected):
+        return None
+    later = Incident.objects.filter(cluster=cluster, began_at__gt=start.ended_at, began_at__lte=assessed_at(cluster))
+    return None if later.exists() else start
 
 
 def _present(cluster: Cluster, phase: PowerPhase) -> Power:
@@ -113,6 +92,7 @@ def _present(cluster: Cluster, phase: PowerPhase) -> Power:
     operation = Operation.objects.filter(pk=number).first() if number.isdecimal() else None
     roles = [role for role in state_of(cluster).all(Role) if role.is_workload]
     expected, left_off = _ran_before(cluster, phase, roles)
+    servers = servers_of(cluster, phase.cycle.stop.at)
     has_formed = phase.cycle.formed_at is not None
     if has_formed:
         coming = tuple(role for role in phase.coming if role.is_workload)
@@ -125,13 +105,14 @@ def _present(cluster: Cluster, phase: PowerPhase) -> Power:
         who=operation.requested_by_name if operation else "",
         reason=operation.reason if operation else "",
         operation=operation,
-        servers=_servers(cluster),
+        servers=servers,
         expected=expected,
         left_off=left_off,
         not_stopped=() if has_formed else tuple(by_priority(filter(_may_run, roles))),
         coming=coming,
         lost=phase.lost,
         ended_at=_end_of_start(cluster, phase),
+        have_servers_returned=phase.stage in STOPPED and have_returned(cluster, servers, phase.cycle.stopped_at),
     )
 
 
@@ -164,46 +145,3 @@ def _end_of_start(cluster: Cluster, phase: PowerPhase) -> datetime | None:
     if phase.stage is not PowerStage.STARTED or formed_at is None:
         return None
     return records_of(cluster).returning(phase.cycle).last_return(formed_at + START) or formed_at
-
-
-def _servers(cluster: Cluster) -> tuple[Server, ...]:
-    snapshot = snapshot_of(cluster)
-    nodes = hosts_among(snapshot.state.nodes())
-    silence = _silence_of_all(cluster)
-    missing = [key_of(node) for node in nodes if not _has_responded(node)]
-    changed = history.unchanged_since(cluster.pk, snapshot.seq, missing)
-    servers = []
-    for node in nodes:
-        service = _service(node)
-        if not _has_responded(node):
-            servers.append(Server(node, False, service, changed.get(key_of(node))))
-        elif silence:
-            servers.append(Server(node, False, service if service is Service.STOPPED else Service.UNKNOWN, silence))
-        else:
-            servers.append(Server(node, True, service))
-    return tuple(servers)
-
-
-def _has_responded(node: Node) -> bool:
-    return node.state is NodeState.JOINING or not is_missing(node)
-
-
-def _service(node: Node) -> Service:
-    if node.state in IN_SERVICE:
-        return Service.RUNNING
-    if node.information.code in SERVICES_STOPPED:
-        return Service.STOPPED
-    if _has_responded(node):
-        return Service.WAITING
-    return Service.STOPPED if node.state is NodeState.DOWN else Service.UNKNOWN
-
-
-def _silence_of_all(cluster: Cluster) -> datetime | None:
-    """Return since when no server responds. The state still has their last answers then."""
-    main = next((source for source in sources_of(cluster) if source.name == MAIN), None)
-    if main is None or main.failing_since is None:
-        return None
-    error = codec.decode_as(Message, main.error)
-    if PARTLY in error.params or error.code in WITHOUT_QUORUM:
-        return None
-    return cluster_time(snapshot_of(cluster), main.failing_since)

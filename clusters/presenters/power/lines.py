@@ -23,7 +23,8 @@ from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.incidents.step_list import NextStep
 from clusters.presenters.incidents.steps import first_step
 from clusters.presenters.lists.issues import Issue
-from clusters.presenters.lists.power import Power, Service
+from clusters.presenters.lists.power import Power
+from clusters.presenters.lists.servers import Service
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.words import states
 from clusters.presenters.words.actions import action_label
@@ -93,9 +94,7 @@ def _now_starting(coming: Sequence[Role]) -> str:
 
 def _stopped_line(power: Power) -> PowerLine:
     if power.may_switch_off:
-        are_off = len(power.silent) == len(power.servers)
-        text = "" if are_off else _("You can switch the servers off now, and the storage last.")
-        return PowerLine(text, "circle-check", _("All roles have stopped."))
+        return PowerLine(_advice_for_servers(power), "circle-check", _("All roles have stopped."))
     if roles := power.not_stopped:
         title = ngettext("%(names)s was not seen to stop.", "%(names)s were not seen to stop.", len(roles))
         text = _("Check on the servers that no role runs before you switch them off.")
@@ -104,6 +103,14 @@ def _stopped_line(power: Power) -> PowerLine:
         text = ngettext("%(names)s waits for the other nodes.", "%(names)s wait for the other nodes.", len(waiting))
         return PowerLine(text % {"names": first_names(waiting)}, "hourglass", _("The cluster may start by itself."))
     return PowerLine(_("The nodes are leaving the cluster."), "hourglass", _("Keep the servers on."))
+
+
+def _advice_for_servers(power: Power) -> str:
+    if power.have_servers_returned:
+        return _("All servers respond again. Start the cluster when the storage is ready.")
+    if len(power.silent) == len(power.servers):
+        return ""
+    return _("You can switch the servers off now, and the storage last.")
 
 
 def _switch_on_lines(cluster: Cluster, power: Power) -> Iterator[PowerLine]:
@@ -132,7 +139,8 @@ def incident_lines(cluster: Cluster, issues: Sequence[Issue]) -> Iterator[PowerL
             text = _("Who stopped it is not known. It may have been UPS software.")
         label = _("Acknowledge…")
         if issue.seen_by:
-            text = f"{text} {_('Acknowledged by %(name)s') % {'name': issue.seen_by}}."
+            seen = _("Acknowledged by %(name)s") % {"name": issue.seen_by}
+            text = f"{text} {seen}."
             label = _("Open the incident")
         step = None
         if issue.cause and not moment_of(cluster):

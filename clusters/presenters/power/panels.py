@@ -12,7 +12,8 @@ from clusters.domain.incidents.conditions.power import STOPPED, PowerStage
 from clusters.domain.items import Role
 from clusters.domain.states import RoleState
 from clusters.models import Cluster
-from clusters.presenters.lists.power import Power, Server, Service
+from clusters.presenters.lists.power import Power
+from clusters.presenters.lists.servers import Server, Service
 from clusters.presenters.page_urls import page_url
 from clusters.presenters.power.lines import fences
 from clusters.presenters.words import states, values

@@ -61,7 +61,9 @@ def beginning(power: Power) -> Phrase:
     begun = phrase(wording, name=power.who, time=_time(power.since), age=age, reason=power.reason)
     if power.stage is PowerStage.OFF_FROM_OUTSIDE:
         count = len(power.servers)
-        text = ngettext("Its node left the cluster in order.", "All %(count)s nodes left the cluster in order.", count)
+        text = ngettext(
+            "%(count)s node left the cluster in order.", "All %(count)s nodes left the cluster in order.", count
+        )
         return joined(begun, plain(text % {"count": count}))
     if power.stage is PowerStage.STARTING and not power.reason:
         lasted = words.rough_duration(power.since - power.cycle.stop.at)

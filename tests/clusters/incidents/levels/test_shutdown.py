@@ -8,10 +8,12 @@ from clustermgr.backends.windows.observing import reader
 from clusters.domain.incidents.conditions.power import PowerStage
 from clusters.domain.operations import Status
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL
+from clusters.incidents.absences import absence_of
 from clusters.incidents.records import incident_of
 from clusters.models import Incident, NodeAbsence
 from clusters.presenters.incidents.steps import next_steps
-from clusters.presenters.lists.power import Service, finished_start, power_of
+from clusters.presenters.lists.power import finished_start, power_of
+from clusters.presenters.lists.servers import Service
 from clusters.presenters.lists.summary import summarize
 from clusters.presenters.pages.attention import attention_lines
 from tests.clusters.incidents.operated_clusters import OperatedSimulator, operated_windows
@@ -94,7 +96,7 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     lab.read_logs()
     power = power_of(lab.cluster)
     assert (power.who, names(power.expected), names(power.left_off)) == ("root", ["db", "files", "web"], ["lab"])
-    assert power.may_switch_off
+    assert (power.may_switch_off, power.have_servers_returned) == (True, False)
     assert [(one.responds, one.service) for one in power.servers] == [(True, Service.STOPPED)] * 3
     lab.outside("fail power N3")
     lab.wait_a_minute()
@@ -104,7 +106,7 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     assert len(power_of(lab.cluster).silent) == 3
     lab.outside("heal")
     assert headlines(lab, 120, 60) == ["Shut down"]
-    assert not power_of(lab.cluster).silent
+    assert power_of(lab.cluster).have_servers_returned
     assert headlines_of_start(lab) == {"Starting"}
     result = finished_start(lab.cluster)
     assert (result.back, names(result.left_off), result.who) == (3, ["lab"], "root")
@@ -129,7 +131,8 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     lab.outside("heal")
     assert headlines(lab, 120, 60) == ["Shut down from outside"]
     assert headlines_of_start(lab) == {"Starting"}
-    assert (open_incidents(), Incident.objects.count(), NodeAbsence.objects.count()) == ([], 1, 0)
+    assert (open_incidents(), Incident.objects.count()) == ([], 1)
+    assert all(absence_of(row).is_inquiry for row in NodeAbsence.objects.all())
 
 
 def test_a_power_cut_of_all_nodes_is_no_shutdown(lab):
@@ -198,8 +201,35 @@ def test_a_cluster_with_a_node_that_was_off_before_is_shut_down_too(lab):
 
 
 def test_a_long_shutdown_from_outside_takes_over_the_incidents_of_its_roles(lab):
-    lab.outside("set vm db offline=shut-down\nfail guest-slow db seconds=200\nstop-cluster")
-    headlines(lab, 300, 20)
+    lab.outside("set vm db offline=shut-down\nfail guest-slow db seconds=160\nstop-cluster")
+    shown = headlines(lab, 300, 20)
+    assert isinstance(lab, OperatedSimulator) or "Nothing is down" not in shown  # it wants no role online meanwhile
     lab.read_logs()
     (incident,) = open_incidents()
     assert {"db", "files", "web"} <= set(names(incident.roles))
+
+
+def test_a_server_keeps_the_time_of_its_silence_when_another_one_returns(lab):
+    shut_down(lab)
+    lab.outside("fail power N3")
+    lab.wait_an_hour()
+    lab.outside(POWER_OFF)
+    lab.wait_an_hour()
+    before = {one.node.name: one.silent_since for one in power_of(lab.cluster).silent}
+    assert before["N3"] < before["N2"]
+    lab.outside("heal\nfail power N2 N3")
+    lab.wait_a_minute()
+    del before["N1"]
+    assert {one.node.name: one.silent_since for one in power_of(lab.cluster).silent} == before
+
+
+def test_the_result_of_a_start_is_no_news_after_a_failure(lab):
+    shut_down(lab)
+    headlines_of_start(lab)
+    assert finished_start(lab.cluster)
+    lab.outside("fail power N3")
+    lab.wait_a_minute()
+    lab.outside("heal")
+    lab.wait_a_minute()
+    lab.wait_a_minute()
+    assert (summarize(lab.cluster).headline, finished_start(lab.cluster)) == ("Nothing is down", None)

@@ -20,7 +20,8 @@ from clusters.models import Cluster
 from clusters.operations import services
 from clusters.presenters.current_state import load_state_once
 from clusters.presenters.dashboard.activity import newest, recent_incidents
-from clusters.presenters.lists.power import Server, Service, power_of
+from clusters.presenters.lists.power import power_of
+from clusters.presenters.lists.servers import Server, Service
 from clusters.presenters.pages.overview import present_overview
 from clusters.presenters.pages.status_strip import present_strip
 from clusters.presenters.pages.tree import cluster_item, flatten
