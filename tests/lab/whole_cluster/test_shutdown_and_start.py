@@ -103,9 +103,12 @@ async def test_a_console_that_returns_after_the_boot_does_not_shut_the_cluster_d
 
 @pytest.mark.timeout(600)
 async def test_roles_start_again_if_the_console_dies_before_it_stops_pacemaker(lab, operator, machines):
-    await operator.die_during(StopCluster(), before="stop pacemaker")
+    key = await operator.die_during(StopCluster(), before="stop pacemaker")
     lab.wait_until(lambda: not any(lab.runs(name, *HOSTS) for name in machines))
     lab.wait_until(lambda: all(lab.runs(name, *HOSTS) for name in machines), patience_s=400)
+    await operator.restart()
+    assert await operator.carry_out(StopCluster(), key) == SUCCEEDED
+    assert_shut_down(lab, operator)
 
 
 async def test_a_node_that_stays_off_is_named_and_fenced(lab, operator, machines):
