@@ -15,6 +15,7 @@ from django.utils.translation import ngettext
 from clustermgr.alerts.domain.stages import AlertStage
 from clusters.domain.incidents.incident import NOT_SERVING, AffectedRole, IncidentOutcome
 from clusters.domain.incidents.incident import Incident as Value
+from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.incidents.node_causes import NodeCause
 from clusters.domain.incidents.rules import IncidentLevel, RuleCode
 from clusters.domain.state import State
@@ -132,9 +133,19 @@ def subject(incident: Value, is_over: bool, names: Names) -> str:
     if is_over:
         title = _("Over: %(title)s") % {"title": title}
     if incident.workloads:
-        outcome = _short_outcome(incident.workloads)
+        outcome = _outcome_of_shutdown(incident) or _short_outcome(incident.workloads)
         title = f"{title}, {outcome}" if is_over else f"{title}: {outcome}"
     return one_line(title)
+
+
+def _outcome_of_shutdown(incident: Value) -> str:
+    """No restart is under way after a shutdown, so none is counted until a role runs."""
+    if incident.rule != RuleCode.NOT_BACK and incident.summary.code != SHUT_DOWN_OUTSIDE:
+        return ""
+    if any(role.state not in (IncidentOutcome.WAITING, IncidentOutcome.FAILED) for role in incident.workloads):
+        return ""
+    count = len(incident.workloads)
+    return ngettext("%(count)s role down", "%(count)s roles down", count) % {"count": count}
 
 
 def _short_outcome(roles: Sequence[AffectedRole]) -> str:

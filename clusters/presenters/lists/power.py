@@ -38,7 +38,7 @@ class Power:
     coming: tuple[Role, ...]  # of the expected ones: they wait, or are starting
     lost: tuple[Role, ...]  # of the expected ones: they did not come back
     ended_at: datetime | None = None  # of the start
-    have_servers_returned: bool = False  # all respond, after some have been silent
+    have_servers_returned: bool = False  # at least one, after it has been silent
 
     @property
     def ran_before(self) -> int:

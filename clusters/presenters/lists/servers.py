@@ -80,15 +80,15 @@ def servers_of(cluster: Cluster, shutdown: datetime) -> tuple[Server, ...]:
 
 
 def have_returned(cluster: Cluster, servers: Sequence[Server], stopped_at: datetime | None) -> bool:
-    """Return whether all servers respond, after some have been silent since the cluster stopped."""
-    if stopped_at is None or not all(server.responds for server in servers):
+    """Return whether a server responds that has been silent since the cluster stopped."""
+    responding = [server.node.id for server in servers if server.responds]
+    if stopped_at is None or not responding:
         return False
-    snapshot = snapshot_of(cluster)
-    ends = (cluster_time(snapshot, outage.ended_at) for outage in _outages(cluster) if outage.ended_at)
-    if any(end > stopped_at + SHORTEST_BOOT for end in ends):
+    if _last_silence(cluster, stopped_at + SHORTEST_BOOT):
         return True
-    changes = Change.objects.filter(cluster=cluster, kind=Node.kind, at__gt=stopped_at, seq__lte=snapshot.seq)
-    nodes = (codec.decode_as(Node, stored) for stored in changes.values_list("after", flat=True) if stored)
+    changes = Change.objects.filter(cluster=cluster, kind=Node.kind, key__in=responding)
+    since_stop = changes.filter(at__gt=stopped_at, seq__lte=snapshot_of(cluster).seq)
+    nodes = (codec.decode_as(Node, stored) for stored in since_stop.values_list("after", flat=True) if stored)
     return not all(map(_has_responded, nodes))
 
 
@@ -125,13 +125,13 @@ def _outages(cluster: Cluster) -> list[Outage]:
     return [outage for outage in reversed(newest) if outage.error]
 
 
-def _last_silence(cluster: Cluster, shutdown: datetime) -> Silence | None:
+def _last_silence(cluster: Cluster, since: datetime) -> Silence | None:
     """Outages that follow each other at once differ only in their error."""
     snapshot, silence = snapshot_of(cluster), None
     for outage in _outages(cluster):
         began_at = cluster_time(snapshot, outage.began_at)
         ended_at = cluster_time(snapshot, outage.ended_at) if outage.ended_at else None
-        if not _is_of_all(outage.error) or (ended_at and ended_at < shutdown):
+        if not _is_of_all(outage.error) or (ended_at and ended_at < since):
             continue
         if silence and silence.ended_at == began_at:
             began_at = silence.began_at

@@ -106,6 +106,8 @@ def _stopped_line(power: Power) -> PowerLine:
 
 
 def _advice_for_servers(power: Power) -> str:
+    if power.have_servers_returned and power.silent:
+        return _("No response from %(names)s.") % {"names": first_names([server.node for server in power.silent])}
     if power.have_servers_returned:
         return _("All servers respond again. Start the cluster when the storage is ready.")
     if len(power.silent) == len(power.servers):

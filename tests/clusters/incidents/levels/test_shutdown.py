@@ -100,7 +100,8 @@ def test_the_whole_job_shows_nothing_red_and_sends_no_alert(lab):
     assert [(one.responds, one.service) for one in power.servers] == [(True, Service.STOPPED)] * 3
     lab.outside("fail power N3")
     lab.wait_a_minute()
-    assert [one.node.name for one in power_of(lab.cluster).silent] == ["N3"]
+    power = power_of(lab.cluster)
+    assert ([one.node.name for one in power.silent], power.have_servers_returned) == (["N3"], False)
     lab.outside(POWER_OFF)
     lab.wait_an_hour()
     assert len(power_of(lab.cluster).silent) == 3
@@ -122,7 +123,7 @@ def test_a_stop_from_outside_is_one_incident_that_offers_the_start(lab):
     assert {"db", "files", "web"} <= set(names(open_incidents()[0].roles))
     incident, alert = lab.alarms()
     assert incident == OUTSIDE
-    assert alert.startswith("[Simulated] LAB was shut down from outside the console")
+    assert alert == "[Simulated] LAB was shut down from outside the console: 3 roles down"
     assert lab.severities[-1] == CRITICAL
     assert next_steps(lab.cluster, open_incidents()[0], {})[0].label == "Start cluster…"
     assert names(power_of(lab.cluster).expected) == ["db", "files", "web"]
@@ -219,6 +220,7 @@ def test_a_server_keeps_the_time_of_its_silence_when_another_one_returns(lab):
     assert before["N3"] < before["N2"]
     lab.outside("heal\nfail power N2 N3")
     lab.wait_a_minute()
+    assert power_of(lab.cluster).have_servers_returned
     del before["N1"]
     assert {one.node.name: one.silent_since for one in power_of(lab.cluster).silent} == before
 

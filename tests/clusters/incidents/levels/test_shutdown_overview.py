@@ -131,6 +131,15 @@ def test_a_role_that_does_not_come_back_has_its_cause_and_its_step(night):
     assert strip() == "Critical web did not come back."
 
 
+def test_servers_that_have_booted_are_not_to_be_switched_off(night):
+    shut_down(night)
+    night.outside("fail power N1 N2 N3")
+    night.outside("heal\nfail power N3", seconds=300)
+    assert "All roles have stopped. No response from N3." in overview()
+    night.outside("heal", seconds=300)
+    assert "All roles have stopped. All servers respond again." in overview()
+
+
 def test_a_node_that_stays_off_is_named(night):
     shut_down(night)
     night.outside("fail power N3")
