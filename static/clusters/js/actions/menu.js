@@ -13,12 +13,11 @@
     if (!address && (!page().selectionQuery || !document.body.dataset.menu)) return;
     const number = ++latestMenuRequest;
     const url = address || `${document.body.dataset.menu}?${page().selectionQuery('key')}`;
-    const [answer, text] = await request(url);
     /* Since the request, the user has opened another menu, clicked elsewhere, pressed Escape or selected another row. */
-    if (number !== latestMenuRequest || (source.matches('.row') && !page().selected().includes(source.dataset.id)))
-      return;
-    if (answer?.status === 401) location.reload();
-    if (!answer?.ok) return;
+    const isWanted = () =>
+      number === latestMenuRequest && (!source.matches('.row') || page().selected().includes(source.dataset.id));
+    const text = await page().request(url, { control: source.matches('[data-acts]') ? source : null, isWanted });
+    if (text === null) return;
     closeSubmenus(menu);
     fill(menu, text, url);
     opener = source;
@@ -27,14 +26,6 @@
     const pane = source.closest('#actions')?.getBoundingClientRect();
     moveTo(menu, pane ? pane.left - menu.offsetWidth - 4 : x, pane ? source.getBoundingClientRect().top - 6 : y);
     (byKeyboard ? items(menu)[0] : menu)?.focus();
-  };
-  const request = async (address) => {
-    try {
-      const answer = await fetch(address, { headers: { 'HX-Request': 'true' } });
-      return [answer, await answer.text()];
-    } catch {
-      return [null, ''];
-    }
   };
   const fill = (box, text, url) => {
     box.dataset.url = url;
@@ -77,9 +68,10 @@
     const number = ++latestSubmenuRequest;
     openItems.set(parent, item);
     item.setAttribute('aria-expanded', 'true');
-    const [answer, text] = await request(item.dataset.sub);
-    if (number !== latestSubmenuRequest) return;
-    if (!answer?.ok) {
+    const isWanted = () => number === latestSubmenuRequest;
+    const text = await page().request(item.dataset.sub, { control: item, isWanted });
+    if (!isWanted()) return;
+    if (text === null) {
       closeSubmenus(parent);
       return;
     }
@@ -250,20 +242,25 @@
     }
     const item = event.target.closest('[role="menuitem"]');
     /* Return the focus first: a dialog returns it to the element that had it before, which must be visible. */
-    if (item && item.getAttribute('aria-disabled') !== 'true') setTimeout(closeMenu, 0);
+    if (item && item.getAttribute('aria-disabled') !== 'true' && !item.matches('[data-busy]')) setTimeout(closeMenu, 0);
   };
   for (const box of boxes) box.addEventListener('click', handleClick);
+  for (const box of boxes)
+    for (const name of ['htmx:beforeOnLoad', 'htmx:sendError', 'htmx:timeout'])
+      box.addEventListener(name, () => closeMenu());
   document.addEventListener(
     'keydown',
     (event) => {
-      if (event.key === 'Escape') latestMenuRequest += 1;
+      if (event.key !== 'Escape') return;
+      latestMenuRequest += 1;
+      if (!dialog.open) latestDialogRequest?.abort();
     },
     true,
   );
   document.addEventListener(
     'pointerdown',
-    () => {
-      latestMenuRequest += 1;
+    (event) => {
+      if (!event.target.closest('[data-busy]')) latestMenuRequest += 1;
     },
     true,
   );
@@ -304,20 +301,31 @@
   };
   /* Only the dialog that was requested last is opened. An open dialog is replaced only by answers to its own requests, so that
      users confirm only what they have read. Other answers, such as errors, are shown when it is closed. */
-  let latestDialogRequest = null;
+  let latestDialogRequest = null,
+    sending = null;
+  const ownRequests = new Set(),
+    titles = new WeakMap();
   document.addEventListener('htmx:beforeRequest', (event) => {
     const { target, requestConfig, xhr } = event.detail;
-    if (target === dialog && requestConfig.verb === 'get') latestDialogRequest = xhr;
+    if (target !== dialog) return;
+    if (requestConfig.verb === 'get') latestDialogRequest = xhr;
+    if (!dialog.contains(requestConfig.elt)) return;
+    if (requestConfig.verb !== 'get') sending = xhr;
+    ownRequests.add(xhr);
+    titles.set(xhr, dialog.querySelector('#dialog-title')?.textContent ?? '');
   });
   document.addEventListener('htmx:beforeSwap', (event) => {
     const { target, requestConfig, xhr, serverResponse } = event.detail;
     if (target !== dialog) return;
-    /* Another kind of move is not shown after its dialog was closed. */
-    const isAbandoned = requestConfig.elt.matches('.move-kinds') && !(dialog.open && requestConfig.elt.isConnected);
-    const isOutdated = isAbandoned || (requestConfig.verb === 'get' && xhr !== latestDialogRequest);
-    const isInUse = dialog.open && !dialog.contains(requestConfig.elt);
+    /* A dialog that was closed stays closed, and one that was sent waits for that answer. */
+    const isOwn = dialog.open && ownRequests.delete(xhr),
+      isAbandoned = titles.has(xhr) && !isOwn,
+      isSending = isOwn && sending && sending.readyState !== XMLHttpRequest.DONE;
+    const isOutdated = isAbandoned || (requestConfig.verb === 'get' && (xhr !== latestDialogRequest || isSending));
+    const isInUse = dialog.open && !isOwn;
+    if (isAbandoned && requestConfig.verb !== 'get' && xhr.status !== 204) page().showLateRefusal(titles.get(xhr));
     if (isOutdated || isInUse) event.detail.shouldSwap = false;
-    if (isInUse && !isOutdated)
+    if (isInUse && !isOutdated && xhr.status !== 204)
       dialog.addEventListener(
         'close',
         () => window.htmx.swap(dialog, serverResponse, { swapStyle: 'innerHTML' }, { eventInfo: { target: dialog } }),
@@ -326,7 +334,10 @@
   });
   /* Empty a closed dialog. Otherwise, its forecast would be updated every few seconds. */
   dialog.addEventListener('close', () => {
-    if (!dialog.open) dialog.replaceChildren();
+    if (dialog.open) return;
+    dialog.replaceChildren();
+    ownRequests.clear();
+    sending = null;
   });
   document.addEventListener('htmx:afterSwap', (event) => {
     if (event.detail.target !== dialog) return;

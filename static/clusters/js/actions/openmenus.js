@@ -5,9 +5,7 @@
 
   const update = async (box) => {
     const url = box.dataset.url;
-    const request = fetch(url, { headers: { 'HX-Request': 'true' } })
-      .then((answer) => (answer.ok ? answer.text() : ''))
-      .catch(() => ''); /* not connected: the page shows this in the band at the top */
+    const request = window.clusterConsole.request(url, { isQuiet: true });
     latestRequests.set(box, request);
     const text = await request;
     if (!text || latestRequests.get(box) !== request || box.hidden || box.dataset.url !== url) return;

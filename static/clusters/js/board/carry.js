@@ -4,7 +4,6 @@
   const page = window.clusterConsole,
     main = document.getElementById('main'),
     bar = () => document.getElementById('carrying'),
-    ANSWER_WITHIN = 15e3,
     REPEAT_AFTER = 1500,
     DRAG_AFTER = 6;
   let carried = null; /* the ids of the roles, the tile, and what the server has answered */
@@ -31,11 +30,7 @@
   /* Ask the server whether the roles fit. */
   const load = async (mine) => {
     const query = new URLSearchParams(mine.ids.map((id) => ['key', id]));
-    const answer = await fetch(`${main.dataset.answers}?${query}`, {
-      headers: { 'HX-Request': 'true' },
-      signal: AbortSignal.timeout(ANSWER_WITHIN),
-    }).catch(() => null);
-    const text = answer?.ok && !answer.redirected ? await answer.text().catch(() => '') : '';
+    const text = await page.request(`${main.dataset.answers}?${query}`, { isWanted: () => carried === mine });
     if (carried !== mine) return;
     if (!text) {
       stop();
@@ -96,7 +91,7 @@
     const answer = event.target.closest('[data-dialog]');
     if (!answer) return;
     stop(true); /* the dialog returns the focus to the tile */
-    window.htmx.ajax('GET', answer.dataset.dialog, { target: '#dialog', swap: 'innerHTML' });
+    window.htmx.ajax('GET', answer.dataset.dialog, { target: '#dialog', swap: 'innerHTML', event });
   });
 
   /* Keys */

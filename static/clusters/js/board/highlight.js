@@ -5,8 +5,7 @@
     main = document.getElementById('main'),
     field = main.querySelector('[data-highlight]'),
     TYPING_PAUSE = 250,
-    REPEAT_AFTER = 1500,
-    ANSWER_WITHIN = 15e3;
+    REPEAT_AFTER = 1500;
   let found = null /* the ids of nodes with a match; null until the server has answered */,
     timer = 0;
 
@@ -22,23 +21,20 @@
     }
   };
 
-  const load = async () => {
+  const load = async (isQuiet) => {
     timer = 0;
     const wanted = text();
-    const answer = await fetch(
-      `${main.dataset.matches}?${new URLSearchParams({ q: wanted, at: document.body.dataset.moment ?? '' })}`,
-      {
-        headers: { 'X-Requested-With': 'live' },
-        signal: AbortSignal.timeout(ANSWER_WITHIN),
-      },
-    ).catch(() => null);
-    const nodes = answer?.ok && !answer.redirected ? await answer.json().catch(() => null) : null;
-    if (!nodes || wanted !== text()) return;
-    found = new Set(nodes);
+    const query = new URLSearchParams({ q: wanted, at: document.body.dataset.moment ?? '' });
+    const nodes = await page.request(`${main.dataset.matches}?${query}`, {
+      isQuiet,
+      isWanted: () => wanted === text(),
+    });
+    if (!nodes) return;
+    found = new Set(JSON.parse(nodes));
     highlight();
   };
   const loadAfter = (pause) => {
-    if (main.querySelector('.look-patterns') && text()) timer ||= setTimeout(load, pause);
+    if (main.querySelector('.look-patterns') && text()) timer ||= setTimeout(load, pause, pause === REPEAT_AFTER);
   };
   field.addEventListener('input', () => {
     clearTimeout(timer);

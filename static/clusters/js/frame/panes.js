@@ -1,6 +1,5 @@
 /* The panes of a page: their sizes, moving between them with F6, the tree, and the pane of recent operations. */
 (() => {
-  const ANSWER_WITHIN = 15e3;
   const root = document.documentElement;
   const store = (name, value) => {
     try {
@@ -122,18 +121,18 @@
       document.cookie = `opened=${open ? item.id : ''}; path=/; max-age=31536000; samesite=lax`;
   };
   /* Load the lines below a cluster. Return whether they are on the page. */
+  const loadingBranches = new Set();
   const loadBranch = async (item) => {
-    try {
-      const answer = await fetch(item.dataset.branch, { signal: AbortSignal.timeout(ANSWER_WITHIN) });
-      const parts = new DOMParser().parseFromString(await answer.text(), 'text/html'),
-        branch = parts.querySelector('[data-branch] > [role="group"]');
-      if (!answer.ok || !branch) return false;
-      if (!item.querySelector('[role="group"]')) item.append(branch);
-      window.clusterConsole.catchUp?.(parts.getElementById('branch-at').dataset.position);
-      return true;
-    } catch {
-      return false; /* not connected: the page shows this in the band at the top */
-    }
+    if (loadingBranches.has(item)) return false;
+    loadingBranches.add(item);
+    const text = await window.clusterConsole.request(item.dataset.branch);
+    loadingBranches.delete(item);
+    const parts = new DOMParser().parseFromString(text ?? '', 'text/html'),
+      branch = parts.querySelector('[data-branch] > [role="group"]');
+    if (!branch) return false;
+    if (!item.querySelector('[role="group"]')) item.append(branch);
+    window.clusterConsole.catchUp?.(parts.getElementById('branch-at').dataset.position);
+    return true;
   };
   const setExpanded = async (item, open) => {
     if (!item.hasAttribute('aria-expanded')) return;

@@ -51,15 +51,25 @@
 
   /* Load details and actions. Only the answer to the latest request is used, so each request loads all outdated parts. A
      failed request is repeated after the next message from the server. */
-  const ANSWER_WITHIN = 15e3,
+  const HIDE_AFTER = 300,
     outdatedParts = new Set();
   let latestRequest = 0,
     timer = 0,
     isLoading = false,
     mustRepeat = false,
     areActionsCurrent = true,
-    pressedAction = '';
-  const fetchSelection = async () => {
+    pressedAction = '',
+    isAwaited = false,
+    hiding = 0;
+  /* Details and actions of the previous selection are hidden if the new ones are late, or could not be loaded. */
+  const markPrevious = (mark) => {
+    clearTimeout(hiding);
+    hiding = 0;
+    if (mark) document.documentElement.dataset.selection = mark;
+    else delete document.documentElement.dataset.selection;
+  };
+  const showsPrevious = () => Boolean(hiding || document.documentElement.dataset.selection);
+  const fetchSelection = async (control = null) => {
     clearTimeout(timer);
     timer = 0;
     mustRepeat = false;
@@ -70,13 +80,23 @@
     for (const name of ['tab', 'period', 'cause']) if (params().get(name)) query.set(name, params().get(name));
     if (main.dataset.one !== undefined) query.set('alone', '1');
     if (main.dataset.list) query.set('list', main.dataset.list);
+    const isWanted = () => request === latestRequest,
+      isQuiet = !isAwaited;
+    isAwaited = false;
     try {
-      const answer = await fetch(`${root.dataset.select}?${query}`, {
-        headers: { 'HX-Request': 'true' },
-        signal: AbortSignal.timeout(ANSWER_WITHIN),
+      const text = await window.clusterConsole.request(`${root.dataset.select}?${query}`, {
+        control,
+        isQuiet,
+        isWanted,
       });
-      const text = await answer.text();
-      if (!answer.ok || request !== latestRequest) return;
+      if (!isWanted()) return;
+      if (text === null) {
+        pressedAction = '';
+        if (showsPrevious()) markPrevious('failed');
+        return;
+      }
+      if (document.documentElement.dataset.selection === 'failed') window.clusterConsole.hideFailure();
+      markPrevious('');
       const parts = new DOMParser().parseFromString(text, 'text/html'),
         requested = [...outdatedParts];
       if (!timer && !mustRepeat) outdatedParts.clear();
@@ -86,8 +106,6 @@
         window.clusterConsole.catchUp?.(parts.getElementById('selection-at').dataset.position);
       lastState = stateOfSelection();
       if (areActionsCurrent) runPressedAction();
-    } catch {
-      /* not connected: the page shows this in the band at the top */
     } finally {
       if (request === latestRequest) isLoading = false;
       if (request === latestRequest && mustRepeat) load(100, []);
@@ -108,6 +126,9 @@
       event.preventDefault();
       event.stopImmediatePropagation();
       pressedAction = action.id;
+      if (isLoading || timer) return;
+      isAwaited = true; /* the last request has failed */
+      fetchSelection();
     },
     true,
   );
@@ -138,8 +159,12 @@
   for (const name of ['keydown', 'keyup', 'pointerdown'])
     document.addEventListener(name, (event) => (isKeyHeld = Boolean(event.repeat)), true);
   const select = (ids, row, all = false) => {
+    const before = String(selectionQuery('sel'));
     selected = new Set(ids);
     isAllSelected = all;
+    isAwaited = true;
+    if (String(selectionQuery('sel')) !== before || showsPrevious())
+      hiding ||= setTimeout(markPrevious, HIDE_AFTER, 'loading');
     latestRequest += 1; /* ignore answers about the previous selection */
     isLoading = areActionsCurrent = false;
     pressedAction = '';
@@ -308,7 +333,8 @@
     if (main.dataset.one !== undefined) location.reload();
     else {
       outdatedParts.add('details');
-      fetchSelection();
+      isAwaited = true;
+      fetchSelection(tab ?? period ?? cause);
     }
   });
   document.addEventListener('keydown', (event) => {
@@ -349,7 +375,8 @@
       address = new URL(location.href),
       requestedTarget = target();
     if (requestedTarget) address.searchParams.set('target', requestedTarget);
-    const answer = await fetch(address, { headers: { 'X-Requested-With': 'live' } }).catch(() => null);
+    const options = { headers: { 'X-Requested-With': 'live' }, signal: AbortSignal.timeout(15e3) };
+    const answer = await fetch(address, options).catch(() => null);
     const text = answer?.ok ? await answer.text().catch(() => '') : '';
     if (!text || request !== latestFaultRequest) return;
     if (target() !== requestedTarget) {

@@ -6,33 +6,62 @@
     failed = band.querySelector('[data-band="failed"]');
   const isOwn = (target, answer) =>
     Boolean(target.closest('#dialog, .forecast-panel')) && /^\s*<(form|div|p)\b/.test(answer);
-  const showError = (status, element, answer) => {
-    const reason = new DOMParser().parseFromString(answer, 'text/html').getElementById('outage-reason');
-    failed.querySelector('[data-band-reason]').textContent = reason?.textContent ?? '';
-    failed.querySelector('[data-band-status]').textContent = status;
+  const textOf = (name) => band.querySelector(`[data-band="${name}"]`);
+  const show = (name, element) => {
     if (dialog.open && dialog.contains(element)) {
       const note = document.createElement('p');
       note.className = 'note crit';
       note.setAttribute('role', 'alert');
-      note.textContent = failed.textContent;
+      note.textContent = textOf(name).textContent;
       dialog.querySelector('.dialog-body [role="alert"]')?.remove();
       dialog.querySelector('.dialog-body')?.prepend(note);
+      note.scrollIntoView({ block: 'nearest' });
     } else if (!document.body.classList.contains('stale')) {
-      for (const text of band.querySelectorAll('[data-band]')) text.hidden = text !== failed;
+      for (const text of band.querySelectorAll('[data-band]')) text.hidden = text !== textOf(name);
+      band.dataset.ofRequest = name;
       band.hidden = false;
     }
   };
-  const clear = () => {
-    if (band.hidden || failed.hidden) return;
-    failed.hidden = band.hidden = true;
+  const showSilence = (element, { mayHaveArrived = false } = {}) =>
+    show(mayHaveArrived ? 'uncertain' : 'silent', element);
+  const showFailure = (status, element, answer) => {
+    if (!status) return showSilence(element);
+    const reason = new DOMParser().parseFromString(answer, 'text/html').getElementById('outage-reason');
+    failed.querySelector('[data-band-reason]').textContent = reason?.textContent ?? '';
+    failed.querySelector('[data-band-status]').textContent = status;
+    show('failed', element);
   };
+  const showLateRefusal = (title) => {
+    band.querySelector('[data-band-title]').textContent = title;
+    show('refused-late', null);
+  };
+  const hideFailure = () => {
+    if (!band.dataset.ofRequest) return;
+    textOf(band.dataset.ofRequest).hidden = band.hidden = true;
+    delete band.dataset.ofRequest;
+  };
+  const showWaiting = () => band.hidden && show('waiting', null);
+  const hideWaiting = () => band.dataset.ofRequest === 'waiting' && hideFailure();
+  band.querySelector('[data-dismiss]').addEventListener('click', hideFailure);
+
+  let failedPath = '';
   document.addEventListener('htmx:beforeSwap', (event) => {
     const { target, xhr, serverResponse, requestConfig } = event.detail;
-    /* The count of requests is read every few seconds, which must not hide an error before it was read. */
-    if (xhr.status < 400 && target.id !== 'approval-count') clear();
+    /* Other polls must not hide an error before it was read. */
+    const isNews = window.clusterConsole.isStartedByUser(requestConfig) || requestConfig.path === failedPath;
+    if (xhr.status < 400 && isNews) hideFailure();
     if (xhr.status < 400 || isOwn(target, serverResponse)) return;
     event.detail.shouldSwap = false;
     event.stopImmediatePropagation();
-    showError(xhr.status, requestConfig.elt, serverResponse);
+    failedPath = requestConfig.path;
+    showFailure(xhr.status, requestConfig.elt, serverResponse);
+  });
+  Object.assign(window.clusterConsole, {
+    showFailure,
+    showSilence,
+    showLateRefusal,
+    hideFailure,
+    showWaiting,
+    hideWaiting,
   });
 })();

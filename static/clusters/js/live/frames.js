@@ -10,7 +10,9 @@
     ' ',
   );
   const OWN_ELEMENTS =
-    'menu submenu dialog outcome plan-form find keys person said band live printed acknowledgement'.split(' ');
+    'menu submenu dialog outcome plan-form find keys person said band request-bar live printed acknowledgement'.split(
+      ' ',
+    );
   const PRESSED_BY_USER = '[data-ops], [data-theme-set], [data-contrast-set], [data-density-set], [data-separator-set]';
   const isOpenCommand = (old, fresh) =>
     old.matches('.command-panel') && !old.hidden && old.getAttribute('hx-post') === fresh.getAttribute('hx-post');

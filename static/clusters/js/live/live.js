@@ -248,9 +248,10 @@
   const showBand = (name) => {
     for (const text of findBand().querySelectorAll('[data-band]')) text.hidden = text.dataset.band !== name;
     findBand().hidden = false;
+    delete findBand().dataset.ofRequest;
   };
   const hideBand = () => {
-    if (body.classList.contains('stale')) return;
+    if (body.classList.contains('stale') || findBand().dataset.ofRequest) return;
     findBand().hidden = true;
   };
   const lastMessageAt = () => window.clusterConsole.now() - (Date.now() - lastMessage);

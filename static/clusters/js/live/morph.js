@@ -16,6 +16,7 @@
       if (old.getAttribute(name) !== value && !rules.keepsAttribute(name, old)) old.setAttribute(name, value);
     }
     for (const name of old.getAttributeNames()) {
+      if (name.endsWith('-busy') && old.hasAttribute('data-busy')) continue;
       if (!fresh.hasAttribute(name) && !rules.keepsAttribute(name, old)) old.removeAttribute(name);
     }
   };

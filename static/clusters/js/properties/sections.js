@@ -55,6 +55,13 @@
     markSection();
   });
   dialog.addEventListener('properties-shown', markSection);
+  /* The settings that were read meanwhile arrive as a new form. */
+  let searched = '';
+  dialog.addEventListener('htmx:beforeSwap', () => (searched = dialog.querySelector('[data-find-setting]')?.value));
+  dialog.addEventListener('htmx:afterSwap', ({ target }) => {
+    const field = target === dialog && searched && dialog.querySelector('[data-find-setting]');
+    if (field) find((field.value = searched));
+  });
   /* A pencil or an address names the setting that it changes. The focus comes last: htmx sets it, too. */
   document.addEventListener('htmx:afterSettle', ({ detail }) => {
     const form = detail.target === dialog && dialog.querySelector('form.properties');
