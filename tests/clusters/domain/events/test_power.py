@@ -10,6 +10,8 @@ from clusters.domain.incidents.conditions.power import (
     FAILED_TO_START,
     NOT_BACK,
     PowerStage,
+    after_shutdown,
+    of_phase,
     phase_of,
 )
 from clusters.domain.incidents.incident import Standing, problem_of
@@ -186,6 +188,55 @@ def test_the_start_hides_no_failure_that_is_due():
     missed = problem_of(RuleCode.PATCHING_MISSED, INFO, say("missed"))
     state = cluster(OFF, replace(VOLUME, state=DiskState.FAILED))
     assert found(state, started(MINUTE, "web"), reported=(missed,))[1:] == ["patching-missed LAB", "volume-failed vol"]
+
+
+def test_a_quorum_that_is_lost_during_the_start_is_a_failure():
+    assert found(cluster(STOPPED, OFF), started(MINUTE, "web")) == ["quorum LAB"]
+    assert stage(cluster(UNSEEN, OFF), started(MINUTE, "web")) is PowerStage.STARTING
+
+
+def test_servers_may_be_silent_until_the_cluster_has_formed():
+    starting = "out-of-service LAB planned 14"
+    requested = Records(power=cycle(start=REQUEST, is_starting=True))
+    assert found(cluster(UNSEEN), requested, reported=(SILENT,)) == [starting]
+    assert found(cluster(UNSEEN, OFF), started(MINUTE, "web"), reported=(SILENT,)) == ["no-response LAB", starting]
+
+
+def test_the_time_for_a_start_counts_from_the_first_quorum():
+    power = cycle(formed_ago=MINUTE, start=Departure(NOW - 10 * MINUTE, "8"))
+    records = Records(power=power, away={"web": MissingRole(NOW)})
+    assert found(cluster(OFF), records) == ["out-of-service LAB planned 14"]
+
+
+def test_the_start_keeps_an_open_incident_of_a_role_that_it_waits_for():
+    failed_before = opened(RuleCode.ROLE_FAILED, WEB)
+    assert "role-failed web" in found(cluster(OFF), started(MINUTE, "web"), open=failed_before)
+
+
+@pytest.mark.parametrize(
+    ("ago", "item", "line"),
+    [
+        (MINUTE, replace(N2, paused=True), "out-of-service N2 planned"),
+        (MINUTE, replace(DB, state=RoleState.ONLINE, status="locked"), "out-of-service db usual"),
+        (HOUR, replace(DB, state=RoleState.ONLINE, status="locked"), "out-of-service db planned"),
+    ],
+)
+def test_only_nodes_show_their_plans_while_the_roles_start(ago, item, line):
+    assert any(one.startswith(line) for one in found(cluster(OFF, item), started(ago, "web")))
+
+
+@pytest.mark.parametrize(("items", "code"), [([FAILED, DB], FAILED_TO_START), ([FAILED], NOT_BACK)])
+def test_the_incident_says_whether_the_start_has_ended(items, code):
+    state = cluster(*items)
+    phase = phase_of(state, Circumstances(started(MINUTE, "web", "db")), NOW)
+    assert [*of_phase(phase, state)][-1].summary.code == code
+
+
+@pytest.mark.parametrize(("info", "is_over"), [(INFO, True), (STOPPED, False), (LEAVING, False)])
+def test_a_shutdown_from_outside_ends_with_the_quorum_and_keeps_other_incidents(info, is_over):
+    other = opened(RuleCode.VOLUME_FULL, VOLUME)
+    known = Circumstances(Records(), open=other | opened(RuleCode.QUORUM, INFO, SHUT_DOWN_OUTSIDE))
+    assert after_shutdown(cluster(info), known).open == (other if is_over else known.open)
 
 
 def test_pacemaker_may_fence_a_node_that_is_missing_since_the_shutdown_but_must_succeed():
