@@ -169,7 +169,7 @@ def excused_nodes(cluster: Cluster) -> Mapping[str, StateMark]:
     for node in down:
         if node.id in work and work[node.id].is_restart:
             marks[node.id] = StateMark("busy", "work", _("Restarting"))
-        elif node.id in work and work[node.id].wording == TITLES[plans.NOT_JOINED]:
+        elif node.id in work and work[node.id].wording == str(TITLES[plans.NOT_JOINED]):
             marks[node.id] = StateMark("busy", "work", _("Not joined yet"))
         elif node.id in work:
             marks[node.id] = StateMark("maint", "work", _("Out of service"))
