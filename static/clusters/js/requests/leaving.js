@@ -1,5 +1,5 @@
-/* Shows that another page is loading. The browser does not say if it stays, as after a download, so the signs end by
-   themselves. */
+/* Shows that another page is loading. The browser does not say if it stays, so the signs end by themselves. The button
+   of a form that downloads a file has `data-download`. */
 (() => {
   const SAME_CLICK = 100;
   const DOUBLE_CLICK = 1e3;
@@ -22,8 +22,9 @@
   addEventListener('beforeunload', (event) => {
     end();
     if (event.defaultPrevented) return; /* the browser asks first */
+    if (performance.now() - pressedAt > SAME_CLICK) pressed = null;
+    if (pressed?.matches('[data-download]')) return;
     endBar = page.showBusy(null, end);
-    if (performance.now() - pressedAt > SAME_CLICK) return;
     endControl = page.showBusy(pressed);
     /* A form must not be sent twice. A link can be tried again. */
     if (!pressed?.form) setTimeout(endControl, DOUBLE_CLICK);
