@@ -38,6 +38,7 @@ from clusters.presenters.words.sentences import sentence
 SIMULATOR = "simulator"
 PACEMAKER = "pacemaker"
 WINDOWS = "windows"
+PRESELECTED = WINDOWS
 ACCOUNT = r"^[A-Za-z0-9_][A-Za-z0-9_.@\\-]{0,63}$"
 
 
@@ -88,7 +89,7 @@ class KindForm(StepForm):
 
     @staticmethod
     def answers(draft: WizardDraft) -> dict[str, Any]:
-        return {"backend": draft.backend or PACEMAKER}
+        return {"backend": draft.backend or PRESELECTED}
 
     def apply(self) -> WizardDraft:
         """Return the draft, or a new one if the kind has changed."""

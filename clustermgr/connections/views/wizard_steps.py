@@ -93,7 +93,7 @@ CHANGING_STEPS = {
 
 def steps(draft: WizardDraft) -> tuple[WizardStep, ...]:
     """Return the steps of this draft in order."""
-    return (CHANGING_STEPS if draft.changes else STEPS).get(draft.backend or forms.PACEMAKER, ())
+    return (CHANGING_STEPS if draft.changes else STEPS).get(draft.backend or forms.PRESELECTED, ())
 
 
 def step_url(step: WizardStep) -> str:

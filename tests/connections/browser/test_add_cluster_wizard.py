@@ -59,6 +59,7 @@ class WizardPages:
         if self.page.locator("#start-actions").is_hidden():
             self.page.locator("[popovertarget=start-actions]").click()
         self.page.locator("main a[href='/clusters/add/']").click()
+        self.page.check("[value=pacemaker]")
         self.check("1-kind")
         self.next_page()
         self.page.fill("[name=name]", slug)

@@ -185,3 +185,11 @@ def test_failed_tests_need_a_confirmation(wizard, windows):
 def test_later_steps_lead_to_the_first_open_one(superuser, step):
     superuser.post("/clusters/add/", {"backend": "windows"})
     assert next_step(superuser.post(f"/clusters/add/{step}/", {"user": USER})) == "node"
+
+
+def test_windows_is_preselected_with_its_steps_until_another_type_is_chosen(superuser):
+    page = superuser.get("/clusters/add/")
+    assert 'value="windows" checked' in page.text
+    assert [step.name for step, _url, _is_done in page.context["steps"]][:3] == ["kind", "node", "certificate"]
+    superuser.post("/clusters/add/", {"backend": "pacemaker"})
+    assert 'value="pacemaker" checked' in superuser.get("/clusters/add/").text

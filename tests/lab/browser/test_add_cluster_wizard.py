@@ -29,6 +29,7 @@ def test_a_real_cluster_is_added_with_read_only_access_and_removed(
 ) -> None:
     options, before, page = lab.options(), lab.configuration(), sign_in().page
     page.goto("/clusters/add/")
+    page.check("[value=pacemaker]")
     page.click("button.primary")
     page.fill("[name=name]", "Wizard lab")
     page.click("button.primary")
