@@ -13,9 +13,12 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from clustermgr.accounts.services import administrators
+from clustermgr.accounts.services.holders import key_of
 from clustermgr.accounts.services.right_words import last_administrator
 from clusters.access import company_accounts, permissions
 from clusters.admin.readonly import BySuperusers, ConsoleRecords
@@ -86,6 +89,12 @@ class PersonAdmin(BySuperusers, People):
         if change and company_accounts.decide_return(obj, obj.is_active):
             obj.is_active = False
         super().save_model(request, obj, form, change)
+
+    def response_add(self, request: HttpRequest, obj: User, post_url_continue: str | None = None) -> HttpResponse:
+        """Lead from Save to "Give access", because a new account sees no cluster. The other buttons stay here."""
+        if "_save" not in request.POST or "_popup" in request.POST:
+            return super().response_add(request, obj, post_url_continue)
+        return redirect(reverse("access-give", query={"who": key_of(obj)}))
 
     def user_change_password(self, request: HttpRequest, *args: Any, **options: Any) -> HttpResponse:
         """Check and save in one transaction."""

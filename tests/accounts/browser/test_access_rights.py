@@ -18,10 +18,8 @@ def test_give_a_right_and_view_as_its_holder(sign_in: Callable[..., Page]) -> No
     page.locator("[name=username]").fill(name)
     page.locator("[name=usable_password][value=false]").check()
     page.locator("[name=_save]").click()
-    page.wait_for_url("**/change/")
 
-    page.goto("/access/give/")
-    page.locator("[name=who]").select_option(label=name)
+    expect(page.locator("[name=who] option:checked")).to_have_text(name)
     expect(page.locator("[name=limit]")).to_be_hidden()
     page.locator("[name=role]").select_option("use")
     page.locator("[name=limit]").select_option("machine")

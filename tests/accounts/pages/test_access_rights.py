@@ -342,3 +342,26 @@ def test_a_new_group_reads_all_clusters_only_if_asked(root):
     root.post(address, {"name": "Desk", "reader": "1"})
     assert "already exists" in text(root.post(address, {"name": "Plain", "reader": "1"}))
     assert list(GroupGrant.objects.values_list("group__name", "cluster", "tier")) == [("Desk", None, Grant.Tier.READER)]
+
+
+NEW_ACCOUNT = {"username": "finn", "usable_password": "false"}
+
+
+def test_the_empty_list_offers_a_new_account(root):
+    empty = root.get("/access/").text.partition("Only you have access")[2]
+    assert f'href="{reverse("admin:auth_user_add")}"' in empty
+
+
+def test_a_new_account_leads_to_give_access_with_the_person_selected(root):
+    page = root.post(reverse("admin:auth_user_add"), NEW_ACCOUNT | {"_save": "Save"}, follow=True)
+    finn = User.objects.get(username="finn")
+    assert page.redirect_chain == [(f"{GIVE}?who=user-{finn.pk}", 302)]
+    assert f'value="user-{finn.pk}" selected' in page.text
+    assert "The account finn exists, but has no access to a cluster yet." in page.text
+    Grant.objects.create(user=finn, cluster=Cluster.objects.get(slug="ams"), tier=1)
+    assert "has no access" not in root.get(GIVE, {"who": f"user-{finn.pk}"}).text
+
+
+@pytest.mark.parametrize(("button", "end"), [("_continue", "/change/"), ("_addanother", "/add/")])
+def test_the_other_buttons_of_a_new_account_stay_in_the_administration(root, button, end):
+    assert root.post(reverse("admin:auth_user_add"), NEW_ACCOUNT | {button: "1"}).headers["Location"].endswith(end)

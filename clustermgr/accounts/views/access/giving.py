@@ -19,7 +19,7 @@ from clustermgr.accounts.services.given_rights import AccessRole, Right
 from clustermgr.accounts.services.holders import Holder, name_of
 from clustermgr.accounts.services.right_words import last_administrator, right_text
 from clustermgr.accounts.services.rights_overview import Held, Overview
-from clusters.access import signin
+from clusters.access import permissions, signin
 from clusters.domain.messages import say
 from clusters.presenters.as_command.console_calls import ALL_CLUSTERS, saving_call
 from clusters.presenters.as_command.texts import Call, deleting_call, filled
@@ -52,6 +52,7 @@ def give(request: UserRequest, table: str = "", number: int = 0) -> HttpResponse
         **_effect_context(form if form.is_bound else RightForm(_as_sent(form), old)),
         "form": form,
         "old": old,
+        "without_access": _name_without_access(form.holders.get(request.GET.get("who", ""))),
         "errors": [error] if error else [],
         "needs_password": signin.is_password_entry_old(request),
     }
@@ -145,6 +146,14 @@ def remove_command(request: UserRequest, table: str, number: int) -> list[Call]:
         raise NoCommand(sentence(say("right-of-administrator")))
     identity = given_rights.id_of(right)
     return [deleting_call(f"rights/{identity}", "rights", identity)]
+
+
+def _name_without_access(holder: Holder | None) -> str:
+    """Return the name of a person who can sign in but sees no cluster, or ""."""
+    if not isinstance(holder, User) or not holder.is_active:
+        return ""
+    reads = permissions.audience(holder).reads
+    return "" if reads is None or reads else name_of(holder)
 
 
 def _why_it_stays(right: Right) -> str:
