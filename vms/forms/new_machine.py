@@ -31,7 +31,7 @@ from vms.domain.setting_specs import MAX_CPUS, MAX_MEMORY_GB, MIN_MEMORY_MB
 from vms.domain.switches import preferred_switch
 from vms.domain.vlans import MAX_VLAN, new_vlan_refusal
 from vms.domain.windows import windows_machines, windows_paths
-from vms.domain.windows.guest_systems import likely_system
+from vms.domain.windows.guest_systems import likely_system, system_in
 from vms.forms.fields import GigabytesField
 from vms.forms.windows_setup import PASSWORD, SETUP_TEXTS, WindowsSetupForm
 from vms.words.actions import OFFLINE_ACTIONS
@@ -66,6 +66,7 @@ class FileSelect(forms.Select):
         file = self.state.find(StoredFile, value)
         option["attrs"]["data-cloud-image"] = file is not None and file.cloud_init
         option["attrs"]["data-system"] = likely_system(self.state, file).value
+        option["attrs"]["data-names-system"] = file is not None and system_in(file) is not None
         return option
 
 
@@ -264,10 +265,23 @@ class NewMachineForm(WindowsSetupForm):
 
 def preselected(state: State) -> dict[str, Any]:
     """Return the initial values of the page: everything but the name, so that typing a name is enough."""
-    usual = defaults(state)
-    file = state.find(StoredFile, usual[FILE_FIELDS[usual["source"]]])
+    usual = defaults(state) | _files_of_usual_system(state)
+    file = state.find(StoredFile, usual[FILE_FIELDS[DiskSource(usual["source"])]])
     system = likely_system(state, file).value
     return usual | {"system": system, "switch": preferred_switch(state), "size": str(_fitting_disk_gb(state, file))}
+
+
+def _files_of_usual_system(state: State) -> dict[str, str]:
+    """Return the first template and the first medium with the system that is usual for this kind of cluster."""
+    system = likely_system(state, None)
+    chosen = {}
+    for field, kind in (("template", FileType.TEMPLATE), ("medium", FileType.ISO)):
+        fitting = [file for file in files_of(state, kind) if likely_system(state, file) is system]
+        # A file whose name tells nothing may be a disk of drivers.
+        fitting.sort(key=lambda file: system_in(file) is None)
+        if fitting:
+            chosen[field] = fitting[0].id
+    return chosen
 
 
 def _fitting_disk_gb(state: State, file: StoredFile | None) -> int:

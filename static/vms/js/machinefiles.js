@@ -1,15 +1,38 @@
-/* The page "New virtual machine": new files are offered, and the operating system follows the chosen file. */
+/* The page "New virtual machine": new files are offered, and the operating system and the file follow each other,
+   until the user has chosen both. */
 (() => {
   const form = document.querySelector('#new-machine');
   const fields = form.elements;
   const lists = { template: fields.template, empty: fields.medium, existing: fields.file };
   const likelySystem = () => lists[fields.source.value]?.selectedOptions[0]?.dataset.system ?? fields.system.value;
   const content = (list) => JSON.stringify([...list.options].map((option) => [option.value, option.text]));
-  let isChosen = fields.system.value !== likelySystem();
+  const chosenFields = new Set();
+  if (fields.system.value !== likelySystem()) chosenFields.add('system');
+  // A form that has come back with errors contains what the user sent.
+  if (form.closest('[data-entered]')) chosenFields.add('source');
 
-  function followFile(event) {
-    if (event.target === fields.system) isChosen = true;
-    if (!isChosen) fields.system.value = likelySystem();
+  const fits = (option) => Boolean(option?.value) && option.dataset.system === fields.system.value;
+  const namesSystem = (option) => option.hasAttribute('data-names-system');
+
+  function selectFitting(list) {
+    if (chosenFields.has(list.name) || fits(list.selectedOptions[0])) return;
+    const fitting = [...list.options].filter(fits);
+    if (fitting.length) list.value = (fitting.find(namesSystem) ?? fitting[0]).value;
+  }
+
+  /* Without a template of the system, its installation medium is used. Only the user selects an existing disk. */
+  function followSystem() {
+    selectFitting(fields.template);
+    selectFitting(fields.medium);
+    if (['source', 'template', 'medium'].some((name) => chosenFields.has(name))) return;
+    if (fits(fields.template.selectedOptions[0])) fields.source.value = 'template';
+    else if (fits(fields.medium.selectedOptions[0])) fields.source.value = 'empty';
+  }
+
+  function follow(event) {
+    if (!event.detail?.isAutomatic) chosenFields.add(event.target.name);
+    if (event.target === fields.system) followSystem();
+    if (!chosenFields.has('system')) fields.system.value = likelySystem();
   }
 
   /* A chosen file stays even if it is gone, so that no other one takes its place unnoticed. */
@@ -24,7 +47,7 @@
   }
 
   // Captured, so that the summary is requested with the new value.
-  form.addEventListener('change', followFile, true);
+  form.addEventListener('change', follow, true);
   new MutationObserver(() => {
     for (const offered of document.querySelectorAll('#file-lists select')) renew(fields[offered.dataset.for], offered);
   }).observe(document.querySelector('#file-lists').parentElement, { attributes: true, childList: true, subtree: true });

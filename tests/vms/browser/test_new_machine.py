@@ -1,5 +1,7 @@
 """The page "New virtual machine" in Chromium."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -25,6 +27,7 @@ def choose_medium(page, name):
 def test_a_windows_medium_gets_its_secure_boot_and_create_leads_to_the_machine(sign_in):
     page = sign_in()
     page.goto(PAGE)
+    choose_medium(page, "debian")
     expect(page.locator("#summary")).to_contain_text("On, for Linux")
     choose_medium(page, "windows-server")
     expect(page.locator("#id_system")).to_have_value("windows")
@@ -44,6 +47,48 @@ def test_a_chosen_system_stays(sign_in):
     choose_medium(page, "debian")
     expect(page.locator("#id_system")).to_have_value("windows")
     expect(page.locator("#summary")).to_contain_text("does not seem to contain Windows")
+
+
+def test_a_name_is_enough(sign_in):
+    page = sign_in()
+    page.goto(PAGE)
+    page.fill("#id_name", "NEW-03")
+    page.get_by_role("button", name="Create virtual machine").click()
+    page.wait_for_url("**/roles/NEW-03")
+    expect(page.locator("#details h1")).to_have_text("NEW-03")
+
+
+def test_the_template_follows_the_system_and_the_missing_key_gets_the_focus(sign_in):
+    page = sign_in((1366, 768))
+    page.goto(PAGE)
+    template = page.locator("#id_template option:checked")
+    page.select_option("#id_system", "")
+    expect(template).to_contain_text("debian")
+    page.fill("#id_name", "NEW-04")
+    page.get_by_role("button", name="Create virtual machine").click()
+    expect(page.locator("#id_ssh_key")).to_be_focused()
+    expect(page.locator("#wrong-ssh_key")).to_be_in_viewport(ratio=1)
+    expect(page.locator("#id_ssh_key")).to_have_accessible_description(re.compile("Enter an SSH public key"))
+    page.select_option("#id_system", "windows")
+    expect(template).to_contain_text("windows")
+
+
+def test_a_chosen_template_stays(sign_in):
+    page = sign_in()
+    page.goto(PAGE)
+    ubuntu = page.locator("#id_template option", has_text="ubuntu").first
+    page.select_option("#id_template", ubuntu.get_attribute("value"))
+    page.select_option("#id_system", "windows")
+    expect(page.locator("#id_template option:checked")).to_contain_text("ubuntu")
+
+
+def test_a_system_without_a_template_gets_its_medium(sign_in):
+    page = sign_in()
+    page.goto(PAGE)
+    page.locator("#id_template option[data-cloud-image]").evaluate_all("all => all.forEach(one => one.remove())")
+    page.select_option("#id_system", "")
+    expect(page.locator("[name=source][value=empty]")).to_be_checked()
+    expect(page.locator("#summary")).to_contain_text("debian-12-amd64.iso")
 
 
 def test_the_input_outlasts_a_change_of_the_list_of_clusters(sign_in, console):

@@ -17,7 +17,7 @@ from vms.domain import admission
 from vms.domain.actions.effects import live_migration_effects
 from vms.domain.commands import CreateMachine
 from vms.domain.hardware import Firmware, GuestSystem, NetworkAdapter
-from vms.domain.items import HostOffer, StoredFile, VirtualMachine
+from vms.domain.items import FileType, HostOffer, StoredFile, VirtualMachine
 from vms.domain.windows.guest_systems import system_named
 from vms.forms.machine_summary import present_new_machine
 from vms.forms.new_machine import NewMachineForm, defaults, preselected
@@ -132,3 +132,28 @@ def test_the_page_proposes_a_disk_that_fits_and_says_no_to_a_larger_one():
     shown = present_new_machine("ams", NewMachineForm(having(SIMULATED, *small.all(Disk)), ENTERED | {"size": "80"}))
     assert not shown.fits
     assert "has only 70 GB free" in shown.answer
+
+
+def with_files(traits):
+    """The names sort Debian first, and then a file whose name tells no system."""
+    files = [StoredFile("debian.img", "debian.img", FileType.TEMPLATE, "", 1024, cloud_init=True)]
+    files += [StoredFile(name, name, FileType.TEMPLATE, "", 1024) for name in ("gold.vhdx", "windows.vhdx")]
+    files += [StoredFile(name, name, FileType.ISO, "", 1024) for name in ("debian.iso", "virtio.iso", "windows.iso")]
+    state = State.of(item for item in sample_cluster.items() if not isinstance(item, StoredFile))
+    return having(state, replace(state.cluster, traits=traits), *files)
+
+
+@pytest.mark.parametrize(
+    ("traits", "chosen", "errors"),
+    [
+        ((), ("windows", "windows.vhdx", "windows.iso"), []),
+        ((Trait.WINDOWS,), ("windows", "windows.vhdx", "windows.iso"), []),
+        ((Trait.MACHINE_FILES,), ("", "debian.img", "debian.iso"), ["ssh_key"]),
+    ],
+)
+def test_the_page_starts_with_the_usual_system_of_the_cluster(traits, chosen, errors):
+    state = with_files(traits)
+    initial = preselected(state)
+    assert (initial["system"], initial["template"], initial["medium"]) == chosen
+    assert list(NewMachineForm(state, initial | {"name": "NEW-01"}).errors) == errors
+    assert (defaults(state)["template"], defaults(state)["medium"]) == ("debian.img", "debian.iso")
