@@ -6,19 +6,24 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clusters.domain.actions.definition import ActionContext
+from clusters.domain.actions.registry import ACTIONS
 from clusters.domain.incidents.failed_nodes import removal_hint
-from clusters.domain.items import Node, Role
+from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import say
 from clusters.domain.placement import hypervisors
 from clusters.domain.placement.capacity import Capacity
 from clusters.domain.state import State
 from clusters.domain.states import DrainState
+from clusters.presenters.actions.links import action_url
 from clusters.presenters.board.board_facts import BoardFacts
 from clusters.presenters.board.failures import NodeFailure
+from clusters.presenters.current_state import state_of
 from clusters.presenters.details.details import TabSubject
-from clusters.presenters.details.draining import why_it_stayed
+from clusters.presenters.details.draining import RESUMES, why_it_stayed
 from clusters.presenters.lists.facts import Note
 from clusters.presenters.words import states
+from clusters.presenters.words.actions import action_label
 from clusters.presenters.words.sentences import sentence
 
 
@@ -33,7 +38,7 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
         href = reverse("node", args=[board.cluster.slug, node.id])
         return (Note("", moved if departed else "", action_href=href, action_label=_("Solve…"), opens_page=True),)
     if node.paused and departed and node.drain != DrainState.DRAINING:
-        return (Note("", moved),)
+        return _with_resume(board, node, moved)
     if states.node_severity(node) == 0:
         if hypervisors.is_down(node):
             return (Note("", sentence(hypervisors.remark_of(node), board.names)),)
@@ -43,10 +48,25 @@ def card_notes(board: BoardFacts, node: Node) -> tuple[Note, ...]:
         return _after_repair(failure) if failure else ()
     reason = sentence(removal_hint(node) or node.information, board.names)
     if failure:
-        return (
-            Note(failure.text, reason, action_href=failure.href, action_label=_("Show the incident"), opens_page=True),
-        )
-    return (Note("", reason),) if reason else ()
+        label = _("Show the incident")
+        incident = Note(failure.text, reason, action_href=failure.href, action_label=label, opens_page=True)
+        return incident, *_with_resume(board, node, "")
+    return _with_resume(board, node, reason)
+
+
+def _with_resume(board: BoardFacts, node: Node, text: str) -> tuple[Note, ...]:
+    """Return a note with this text, and with the action that resumes the node if that is the next step."""
+    plain = (Note("", text),) if text else ()
+    if node.drain == DrainState.DRAINING:
+        return plain
+    is_drained = node.id in board.departed or node.drain != DrainState.NONE
+    names = RESUMES if is_drained else ("resume",)
+    context = ActionContext(state_of(board.cluster))
+    for name in names:
+        if not ACTIONS[name].check(context, key_of(node)):
+            href = action_url(ACTIONS[name], board.cluster.slug, [key_of(node)])
+            return (Note("", text, action_href=href, action_label=f"{action_label(name)}…"),)
+    return plain
 
 
 def _after_repair(failure: NodeFailure) -> tuple[Note, ...]:

@@ -244,3 +244,21 @@ def test_a_role_without_a_node_is_a_warning_only_if_it_should_run(cluster: Clust
     role = sample_cluster.machine("OFF-01", "", status="off")[0]
     sample_cluster.store(cluster, instead=(replace(role, persistent_online=should_run),))
     assert present_board(cluster).cards[-1].mark.tone == tone
+
+
+@pytest.mark.parametrize(
+    ("state", "drain", "labels"),
+    [
+        (NodeState.PAUSED, DrainState.DRAINED, ["Resume, fail roles back…"]),
+        (NodeState.PAUSED, DrainState.NONE, ["Resume, do not fail roles back…"]),
+        (NodeState.PAUSED, DrainState.DRAINING, []),
+        (NodeState.DOWN, DrainState.DRAINED, []),
+    ],
+)
+def test_the_card_of_a_paused_node_offers_resume(cluster: Cluster, alice: Client, state, drain, labels) -> None:
+    node = state_of(cluster).find(Node, "ams-hv03")
+    sample_cluster.store(cluster, instead=(replace(node, state=state, paused=True, drain=drain),))
+    offers = [note for note in card(cluster, "ams-hv03").notes if note.action_href]
+    assert [note.action_label for note in offers] == labels
+    for note in offers:
+        assert "Resume AMS-HV03" in alice.get(note.action_href).text
