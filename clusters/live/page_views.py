@@ -157,6 +157,10 @@ def report_page(region: str, identity: str = "number") -> ContentFunction:
     return content_of
 
 
+def _incident_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
+    return (PageRegion("incident", cluster, str(kwargs["number"])),), None
+
+
 def _break_page(cluster: int, kwargs: Mapping[str, Any], query: QueryDict) -> PageContent:
     """Return the content of the page that simulates failures."""
     parts = (PageRegion(name, cluster) for name in BREAK_REGIONS)
@@ -175,7 +179,7 @@ LIVE_PAGES: Registry[str, LivePage] = Registry(
         "cluster": LivePage(_regions_page("overview")),
         "pools": LivePage(_pools_page),
         "break": LivePage(_break_page),
-        "incident": LivePage(report_page("incident"), framed=False),
+        "incident": LivePage(_incident_page),
         "dependencies": LivePage(report_page("dependency-report", "key"), framed=False),
         "placement": LivePage(_regions_page("rules", "sites", "start-sets", "strip"), framed=False),
         "configuration": ONLY_STRIP,

@@ -5,10 +5,12 @@ from datetime import timedelta
 from html import unescape
 
 import pytest
+from django.contrib.auth.models import User
 from django.template.loader import render_to_string
 from django.utils import timezone
 
 from clustermgr.maintenance.presenters.logs import covering_period
+from clusters.access import permissions
 from clusters.domain.incidents.earlier_incident import incident_before
 from clusters.domain.incidents.incident import AffectedRole, EarlierFailure, IncidentOutcome
 from clusters.domain.items import ActiveFault
@@ -17,6 +19,8 @@ from clusters.domain.states import NodeState
 from clusters.domain.times.moments import with_moment
 from clusters.incidents.records import incident_of
 from clusters.ledger.past import states as past
+from clusters.live.page_views import view_of
+from clusters.live.regions import PageRegion
 from clusters.models import Incident, Transition
 from clusters.presenters.incidents.moves_back import repaired_steps
 from clusters.presenters.pages.incident import BEFORE_FAILURE, present_incident
@@ -99,3 +103,11 @@ def test_the_break_panel_says_that_a_repaired_node_starts(alice, cluster):
     for items, is_starting in (((down, fault), False), ((down,), True), ((), False), ((down,), False)):
         show(cluster, *items)
         assert ("N2 has power again" in alice.get("/clusters/ams/break/").text) is is_starting
+
+
+def test_the_page_shows_the_operations_that_its_steps_start(alice, cluster, incident):
+    url = f"/clusters/ams/incidents/{incident.pk}/"
+    assert 'id="tray"' in alice.get(url).text
+    regions = view_of(url, permissions.audience(User.objects.get(username="alice")), "en").regions
+    assert PageRegion("tray", cluster.pk) in regions
+    assert regions.count(PageRegion("strip", cluster.pk)) == 1
