@@ -56,3 +56,11 @@ def test_closing_the_details_clears_the_selection_and_a_curve_leads_to_its_week(
     page.locator("#details").get_by_role("link", name="Week").click()
     expect(page.locator("#usage [data-span=week]")).to_have_attribute("aria-pressed", "true")
     expect(page.locator("#usage .lane").nth(1)).to_be_in_viewport()
+
+
+@pytest.mark.parametrize("language", ["en", "nl"])
+def test_information_has_room_on_a_laptop(sign_in, language):
+    page = sign_in((1366, 768), language=language)
+    page.goto(ROLES)
+    assert page.locator(".header-row .info").bounding_box()["width"] >= 190
+    assert page.locator("#list-body").evaluate(OVERFLOW) == 0

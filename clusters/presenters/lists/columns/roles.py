@@ -174,7 +174,7 @@ ROLE_FILE_COLUMNS = (
         lambda role, names: values.word(values.ROLE_TYPES, role.type),
         order_by("type"),
         fields=("type",),
-        width=Width("110px", dutch="124px", dutch_default_above=BESIDE_PANES),
+        width=Width("110px", dutch="124px", default_above=BESIDE_PANES),
     ),
     Column(
         "owner",
@@ -191,7 +191,7 @@ ROLE_FILE_COLUMNS = (
         lambda role, names: values.word(values.PRIORITIES, role.priority),
         order_by("-priority"),
         fields=("priority",),
-        width=Width("98px", dutch="minmax(120px, 165px)"),
+        width=Width("98px", dutch="minmax(120px, 165px)", dutch_default_above=BESIDE_PANES),
     ),
     Column(
         "memory",
