@@ -68,6 +68,7 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/js/frame/tabs.js",
         "clusters/js/lists/selectionstate.js",
         "clusters/js/lists/list.js",
+        "clusters/js/lists/sorting.js",
         "clusters/js/actions/menu.js",
         "clusters/js/actions/openmenus.js",
         "clusters/js/actions/pages.js",
