@@ -67,7 +67,11 @@ def _verdict(sources: Sources, lines: Sequence[Line]) -> Answer | None:
         return Answer(_("The operation would fail"), "crit", otherwise)
     if ANY_ROLE in sources.impact.objects:
         is_critical = tone == "crit" or sources.finding(NOT_SAFE) or not sources.is_simulated_fault
-        return Answer(_any_role().removesuffix("."), "crit" if is_critical else "warn", after)
+        headline_tone: Tone = "crit" if is_critical else "warn"
+        # A simulated fault needs consent to every harm, but its forecast knows which one it does.
+        if sources.is_simulated_fault and harm and sources.foresight.forecast and not sources.foresight.error:
+            return Answer(capfirst(harm), headline_tone)
+        return Answer(_any_role().removesuffix("."), headline_tone, after)
     if sources.readiness:
         return _of_plan(sources.readiness, harm, tone)
     subject = sources.foresight.subject

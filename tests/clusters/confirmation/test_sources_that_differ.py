@@ -181,3 +181,14 @@ def test_machines_that_leave_a_stopped_node_by_live_migration_do_not_fail_over(a
     page = Form(alice, "stop-node?kind=node&key=ams-hv01").answered(Forecast((), outcomes))
     assert "briefly unavailable" not in page
     assert "No interruption" in page
+
+
+def test_a_simulated_power_cut_is_headed_by_its_forecast(alice):
+    form = Form(alice, "break-power?kind=node&key=ams-hv01")
+    block = Block(form.answered(ALSO_STOPS))
+    assert block.answer.startswith("2 machines will ")
+
+
+def test_a_simulated_power_cut_without_a_forecast_can_interrupt_any_role(alice):
+    block = Block(Form(alice, "break-power?kind=node&key=ams-hv01").failed())
+    assert block.answer == "Any role of the cluster can be interrupted"
