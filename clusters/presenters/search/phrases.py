@@ -11,6 +11,8 @@ from django.utils.translation import gettext as _
 from clusters.domain.text.search_text import BEFORE_NAME, Match, match, without_punctuation
 from clusters.domain.text.synonyms import SYNONYMS
 
+ARTICLES = frozenset({"a", "an", "een"})
+"""Users leave them out: "apply checkpoint"."""
 MIN_PART = 3
 """A text with fewer letters finds only words that begin with it."""
 
@@ -37,7 +39,9 @@ def _in_all_languages(texts: Iterable[Promise | str]) -> Iterator[Phrase]:
         with translation.override(language):
             for text in texts:
                 shown = str(text).replace("%(what)s", "…").strip("… ")
-                yield Phrase(without_punctuation(shown), shown, language=language)
+                words = without_punctuation(shown).split()
+                yield Phrase(" ".join(words), shown, language=language)
+                yield Phrase(" ".join(word for word in words if word not in ARTICLES), shown, language=language)
 
 
 def _synonyms(name: str) -> Iterator[Phrase]:

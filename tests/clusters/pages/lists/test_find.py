@@ -41,6 +41,8 @@ def first(client: Client, text: str, page: str = "/", language: str = "en") -> s
     ("text", "expected"),
     [
         ("drain ams-hv02", "Drain AMS-HV02"),
+        ("apply checkpoint dc-01", "Apply a checkpoint of DC-01"),
+        ("create checkpoint dc-01", "Create a checkpoint of DC-01"),
         ("ams-hv02 leegmaken", "Drain AMS-HV02"),
         ("maintenance mode ams-hv02", "Drain AMS-HV02"),
         ("snapshot SQL-PROD-01", "Create a checkpoint of SQL-PROD-01"),
