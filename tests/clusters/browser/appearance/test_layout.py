@@ -61,3 +61,16 @@ def test_a_long_word_in_a_label_stays_whole_on_a_phone(sign_in: Callable[..., Pa
       return new Set([...text.getClientRects()].map(part => part.top)).size;
     }"""
     assert label.evaluate(lines) == 2
+
+
+def test_the_longest_state_of_a_cluster_stays_whole_on_a_phone(sign_in: Callable[..., Page]) -> None:
+    page = sign_in(NARROW, language="nl")
+    page.goto("/")
+    lines = """word => {
+      word.textContent = 'Waarschuwing';
+      const text = new Range();
+      text.selectNodeContents(word);
+      const isInside = text.getBoundingClientRect().right <= word.closest('[role=cell]').getBoundingClientRect().right;
+      return [text.getClientRects().length, isInside];
+    }"""
+    assert page.locator(".cluster-cells .state .word").first.evaluate(lines) == [1, True]
