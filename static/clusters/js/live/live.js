@@ -33,7 +33,7 @@
   /* Also on a page that is not live, such as that of an earlier moment. */
   for (const name of ['DOMContentLoaded', 'htmx:afterSwap'])
     document.addEventListener(name, () => writeSince(silentSince()));
-  if (!document.getElementById('at')) return;
+  if (!document.getElementById('at') || body.dataset.frameSource) return; /* see liveframe.js */
 
   let { position, token } = readPosition();
   let socket = null,
