@@ -43,6 +43,9 @@ class LivePage:
 OWN_VIEWS: Registry[str, Callable[[str, Audience], View | None]] = Registry()
 """By URL name, for pages that belong to no cluster: returns the view for the slug in the URL, if it is allowed."""
 
+ONLY_FRAME = "tree"
+"""The name of the URL that stands for all pages of which only tree, strip and bell are live."""
+
 BREAK_REGIONS = ListRegistry(["speed", "faults-on", "topology", "log"])
 """The regions of the page that simulates failures."""
 
@@ -64,7 +67,8 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     if name in OWN_VIEWS:
         return OWN_VIEWS[name](kwargs["slug"], audience)
     readable = selectors.outlines(audience)
-    shown = next((cluster for cluster in readable if cluster.slug == kwargs.get("slug")), None)
+    slug = query.get("cluster") if name == ONLY_FRAME else kwargs.get("slug")
+    shown = next((cluster for cluster in readable if cluster.slug == slug), None)
     clusters = tuple(cluster.pk for cluster in all_clusters(readable, shown))
     notices_of_all = tuple(PageRegion("notices", cluster) for cluster in clusters)
     tree = tuple(PageRegion("tree", cluster) for cluster in clusters)
@@ -72,7 +76,7 @@ def view(name: str, kwargs: Mapping[str, Any], query: QueryDict, audience: Audie
     if name == "start":
         around = (PageRegion(part, ALL_CLUSTERS) for part in ("start-strip", "start-head", "start-clusters"))
         return View(with_copies, (*around, *tree, *notices_of_all), None, language, audience)
-    if name in ("housekeeping", "replication", "failover-steps", "audit-log"):
+    if name in ("housekeeping", "replication", "failover-steps", "audit-log") or (name == ONLY_FRAME and not shown):
         strip = PageRegion("start-strip", ALL_CLUSTERS)
         return View(clusters, (strip, *tree, *notices_of_all), None, language, audience)
     if name in ("incidents", "handover"):
@@ -184,6 +188,7 @@ LIVE_PAGES: Registry[str, LivePage] = Registry(
         "placement": LivePage(_regions_page("rules", "sites", "start-sets", "strip"), framed=False),
         "configuration": ONLY_STRIP,
         "connection": ONLY_STRIP,
+        ONLY_FRAME: ONLY_STRIP,
         **dict.fromkeys(("plan", "add-disk", "add-node", "new-role", "network-settings", "quorum"), ONLY_STRIP),
     }
 )

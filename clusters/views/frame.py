@@ -9,19 +9,13 @@ from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
-from django.utils import timezone
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django_htmx.http import HttpResponseClientRedirect
 from django_htmx.middleware import HtmxDetails
 
 from clusters.access import permissions, selectors
-from clusters.access.permissions import Audience, Denied
+from clusters.access.permissions import Denied
 from clusters.domain.actions.definition import Tier
-from clusters.ledger import positions
-from clusters.ledger.ages import read_ages
-from clusters.live import page_views, updates
-from clusters.live.list_window import ROW_TOKENS
 from clusters.models import Cluster
 from clusters.models.cluster import all_clusters
 from clusters.presenters.current_state import load_state_once, load_states_once
@@ -36,6 +30,7 @@ from clusters.views import looking_back
 from clusters.views.cluster_access import ClusterAccess
 from clusters.views.login_required import DIALOG, signed_in
 from clusters.views.navigation import navigation_of, tree_of
+from clusters.views.page_position import read_position, render_position
 
 
 class UserRequest(HttpRequest):
@@ -148,8 +143,6 @@ def _frame_context(request: UserRequest, access: ClusterAccess, crumbs: Sequence
 
 
 def _tier_word(access: ClusterAccess) -> str:
-    if access.user.is_superuser:
-        return _("Administrator")
     if access.tier == Tier.OPERATOR:
         return _("Operator")
     return _("Limited rights") if access.has_actions else _("Reader")
@@ -177,23 +170,6 @@ def strip_context(request: UserRequest, cluster: Cluster) -> dict[str, Any]:
     if not at:
         return {}
     return {"strip": present_strip(load_state_once(cluster)), "live": True, "at": render_position(at)}
-
-
-def read_position(request: UserRequest, audience: Audience) -> positions.Position:
-    """Return the position of this page. Call this before reading anything that the page shows."""
-    # `page_views` also decides which clusters the page's websocket reports.
-    if not (match := request.resolver_match):
-        return ()
-    view = page_views.view(match.url_name or "", match.kwargs, request.GET, audience, get_language() or "en")
-    return positions.now(view.clusters) if view else ()
-
-
-def render_position(at: positions.Position, keys: Sequence[str] = ()) -> str:
-    """Return the element with the position of the page. `keys` are those of the rows in its list."""
-    if not at:
-        return ""
-    ages = updates.format_ages(read_ages((mark.cluster for mark in at), timezone.now()).items())
-    return updates.position_element(at, ROW_TOKENS.store(tuple(keys)) if keys else "", ages)
 
 
 def themes() -> tuple[tuple[str, str], ...]:

@@ -15,8 +15,8 @@ from clusters.live.regions import View
 from clusters.live.updates import position_element
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_states_once
-from clusters.views.frame import render_position
 from clusters.views.login_required import signed_in
+from clusters.views.page_position import render_position
 
 
 @require_safe

@@ -66,16 +66,3 @@ def test_a_page_asks_for_the_lines_below_other_clusters_after_one_was_opened(sig
         page.locator("#tree-utrecht [data-twist]").click()
     second.value.wait_for_event("framereceived")
     assert (own in sent, sent[-1]) == (True, f"{own}.{other}")
-
-
-def test_a_page_without_a_websocket_updates_its_tree_or_shows_its_age(sign_in: Callable[..., Page]) -> None:
-    page = sign_in()
-    page.goto("/tokens/")
-    returns = "document.dispatchEvent(new Event('visibilitychange'))"
-    page.route("**/tree/?*", lambda route: route.fulfill(status=302, headers={"Location": "/"}), times=1)
-    page.evaluate(returns)
-    expect(page.locator("#not-updated")).to_contain_text("Not updated since")
-    expect(page.locator("#tree-utrecht.old")).to_be_visible()
-    page.evaluate(returns)
-    expect(page.locator("#not-updated")).to_be_hidden()
-    expect(page.locator("#tree-utrecht.old")).to_have_count(0)

@@ -253,7 +253,7 @@ def test_a_reader_sees_that_actions_are_disabled(alice: Client, bob: Client) -> 
 def test_a_superuser_is_shown_as_administrator(cluster: Cluster) -> None:
     root = Client()
     root.force_login(User.objects.create_superuser("root"))
-    assert "<small>Administrator</small>" in root.get("/clusters/ams/").content.decode()
+    assert "<span>Administrator</span>" in root.get("/clusters/ams/").content.decode()
 
 
 @pytest.mark.slow

@@ -103,8 +103,10 @@ def test_a_disabled_copy_has_no_real_cluster_in_tree_or_bell(admin_client: Clien
     assert "/clusters/ams/" not in page + admin_client.get("/tree/?cluster=off").text
 
 
-def test_updates_without_a_websocket_have_only_readable_clusters(alice: Client, charlie: Client) -> None:
+def test_updates_of_the_frame_have_only_readable_clusters(alice: Client, charlie: Client) -> None:
     parts = read(alice.get("/tree/").text)
     assert parts.find("tree-ams")
     assert parts.find("notices-ams")
-    assert not charlie.get("/tree/?cluster=ams").text.strip()
+    of_nobody = charlie.get("/tree/?cluster=ams").text
+    assert "/clusters/ams/" not in of_nobody
+    assert "No cluster yet" in of_nobody

@@ -1,0 +1,58 @@
+"""Top bar, strip and tree have the same place on all pages, and are live on all of them."""
+
+from collections.abc import Callable
+
+import pytest
+from playwright.sync_api import Page, WebSocketRoute, expect
+
+pytestmark = pytest.mark.browser
+
+OF_CLUSTER = ("", "roles/", "nodes/", "events/", "operations/", "patching/", "connection/")
+OUTSIDE = ("/", "/incidents/", "/tokens/", "/sessions/", "/docs/", "/look-back/", "/clusters/missing/")
+CORNERS = """() => ['#tree', '#strip', '.find-box', '.account-button'].map((selector) => {
+  const box = document.querySelector(selector).getBoundingClientRect();
+  return [selector, Math.round(box.x), Math.round(box.y)];
+})"""
+
+
+def test_the_frame_has_the_same_coordinates_on_all_pages(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    corners = {}
+    for path in (*(f"/clusters/amsterdam/{name}" for name in OF_CLUSTER), *OUTSIDE):
+        page.goto(path)
+        expect(page.locator("[data-live-word]")).to_have_text("Live")
+        corners[path] = page.evaluate(CORNERS)
+    assert corners == dict.fromkeys(corners, corners["/"])
+
+
+def test_a_page_of_settings_says_that_it_is_not_connected_and_stays_usable(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    is_reachable = False
+
+    def connect(route: WebSocketRoute) -> None:
+        if is_reachable:
+            route.connect_to_server()
+        else:
+            route.on_message(lambda _message: route.close())
+
+    page.route_web_socket("**/live/**", connect)
+    page.goto("/tokens/")
+    page.evaluate("document.querySelector('h1').textContent = 'Shown only once'")
+    expect(page.locator("[data-live-word]")).to_have_text("Not connected")
+    expect(page.locator("body.frame-stale:not(.stale, .actions-off)")).to_be_visible()
+    page.evaluate("document.querySelector('#link-utrecht .tree-label').textContent = 'Outdated'")
+    is_reachable = True
+    expect(page.locator("[data-live-word]")).to_have_text("Live", timeout=20_000)
+    expect(page.locator("#tree")).not_to_contain_text("Outdated")
+    expect(page.locator("h1")).to_have_text("Shown only once")
+
+
+def test_a_new_page_says_connecting_only_after_a_second(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.route_web_socket("**/live/**", lambda _route: None)
+    page.clock.install(time=0)
+    page.clock.pause_at(60)
+    page.goto("/")
+    expect(page.locator("[data-live-word][data-starting]")).to_have_count(1)
+    page.clock.run_for(1100)
+    expect(page.locator("[data-live-word]:not([data-starting])")).to_have_text("Connecting")
