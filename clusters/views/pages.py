@@ -11,7 +11,7 @@ from clusters.access import columns, permissions, selectors, token_lists
 from clusters.access.saved_queries import saved_queries
 from clusters.ledger import positions
 from clusters.models.cluster import all_clusters
-from clusters.presenters.actions.list_actions import list_actions
+from clusters.presenters.actions.list_actions import WITHOUT_PANE, list_actions
 from clusters.presenters.current_state import load_state_once
 from clusters.presenters.dashboard.processors import is_measured
 from clusters.presenters.details import details as detail
@@ -82,6 +82,7 @@ def listing(request: UserRequest, access: ClusterAccess, kind: str) -> HttpRespo
         "list_actions": list_actions(access.cluster, kind, access.rights),
         "columns": choices(kind, *columns.chosen_columns(access.user, kind), is_measured=has_readings),
         "has_readings": has_readings,
+        "without_pane": kind in WITHOUT_PANE,
     }
     if kind == "event":
         context["saved_queries"] = saved_queries(access.user, access.cluster)
@@ -132,6 +133,7 @@ def selection(request: UserRequest, access: ClusterAccess) -> HttpResponse:
         "at": positions.write(at),
         "menu": actions_of(request, access, kind, selected),
         "kind": listed,
+        "without_pane": listed in WITHOUT_PANE,
     }
     if listed in KINDS and "alone" not in request.GET:
         context |= {

@@ -23,6 +23,8 @@ LIST_ACTIONS = Registry(
     }
 )
 """For each kind of list the actions and pages of the cluster that belong to it. `vms` adds its own."""
+WITHOUT_PANE = frozenset({"event", "operation"})
+"""The lists that have no actions pane. The actions of the selected row are below its details."""
 
 
 def list_actions(cluster: Cluster, kind: str, rights: Rights) -> tuple[MenuItem, ...]:

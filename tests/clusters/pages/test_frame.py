@@ -3,6 +3,7 @@
 import pytest
 from django.contrib.auth.models import User
 from django.test import Client
+from django.urls import reverse
 
 from clusters.access import permissions
 from clusters.live import page_views
@@ -38,3 +39,16 @@ def test_the_access_role_is_in_the_menu_of_the_account(bob: Client) -> None:
     bar, _, menu = bob.get("/clusters/ams/roles/").text.partition('id="person"')
     assert "Reader" not in bar
     assert "<span>Reader</span>" in menu
+
+
+@pytest.mark.parametrize(
+    ("path", "has_pane"), [("", True), ("roles/", True), ("events/", False), ("operations/", False)]
+)
+def test_the_page_decides_whether_it_has_an_actions_pane(alice: Client, path: str, has_pane: bool) -> None:
+    assert ('<aside class="actions"' in alice.get(f"/clusters/ams/{path}").text) is has_pane
+
+
+def test_a_selection_brings_no_pane_to_a_page_without_one(alice: Client) -> None:
+    parts = alice.get(reverse("selection", args=["ams"]), {"kind": "operation"}).text
+    assert '<div class="details-actions" id="actions"' in parts
+    assert "<aside" not in parts
