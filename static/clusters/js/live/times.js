@@ -116,7 +116,7 @@
                 : show === 'start'
                   ? `${isOtherDay(at) ? `${day.format(at)} ` : ''}${short.format(at)}` +
                     (isMarked && isClockDifferent(element) ? ' (cluster)' : '')
-                  : (Math.abs(old) > 72e6 ? dated : clock).format(at) +
+                  : (Math.abs(old) > 72e6 || day.format(at) !== day.format(at + old) ? dated : clock).format(at) +
                     (show !== 'wall' && isClockDifferent(element) ? ' (cluster)' : '');
     setText(element, text);
     if (!element.title) element.title = new Date(at).toString();
