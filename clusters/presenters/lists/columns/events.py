@@ -42,7 +42,7 @@ EVENT_COLUMNS = (
         (NODE_NAME, "-at", "-id"),
         "cell-node",
         ("node",),
-        width=Width("minmax(110px, 150px)"),
+        width=Width("minmax(104px, 0.18fr)"),
     ),
     Column("text", lazy("Description"), events.event_text, (), "info", width=Width("minmax(220px, 1fr)")),
     Column(
@@ -50,7 +50,7 @@ EVENT_COLUMNS = (
         lazy("Log"),
         lambda event, names: events.log_name(log_of(event.code)),
         fields=("code",),
-        width=Width("130px", dutch="132px"),
+        width=Width("124px", dutch="132px"),
     ),
     Column(
         "category",

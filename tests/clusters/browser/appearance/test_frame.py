@@ -1,6 +1,7 @@
 """Top bar, strip and tree have the same place on all pages, and are live on all of them."""
 
 from collections.abc import Callable
+from itertools import pairwise
 
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
@@ -56,3 +57,41 @@ def test_a_new_page_says_connecting_only_after_a_second(sign_in: Callable[..., P
     expect(page.locator("[data-live-word][data-starting]")).to_have_count(1)
     page.clock.run_for(1100)
     expect(page.locator("[data-live-word]:not([data-starting])")).to_have_text("Connecting")
+
+
+@pytest.mark.parametrize("language", ["en", "nl"])
+def test_no_description_or_quick_filter_of_events_is_cut(sign_in: Callable[..., Page], language: str) -> None:
+    page = sign_in()
+    page.set_viewport_size({"width": 1366, "height": 768})
+    page.context.add_cookies([{"name": "django_language", "value": language, "url": page.url}])
+    page.goto("/clusters/amsterdam/events/")
+    descriptions = page.locator("#rows .cell.info")
+    descriptions.first.evaluate("cell => cell.textContent = 'A long description. '.repeat(20)")
+    assert descriptions.first.bounding_box()["width"] > 450
+    is_cut = "all => all.some(each => each.scrollWidth > each.clientWidth || each.scrollHeight > each.clientHeight)"
+    assert not page.locator("#rows .cell.info, #chips").evaluate_all(is_cut)
+
+
+def test_a_time_before_midnight_shows_its_date(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto("/tokens/")
+    texts = page.evaluate("""() => [0, -1000].map((offset) => {
+      const time = document.createElement('time');
+      const now = new Date(2030, 0, 4, 0, 30);
+      window.clusterConsole.setTime(now.toISOString());
+      time.dateTime = new Date(new Date(2030, 0, 4).getTime() + offset).toISOString();
+      window.clusterConsole.writeTimes(time);
+      return time.textContent;
+    })""")
+    assert texts == ["00:00:00", "3 Jan, 23:59:59"]
+
+
+@pytest.mark.parametrize("width", [390, 1000, 1366, 1920])
+def test_each_check_box_of_patching_has_its_own_line(sign_in: Callable[..., Page], width: int) -> None:
+    page = sign_in()
+    page.set_viewport_size({"width": width, "height": 900})
+    page.goto("/clusters/amsterdam/patching/")
+    page.evaluate("document.querySelectorAll('#main details').forEach(each => each.open = true)")
+    boxes = [label.bounding_box() for label in page.locator(".run-settings .checkbox:visible").all()]
+    assert len(boxes) > 1
+    assert all(upper["y"] + upper["height"] <= lower["y"] + 0.5 for upper, lower in pairwise(boxes))
