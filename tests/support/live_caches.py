@@ -16,6 +16,6 @@ def start_with_empty_caches(
     masked_numbers._known.cache_clear()
     monkeypatch.setattr(snapshots, "_snapshots", {})
     tokens = list_window.RowTokens(size=remembered_lists)
-    for module in ("clusters.live.updates", "clusters.live.list_window", "clusters.views.frame"):
+    for module in ("clusters.live.updates", "clusters.live.list_window", "clusters.views.page_position"):
         monkeypatch.setattr(f"{module}.ROW_TOKENS", tokens)
     monkeypatch.setattr(updates, "LIST_WINDOWS", list_window.WindowCache(clock=clock))

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, WebSocketRoute, expect
 pytestmark = pytest.mark.browser
 
 OF_CLUSTER = ("", "roles/", "nodes/", "events/", "operations/", "patching/", "connection/")
-OUTSIDE = ("/", "/incidents/", "/tokens/", "/sessions/", "/docs/", "/look-back/", "/clusters/missing/")
+OUTSIDE = ("/", "/incidents/", "/tokens/", "/sessions/", "/help/actions/", "/look-back/", "/clusters/missing/")
 CORNERS = """() => ['#tree', '#strip', '.find-box', '.account-button'].map((selector) => {
   const box = document.querySelector(selector).getBoundingClientRect();
   return [selector, Math.round(box.x), Math.round(box.y)];
@@ -21,6 +21,7 @@ def test_the_frame_has_the_same_coordinates_on_all_pages(sign_in: Callable[..., 
     corners = {}
     for path in (*(f"/clusters/amsterdam/{name}" for name in OF_CLUSTER), *OUTSIDE):
         page.goto(path)
+        assert page.locator("#strip").count() == 1, path
         expect(page.locator("[data-live-word]")).to_have_text("Live")
         corners[path] = page.evaluate(CORNERS)
     assert corners == dict.fromkeys(corners, corners["/"])
@@ -41,7 +42,7 @@ def test_a_page_of_settings_says_that_it_is_not_connected_and_stays_usable(sign_
     page.evaluate("document.querySelector('h1').textContent = 'Shown only once'")
     expect(page.locator("[data-live-word]")).to_have_text("Not connected")
     expect(page.locator("body.frame-stale:not(.stale, .actions-off)")).to_be_visible()
-    page.evaluate("document.querySelector('#link-utrecht .tree-label').textContent = 'Outdated'")
+    page.evaluate("document.querySelector('#tree-utrecht .tree-label').textContent = 'Outdated'")
     is_reachable = True
     expect(page.locator("[data-live-word]")).to_have_text("Live", timeout=20_000)
     expect(page.locator("#tree")).not_to_contain_text("Outdated")
