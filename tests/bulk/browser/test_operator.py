@@ -36,7 +36,7 @@ def page(sign_in, console):
     page, cookies = sign_in(), Visitor(console, "operator", "only-for-this-test").cookies
     page.context.add_cookies([{"name": name, "value": cookies[name], "url": console.address} for name in cookies])
     page.goto("/")
-    page.get_by_role("link", name="Edit machines in bulk").click()
+    page.get_by_role("link", name="Edit in bulk", exact=True).click()
     expect(page.locator("#user-tools")).to_contain_text("operator", ignore_case=True)
     return page
 

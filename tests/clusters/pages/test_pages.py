@@ -254,5 +254,5 @@ def test_a_cluster_without_an_observation_is_not_shown_as_empty(alice: Client, c
 
 def test_bulk_edits_are_offered_only_to_staff_who_may_change_something(alice, bob, cluster):
     User.objects.update(is_staff=True)
-    for url, offer in (("/", "Edit machines in bulk"), (f"/clusters/{cluster.slug}/roles/", "Edit in bulk")):
+    for url, offer in (("/", "Edit in bulk"), (f"/clusters/{cluster.slug}/roles/", "Edit in bulk")):
         assert [offer in person.get(url).text for person in (alice, bob)] == [True, False]
