@@ -65,7 +65,7 @@ OPERATION_COLUMNS = (
         lazy("Requested"),
         lambda row, names: Cell(at=row.requested_at, show="wall"),
         ("-id",),
-        width=Width("104px", dutch="126px"),
+        width=Width("128px"),
     ),
     Column("progress", lazy("Progress"), _progress, (), "num", width=Width("76px", dutch="94px")),
 )
