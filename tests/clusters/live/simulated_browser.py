@@ -158,5 +158,7 @@ class Browser:
                 # A closed cluster stays closed, and the lines below it are loaded when it is opened.
                 part.attrs["aria-expanded"] = old.attrs["aria-expanded"]
                 part.children = [child for child in part.children if child not in _branches(part)]
+            if (placeholder := part.find("own-rights")) and (own := old.find("own-rights")):
+                placeholder.attrs, placeholder.children = own.attrs, own.children
             old.tag, old.attrs, old.children = part.tag, part.attrs, part.children
         return old is not None

@@ -22,7 +22,10 @@
       (name === 'datetime' && element.matches('[data-seen-of]')) ||
       (name === 'aria-pressed' && element.matches(PRESSED_BY_USER)),
     keepsElement: (old, fresh) =>
-      OWN_ELEMENTS.includes(old.id) || isOpenCommand(old, fresh) || window.clusterConsole.isFilled?.(old, fresh),
+      fresh.hasAttribute('data-personal') ||
+      OWN_ELEMENTS.includes(old.id) ||
+      isOpenCommand(old, fresh) ||
+      window.clusterConsole.isFilled?.(old, fresh),
   };
 
   const parse = (html) => {
