@@ -15,6 +15,7 @@ from clusters.ledger.mapping import register_kind
 from clusters.live.page_views import LIVE_PAGES
 from clusters.live.regions import REGIONS
 from clusters.presenters.actions.current_values import UNREAD
+from clusters.presenters.actions.menu import ONLY_IN_STATE
 from clusters.presenters.actions.pages import OBJECT_PAGES
 from clusters.presenters.lists.extras import EXTRAS
 from clusters.presenters.pages import overview
@@ -44,6 +45,7 @@ from vms.presenters import (
     command_lines,
     details,
     listed_machines,
+    menus,
     screen,
     volume_summary,
 )
@@ -102,6 +104,7 @@ EXTENSION = Extension(
         OWN_FIELDS.register(own_fields),
         TIMES.register({"set-machine": time_of_answer}),
         OBJECT_PAGES.register(action_pages.CAPACITY_PAGE, action_pages.NEW_MACHINE_PAGE, screen.SCREEN_PAGE),
+        ONLY_IN_STATE.register_unique(menus.ONLY_IN_STATE),
         overview.PANELS.register(balancing.panel_url),
     ),
     signals=failover_tests.RECEIVERS,

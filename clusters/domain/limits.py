@@ -51,6 +51,12 @@ class Refusals:
         return NOTHING if in_console and reason.code in ONLY_READS else reason
 
 
+def read_only_code(state: State) -> str:
+    """Return the code of the reason why the console only reads the cluster, or ""."""
+    code = Refusals(state).everything.code
+    return code if code in ONLY_READS else ""
+
+
 def name_of(command: type) -> str:
     return str(getattr(command, "name", command.__name__))
 

@@ -45,7 +45,7 @@ from clusters.presenters.forecasts.forecast import NO_FORECAST, Foresight
 from clusters.presenters.forecasts.present_verdicts import state_with_age
 from clusters.presenters.impacts import ShownImpact
 from clusters.presenters.words import counts, values
-from clusters.presenters.words.actions import ACTIONS
+from clusters.presenters.words.actions import ACTIONS, action_hint
 from clusters.presenters.words.names import name_of, names_of
 from clusters.presenters.words.questions import question_label
 from clusters.presenters.words.sentences import sentence
@@ -91,6 +91,7 @@ class Dialog:
     offer: Offer | None = None  # a gentler step to take first
     stops: ShownImpact | None = None  # of a shutdown, posted back: the dialog asks again if one has become harsher
     is_reversible: bool = False  # although a name must be typed
+    hint: str = ""  # what the action does, if no effect says so
 
 
 def dialog(
@@ -141,6 +142,7 @@ def dialog(
         confirmation=confirmation,
         offer=shut_down_first(cluster.slug, state, rights, confirmation),
         stops=ShownImpact(impact_of_stops(state)) if sources.command is StopCluster else None,
+        hint="" if effects or kind or confirmation.whole else action_hint(action.name),
         is_reversible=action.command in (StartCluster, StopCluster),
         can_fail=bool(registry.failure_effects(action, state, affected)),
         fields=_fields(entry, state, keys, cluster.time_zone),

@@ -11,7 +11,6 @@ WORKING = frozenset({"history", "dependency-report"})
 """The lines that open a page with a past."""
 REPLACED = frozenset({"look-back"})
 """The lines that `clusters/past/actions.html` has for this moment."""
-REASON_ID = "earlier"  # `clusters/past/actions.html` shows the reason once
 
 
 def earlier_menu(menu: Menu) -> Menu:
@@ -24,9 +23,7 @@ def earlier_items(items: Iterable[MenuItem]) -> tuple[MenuItem, ...]:
     """Return the lines with their actions disabled."""
     reason = _("Nothing can be changed at an earlier moment.")
     return tuple(
-        item
-        if item.name in WORKING
-        else replace(item, href="", submenu_href="", hint="", reason=reason, reason_id=REASON_ID, shows_reason=False)
+        item if item.name in WORKING else replace(item, href="", submenu_href="", remark="", reason=reason)
         for item in items
         if item.name not in REPLACED
     )

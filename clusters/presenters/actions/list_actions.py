@@ -9,6 +9,7 @@ from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.models import Cluster
 from clusters.presenters.actions.earlier_menus import earlier_items
 from clusters.presenters.actions.menu import Menu, MenuGroup, MenuItem, menu_item, page_items
+from clusters.presenters.actions.notices import under_notice
 from clusters.presenters.current_state import moment_of, state_of
 from clusters.presenters.lists.kinds import KINDS
 from clusters.presenters.words.names import names_of
@@ -38,13 +39,12 @@ def list_actions(cluster: Cluster, kind: str, rights: Rights) -> tuple[MenuItem,
             entry = registry.check_action(action, state, [CLUSTER], rights)
             found[action.name] = menu_item(entry, [CLUSTER], cluster.slug, names)
     items = tuple(_with_own_id(found[name]) for name in wanted if name in found)
-    return earlier_items(items) if moment_of(cluster) else items
+    return earlier_items(items) if moment_of(cluster) else under_notice(items, cluster, rights)
 
 
 def _with_own_id(item: MenuItem) -> MenuItem:
     """Return the item with another id than the same action of a selected object, which is on the same page."""
-    dom_id = f"list-{item.name}"
-    return replace(item, dom_id=dom_id, reason_id=dom_id if item.reason else "")
+    return replace(item, dom_id=f"list-{item.name}")
 
 
 def list_menu(cluster: Cluster, kind: str, rights: Rights) -> Menu:

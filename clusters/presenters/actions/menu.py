@@ -1,13 +1,14 @@
 """Menus of actions: the actions pane and context menus, with the same lines and submenus."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
 from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
-from clusters.domain.actions.definition import Action, Group, Risk, Submenu, Tier, any_selection
+from clusters.domain.actions.conditions import role_not_running
+from clusters.domain.actions.definition import Action, ActionContext, Check, Group, Risk, Submenu, any_selection
 from clusters.domain.actions.permits import Rights
 from clusters.domain.actions.registry import OfferedAction
 from clusters.domain.actions.roles import is_not_machine
@@ -15,7 +16,7 @@ from clusters.domain.actions.submenus import IN_TABS, POWER, PROPERTIES
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
-from clusters.domain.values.registries import ListRegistry
+from clusters.domain.values.registries import ListRegistry, Registry
 from clusters.models import Cluster
 from clusters.presenters.actions.links import (
     BEST,
@@ -34,12 +35,13 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.words.actions import action_hint, action_label
 from clusters.presenters.words.names import names_of
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.short_reasons import short_reason, shortened
 from clusters.presenters.words.submenus import SUBMENUS
 
-MAX_NAMED = 2
-"""Actions that the line of a submenu names."""
 COMMAND_NOTES: ListRegistry[Callable[[Cluster, State, Sequence[Key]], Mapping[type, str]]] = ListRegistry()
 """Functions that return what is known about commands for these objects, by the class of the command."""
+ONLY_IN_STATE: Registry[str, tuple[Check, str]] = Registry({"start-role": (role_not_running, "already-running")})
+"""Actions that menus leave out while they do not apply: a condition, and the code with which it then refuses."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,19 +55,25 @@ class MenuItem:
     href: str
     post: bool
     reason: str
-    hint: str = ""
+    code: str = ""  # of the reason
+    remark: str = ""  # a few words at the end of the line, such as the reason in short
+    hint: str = ""  # what the action does, as a tooltip
     letter: str = ""
     shortcut: str = ""  # keys that are shown, if they are not the letter
     danger: bool = False
     submenu_href: str = ""  # URL of the menu that it opens, if it has one
-    reason_id: str = ""  # the item that shows the reason: this one, or an earlier one with the same reason
-    shows_reason: bool = True
+    is_grey: bool = False  # a submenu whose entries are all refused; it still opens, to show why
     note: str = ""  # from COMMAND_NOTES
 
     @property
     def is_page(self) -> bool:
         """A drain has a plan instead of a dialog."""
         return self.name == "pause-drain"
+
+    @property
+    def description(self) -> str:
+        """What the line has no room for."""
+        return self.reason or self.note or self.hint
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,7 +88,7 @@ class Menu:
     title: str
     state: str
     groups: tuple[MenuGroup, ...] = ()
-    notice: str = ""
+    notice: str = ""  # the one word that explains all refused entries
     is_submenu: bool = False
     shortcuts: tuple[MenuItem, ...] = ()  # actions in submenus that a letter opens
 
@@ -130,15 +138,24 @@ def action_menu(
         for entry in entries
     ]
     lines = [*actions, *_page_lines(state, keys, rights, cluster.slug, names)]
+    left_out = _not_applying(state, keys)
     if submenu:
-        shown = [_with_hint(line) for line in lines if line.submenu and line.submenu.name == submenu]
+        inside = (line for line in lines if line.submenu and line.submenu.name == submenu)
+        shown = [_with_hint(line) for line in inside if line.item.name not in left_out]
         title = f"{SUBMENUS[submenu]} · {title}" if submenu in SUBMENUS else title
         return Menu(title, "", _in_groups(shown), is_submenu=True)
-    notice = sentence(entries[0].refusal) if rights is Tier.READER and entries else ""
-    folded = _folded(lines, state, cluster.slug, keys, list_filter)
+    folded = _folded(lines, state, cluster.slug, keys, list_filter, left_out)
     visible = {line.item.name for line in folded}
     shortcuts = tuple(line.item for line in actions if line.item.letter and line.item.name not in visible)
-    return Menu(title, state_word, _in_groups(folded), notice, shortcuts=shortcuts)
+    return Menu(title, state_word, _in_groups(folded), shortcuts=shortcuts)
+
+
+def _not_applying(state: State, keys: Sequence[Key]) -> set[str]:
+    """Return the actions that fit the state of none of these objects, whatever the user's rights are."""
+    context = ActionContext(state)
+    return {
+        name for name, (check, code) in ONLY_IN_STATE.items() if all(check(context, key).code == code for key in keys)
+    }
 
 
 def _entries(state: State, keys: Sequence[Key], rights: Rights) -> list[OfferedAction]:
@@ -170,16 +187,22 @@ def _one_by_one(entry: OfferedAction, state: State, keys: Sequence[Key], rights:
     return registry.check_action(action, state, keys, rights)
 
 
-def _folded(lines: Sequence[Line], state: State, slug: str, keys: Sequence[Key], list_filter: str) -> list[Line]:
+def _folded(
+    lines: Sequence[Line], state: State, slug: str, keys: Sequence[Key], list_filter: str, left_out: Container[str]
+) -> list[Line]:
     """Return the lines of the menu itself. A submenu is one line. If it has one action, that action is the line."""
     folded = [line for line in lines if line.submenu is None]
     for submenu in dict.fromkeys(line.submenu for line in lines if line.submenu and line.submenu is not IN_TABS):
         inside = [line.item for line in lines if line.submenu == submenu]
         if submenu is PROPERTIES and keys[0].kind in WITH_PROPERTIES:
             first = min((line for line in lines if line.submenu is PROPERTIES), key=lambda line: line.place)
-            item = replace(_properties_item(state, slug, keys, list_filter), note=first.item.note)
+            note = first.item.note
+            item = replace(_properties_item(state, slug, keys, list_filter), note=note, remark=shortened(note))
+        elif len(inside) == 1:
+            item = inside[0]
         else:
-            item = inside[0] if len(inside) == 1 else _submenu_item(submenu, inside, slug, keys, list_filter)
+            shown = [item for item in inside if item.name not in left_out]
+            item = _submenu_item(submenu, shown, slug, keys, list_filter)
         folded.append(Line(submenu.group, submenu.place, None, item))
     return folded
 
@@ -201,9 +224,7 @@ def _properties_item(state: State, slug: str, keys: Sequence[Key], list_filter: 
 def _submenu_item(
     submenu: Submenu, inside: Sequence[MenuItem], slug: str, keys: Sequence[Key], list_filter: str
 ) -> MenuItem:
-    """Return the line that opens a submenu. *Power* of a role names the first actions that are possible."""
-    names_actions = submenu is POWER and keys[0].kind == Role.kind
-    possible = [item.label.rstrip("…") for item in inside if not item.reason] if names_actions else []
+    """Return the line that opens a submenu."""
     return MenuItem(
         name=submenu.name,
         dom_id=f"act-{submenu.name}",
@@ -212,24 +233,20 @@ def _submenu_item(
         href="",
         post=False,
         reason="",
-        hint=", ".join(possible[:MAX_NAMED]),
+        is_grey=all(item.reason for item in inside),
         submenu_href=submenu_url(submenu.name, slug, keys, list_filter),
     )
 
 
 def _in_groups(lines: Iterable[Line]) -> tuple[MenuGroup, ...]:
     ordered = sorted(lines, key=lambda line: (line.group, line.place))
-    items = _without_repeated_reasons([line.item for line in ordered])
-    pairs = zip((line.group for line in ordered), items, strict=True)
-    return tuple(
-        MenuGroup(tuple(item for _group, item in group)) for _number, group in groupby(pairs, key=lambda pair: pair[0])
-    )
+    groups = groupby(ordered, key=lambda line: line.group)
+    return tuple(MenuGroup(tuple(line.item for line in group)) for _number, group in groups)
 
 
 def _with_hint(line: Line) -> Line:
-    """Return the line with what the action does. The number of objects that accept it is more important."""
-    hint = line.item.hint or action_hint(line.item.name)
-    return replace(line, item=replace(line.item, hint=hint))
+    """Return the line with what the action does."""
+    return replace(line, item=replace(line.item, hint=action_hint(line.item.name)))
 
 
 def page_items(state: State, key: Key, rights: Rights, slug: str, names: dict[str, str]) -> list[MenuItem]:
@@ -244,7 +261,8 @@ def _page_lines(state: State, keys: Sequence[Key], rights: Rights, slug: str, na
     key = keys[0]
     lines = []
     for page in [page for page in OBJECT_PAGES if page.applies(state, key)]:
-        reason = sentence(page.refusal(state, key, rights), names)
+        refusal = page.refusal(state, key, rights)
+        reason = sentence(refusal, names)
         item = MenuItem(
             name=page.name,
             dom_id=f"act-{page.name}",
@@ -255,26 +273,11 @@ def _page_lines(state: State, keys: Sequence[Key], rights: Rights, slug: str, na
             reason=reason,
             letter=page.letter.upper(),
             danger=page.is_dangerous,
-            reason_id=f"act-{page.name}" if reason else "",
+            code=refusal.code,
+            remark=short_reason(refusal.code, reason),
         )
         lines.append(Line(page.group, page.place, page.submenu, item))
     return lines
-
-
-def _without_repeated_reasons(items: list[MenuItem]) -> list[MenuItem]:
-    """Return the items. If successive items have the same reason, only the first of them shows it."""
-    reason = ""
-    reason_id = ""
-    changed = []
-    for item in items:
-        is_repeated = bool(item.reason) and item.reason == reason
-        if item.reason and not is_repeated:
-            reason = item.reason
-            reason_id = item.dom_id
-        hint = "" if is_repeated else item.hint
-        shown_by = reason_id if item.reason else ""
-        changed.append(replace(item, reason_id=shown_by, hint=hint, shows_reason=not is_repeated))
-    return changed
 
 
 def menu_item(
@@ -296,6 +299,9 @@ def menu_item(
         href += f"&{ONLY_APPLICABLE}=1"
         if action.applies is is_not_machine:  # machines have an action with the same label
             note = note or _("For the roles that are not virtual machines")
+            accepted = _("Other roles")
+    can_lose_data = action.risk is Risk.DESTROYS and action.submenu is POWER and keys[0].kind in (Role.kind, "vm")
+    warning = _("Can lose data") if can_lose_data else ""
     return MenuItem(
         name=action.name,
         dom_id=f"act-{action.name}",
@@ -304,7 +310,8 @@ def menu_item(
         href=href,
         post=not has_dialog,
         reason=reason,
-        hint=accepted,
+        code=entry.refusal.code,
+        remark=short_reason(entry.refusal.code, reason) or accepted or warning or shortened(note),
         note="" if reason else note,
         letter=action.letter.upper() if action.letter == MOVE_LETTER else "",
         danger=action.risk is Risk.DESTROYS,

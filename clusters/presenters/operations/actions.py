@@ -18,6 +18,7 @@ from clusters.presenters.words.actions import operation_label
 from clusters.presenters.words.names import Names, subject_name
 from clusters.presenters.words.requesters import requester
 from clusters.presenters.words.sentences import sentence
+from clusters.presenters.words.short_reasons import short_reason
 
 
 def operation_menu(operation: Operation, slug: str, rights: Rights, title: str, word: str) -> Menu:
@@ -61,9 +62,9 @@ def _permission_refusal(stored: codec.Json, operation: Operation, rights: Rights
 def _item(
     name: str, label: str, icon: str, operation: Operation, slug: str, rights: Rights, refusal: Message
 ) -> MenuItem:
-    reason = sentence(
-        _permission_refusal(operation.undo if name == "undo" else operation.command, operation, rights) or refusal
-    )
+    stored = operation.undo if name == "undo" else operation.command
+    refusal = _permission_refusal(stored, operation, rights) or refusal
+    reason = sentence(refusal)
     return MenuItem(
         name=name,
         dom_id=f"act-{name}",
@@ -72,5 +73,6 @@ def _item(
         href="" if reason else reverse(name, args=[slug, operation.key]),
         post=True,
         reason=reason,
-        reason_id=f"act-{name}" if reason else "",
+        code=refusal.code,
+        remark=short_reason(refusal.code, reason),
     )

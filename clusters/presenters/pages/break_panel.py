@@ -156,7 +156,7 @@ def possible_faults(cluster: Cluster, kind: str, identity: str, rights: Rights) 
             continue
         item = menu_item(entry, [key], cluster.slug, names)
         hint = action_hint(item.name)
-        # The page tells readers once, above all actions, that they cannot use them.
+        # The strip tells readers once that they cannot use them.
         text = hint if operator_refusal(rights) else item.reason or hint
         actions.append(FaultAction(f"{item.dom_id}-{kind}", item.label, text, item.icon, item.href, item.reason))
     target = state.get(key)

@@ -9,9 +9,10 @@ from clusters.domain.incidents.conditions.lasting import WITHOUT_FENCING
 from clusters.domain.incidents.lost_quorum import QUORUM_IN_DOUBT
 from clusters.domain.incidents.rules import OF_CONTACT, RuleCode
 from clusters.domain.items import Node
+from clusters.domain.limits import read_only_code
 from clusters.domain.states import DrainState
 from clusters.models import Cluster
-from clusters.presenters.current_state import cached_until_change
+from clusters.presenters.current_state import cached_until_change, state_of
 from clusters.presenters.incidents.phrases import Phrase
 from clusters.presenters.lists.facts import StateLink
 from clusters.presenters.lists.issues import Issue
@@ -58,6 +59,7 @@ class Strip:
     speed: float
     simulated: bool
     interval_s: float | None  # between observations, if it is long enough to be shown
+    read_only: str  # the code of the reason why the console only reads the cluster, or ""
     phase: Phrase = ()  # replaces the headline
 
 
@@ -108,6 +110,7 @@ def _strip(cluster: Cluster, summary: ClusterSummary) -> Strip:
         wall_at=summary.contact.wall_at,
         speed=summary.info.speed if summary.info else 1.0,
         simulated=summary.simulated,
+        read_only=read_only_code(state_of(cluster)),
         interval_s=_long_interval(summary.contact),
     )
 

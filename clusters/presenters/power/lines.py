@@ -12,7 +12,7 @@ from clusters.domain.commands import CLUSTER
 from clusters.domain.incidents.conditions.power import FAILED_TO_START, NOT_BACK, STOPPED, PowerStage
 from clusters.domain.incidents.lost_quorum import SHUT_DOWN_OUTSIDE
 from clusters.domain.items import Role
-from clusters.domain.limits import ONLY_READS, Refusals
+from clusters.domain.limits import read_only_code
 from clusters.domain.states import Priority, RoleState
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.domain.values.traits import Trait
@@ -193,4 +193,4 @@ def _role_title(role: Role) -> str:
 
 
 def _takes_actions(cluster: Cluster) -> bool:
-    return not moment_of(cluster) and Refusals(state_of(cluster)).everything.code not in ONLY_READS
+    return not moment_of(cluster) and not read_only_code(state_of(cluster))

@@ -41,7 +41,7 @@ class ActionText:
     # For the schema and the help of the clients, which are in English: one line for lists, then the effects. A message
     # is a sentence of the action's dialog.
     description: tuple[str | Message, ...]
-    hint: Promise | str = ""  # what follows, in its submenu or the break panel
+    hint: Promise | str = ""  # what follows, in its dialog, its tooltip or the break panel
     button: Promise | None = None  # on the button of the dialog, if `verb` is too long for it
     keep: Promise | str = ""  # on the button that changes nothing, if "Cancel" could mean the action itself
     operation: OperationText | None = None  # if `label` is not enough; only for the first action of a command

@@ -13,6 +13,7 @@ from clusters.models import Cluster
 from clusters.presenters.actions.earlier_menus import earlier_menu
 from clusters.presenters.actions.list_actions import list_menu
 from clusters.presenters.actions.menu import Menu, action_menu
+from clusters.presenters.actions.notices import with_notice
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import details
 from clusters.presenters.lists.kinds import KINDS
@@ -37,7 +38,11 @@ def actions_of(
     Without any, the pane says that nothing is selected, and the context menu has the actions of the list.
     """
     menu = _actions_of(request, access, kind, ids, pane, submenu)
-    return earlier_menu(menu) if access.moment else menu
+    if access.moment:
+        return earlier_menu(menu)
+    if kind == "operation":  # its entries have their own reasons in any state of the cluster
+        return menu
+    return with_notice(menu, access.cluster, access.rights)
 
 
 def _actions_of(

@@ -1,4 +1,4 @@
-"""Reasons why an action is not possible now. They are short, because menus show them below the action."""
+"""Reasons why an action is not possible now."""
 
 from django.utils.translation import gettext_lazy as lazy
 

@@ -133,13 +133,52 @@ def test_an_open_menu_follows_its_row(sign_in):
     page.locator('#rows > .row[data-id="MON-02"]').click(button="right")
     page.locator("#menu-item-power").click()
     resume = page.locator("#submenu #menu-item-resume-machine")
-    expect(resume).to_have_attribute("aria-disabled", "true")
+    expect(page.locator("#submenu #menu-item-pause-machine")).to_be_enabled()
+    expect(resume).to_have_count(0)
     other.goto(ROLE)
     other.locator("#act-power").click()
     other.locator("#menu-item-pause-machine").click()
     other.locator("#dialog").get_by_role("button", name=re.compile("^Pause")).click()
-    expect(resume).not_to_have_attribute("aria-disabled", "true")
+    expect(resume).to_be_enabled()
     expect(page.locator("#menu-item-power")).to_have_attribute("aria-expanded", "true")
     resume.click()
     page.locator("#dialog").get_by_role("button", name=re.compile("^Resume")).click()
     expect(page.locator('#rows > .row[data-id="MON-02"] .cell-state')).to_contain_text("Running")
+
+
+@pytest.mark.parametrize("way", ["click", "Enter"])
+def test_choosing_a_refused_entry_shows_its_whole_reason(sign_in: Callable[..., Page], way: str) -> None:
+    page = sign_in()
+    page.goto("/clusters/amsterdam/nodes/AMS-HV01")
+    page.locator("#act-power").click()
+    entry, reason = page.locator("#menu-item-start-node"), page.locator("#whole-reason")
+    expect(entry).to_have_accessible_name("Start Cluster service…")
+    expect(entry).to_have_accessible_description("The Cluster service is already running.")
+    assert len({line.bounding_box()["height"] for line in page.locator("#menu .menu-item:visible").all()}) == 1
+    if way == "click":
+        entry.click(force=True)
+    else:
+        entry.press(way)
+    expect(reason).to_be_visible()
+    expect(reason).to_have_text("The Cluster service is already running.")
+    page.keyboard.press("ArrowDown")
+    expect(reason).to_be_hidden()
+
+
+def test_a_shared_frame_keeps_the_rights_of_the_user_in_the_strip(sign_in: Callable[..., Page]) -> None:
+    page = sign_in()
+    page.goto(ROLE)
+    shown = page.evaluate("""() => {
+      const strip = (items) => `<section class="strip" id="strip"><ul><li>Normal</li>${items}</ul></section>`;
+      const shared = '<li id="own-rights" data-personal hidden></li>';
+      const show = (items) => {
+        window.clusterConsole.applyParts(strip(items));
+        return document.getElementById('strip').innerText.split(/\\s+/).join(' ').trim();
+      };
+      return [
+        show('<li class="allow-actions" id="own-rights">Allow</li>'),
+        show(`<li class="restriction" data-by-setting>Read-only</li>${shared}`),
+        show(shared),
+      ];
+    }""")
+    assert shown == ["Normal", "Normal Read-only Allow", "Normal"]

@@ -9,8 +9,10 @@ import pytest
 from django.template.loader import render_to_string
 from django.utils import timezone
 
+from clusters.domain.actions.definition import Tier
 from clusters.domain.commands import StartCluster, StopCluster
 from clusters.domain.items import key_of
+from clusters.domain.keys import Key
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
 from clusters.domain.states import RoleState
@@ -18,6 +20,8 @@ from clusters.domain.times.moments import with_moment
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
 from clusters.operations import services
+from clusters.presenters.actions.menu import action_menu
+from clusters.presenters.actions.notices import with_notice
 from clusters.presenters.current_state import load_state_once
 from clusters.presenters.dashboard.activity import newest, recent_incidents
 from clusters.presenters.lists.power import power_of
@@ -237,3 +241,12 @@ def test_a_large_cluster_has_few_lines(night):
     assert [line.name for line in present_panels(loaded(), large).servers] == ["N40", "63 nodes"]
     lines = list(lost_lines(loaded(), large, ()))
     assert (len(lines), lines[-1].text) == (6, "Also not back: vm5, vm6, vm7 and 7992 more.")
+
+
+def test_the_menus_of_a_cluster_that_is_shut_down_say_so_once(night):
+    shut_down(night)
+    cluster = loaded()
+    power = action_menu(cluster, [Key("role", "web")], Tier.OPERATOR, "web", submenu="power")
+    menu = with_notice(power, cluster, Tier.OPERATOR)
+    refused = {(item.remark, item.reason) for group in menu.groups for item in group.items}
+    assert (menu.notice, refused) == ("Shut down", {("", "The cluster is shut down. Start it first.")})

@@ -18,10 +18,13 @@ from clusters.models import Cluster
 from clusters.presenters.actions.links import BEST
 from clusters.presenters.current_state import state_of
 from clusters.presenters.lists.specification import parse_spec
+from tests.clusters.live.simulated_browser import read
 from tests.support import sample_cluster
 from tests.support.menus import whole_menu
+from vms.domain.items import Power, VirtualMachine
 
 MACHINE = "/clusters/ams/menu/role/dc-02"
+POWER = "/clusters/ams/menu/?kind=role&key=dc-02&submenu=power"
 LINES = [
     "Connect…", "Power", "Move", "Checkpoints and clones", "Settings…", "Why did it move?",
     "Events and reports", "Remove",
@@ -48,10 +51,6 @@ def test_the_pane_has_the_same_lines(alice: Client) -> None:
     assert [line.rstrip("…") for line in lines_of(pane)] == [line.rstrip("…") for line in LINES]
 
 
-def test_the_line_power_names_the_first_possible_actions(alice: Client) -> None:
-    assert "<small>Shut down, Save</small>" in alice.get(MACHINE).content.decode()
-
-
 @pytest.mark.slow_variants
 @pytest.mark.parametrize("path", ["node/ams-hv01", "role/sofs-01", "disk/csv-02", "network/net-1"])
 def test_other_objects_have_at_most_ten_lines(alice: Client, path: str) -> None:
@@ -68,7 +67,7 @@ def test_the_menu_of_a_cluster_leaves_its_pages_to_the_tabs(alice: Client) -> No
 def test_one_menu_has_all_moves_of_a_machine(alice: Client) -> None:
     moves = alice.get("/clusters/ams/menu/?kind=role&key=dc-02&submenu=moves&pane=1").content.decode()
     assert lines_of(moves)[1:] == [
-        "Live migration…", "Quick migration…", "Move…", "Virtual machine storage…", "Cancel live migration…"
+        "Live migration…", "Quick migration…", "Move…", "Virtual machine storage…"
     ]  # fmt: skip
 
 
@@ -76,17 +75,32 @@ def test_every_action_is_in_the_menu_or_in_a_submenu(alice: Client, cluster: Clu
     entries = registry.menu(state_of(cluster), [Key("role", "dc-02")], Tier.OPERATOR)
     actions = [entry.action for entry in entries if entry.action.submenu is not PROPERTIES]
     names = {action.name for action in actions if not action.name.endswith(BEST)}
-    assert names <= set(re.findall(r'id="menu-item-([a-z-]+)"', whole_menu(alice, MACHINE)))
+    missing = names - set(re.findall(r'id="menu-item-([a-z-]+)"', whole_menu(alice, MACHINE)))
+    assert missing == {"start-role", "resume-machine", "delete-saved-state", "cancel-migration"}
 
 
-def test_unavailable_actions_keep_their_place_and_say_why(alice: Client) -> None:
-    power = alice.get("/clusters/ams/menu/?kind=role&key=dc-02&submenu=power").content.decode()
+def test_power_leaves_out_what_does_not_apply_to_a_running_machine(alice: Client, bob: Client) -> None:
+    power, of_reader = (client.get(POWER).text for client in (alice, bob))
     assert lines_of(power)[1:] == [
-        "Start…", "Shut down…", "Restart…", "Save…", "Pause…", "Resume…", "Take offline…", "Delete saved state…",
-        "Shut down (forced)…", "Reset…", "Turn off…",
+        "Shut down…", "Restart…", "Save…", "Pause…", "Take offline…", "Shut down (forced)…", "Reset…", "Turn off…",
     ]  # fmt: skip
-    assert 'id="menu-item-start-role" tabindex="-1" aria-disabled="true"' in power
-    assert "Like cutting the power." in power
+    assert lines_of(of_reader) == lines_of(power)
+    assert re.findall(r'class="remark">([^<]+)', power) == ["Can lose data"] * 2
+
+
+@pytest.mark.parametrize(("power", "line"), [(Power.PAUSED, "Resume…"), (Power.SAVED, "Delete saved state…")])
+def test_power_has_what_applies_to_another_state(alice: Client, cluster: Cluster, power: Power, line: str) -> None:
+    machine = state_of(cluster).find(VirtualMachine, "dc-02")
+    sample_cluster.store(cluster, instead=(replace(machine, power=power),))
+    assert line in lines_of(alice.get(POWER).text)
+
+
+def test_a_refused_entry_has_a_short_reason_and_the_whole_one_as_description(alice: Client) -> None:
+    menu = read(alice.get("/clusters/ams/menu/?kind=node&key=ams-hv01&submenu=power").text)
+    entry = menu.find("menu-item-start-node")
+    whole = "The Cluster service is already running."
+    assert entry.attrs["title"] == menu.find(entry.attrs["aria-describedby"]).text() == whole
+    assert entry.text() == f"Start Cluster service… Already started {whole}"
 
 
 def test_actions_of_pacemaker_have_a_line_of_their_own(alice: Client, cluster: Cluster) -> None:
