@@ -39,14 +39,14 @@ def test_a_page_of_settings_says_that_it_is_not_connected_and_stays_usable(sign_
 
     page.route_web_socket("**/live/**", connect)
     page.goto("/tokens/")
-    page.evaluate("document.querySelector('h1').textContent = 'Shown only once'")
+    page.evaluate("document.querySelector('#main h1').textContent = 'Shown only once'")
     expect(page.locator("[data-live-word]")).to_have_text("Not connected")
     expect(page.locator("body.frame-stale:not(.stale, .actions-off)")).to_be_visible()
     page.evaluate("document.querySelector('#tree-utrecht .tree-label').textContent = 'Outdated'")
     is_reachable = True
     expect(page.locator("[data-live-word]")).to_have_text("Live", timeout=20_000)
     expect(page.locator("#tree")).not_to_contain_text("Outdated")
-    expect(page.locator("h1")).to_have_text("Shown only once")
+    expect(page.locator("#main h1")).to_have_text("Shown only once")
 
 
 def test_a_new_page_says_connecting_only_after_a_second(sign_in: Callable[..., Page]) -> None:
