@@ -76,25 +76,10 @@
     });
   };
 
-  /* Return tree, strip and bell as they are now, or '' if the server does not send them. */
-  const load = async () => {
-    const options = {
-      headers: { 'X-Requested-With': 'live' },
-      redirect: 'error',
-      signal: AbortSignal.timeout(OLD_AFTER),
-    };
-    try {
-      const response = await fetch(source, options);
-      return response.ok ? await response.text() : '';
-    } catch {
-      return '';
-    }
-  };
-
   const refresh = async () => {
     disconnect();
     const request = latestRequest;
-    const html = await load();
+    const html = await page.request(source, { isQuiet: true });
     if (request !== latestRequest) return;
     if (!html) {
       retryLater();
