@@ -89,7 +89,7 @@ def finished_start(cluster: Cluster) -> Power | None:
 
 def _present(cluster: Cluster, phase: PowerPhase) -> Power:
     number = phase.beginning.operation
-    operation = Operation.objects.filter(pk=number).first() if number.isdecimal() else None
+    operation = Operation.objects.filter(cluster=cluster, pk=number).first() if number.isdecimal() else None
     roles = [role for role in state_of(cluster).all(Role) if role.is_workload]
     expected, left_off = _ran_before(cluster, phase, roles)
     servers = servers_of(cluster, phase.cycle.stop.at)

@@ -127,12 +127,13 @@ def test_a_change_of_another_cluster_updates_only_its_part_of_the_tree(
 
 @pytest.mark.slow
 def test_a_closed_cluster_looks_as_on_a_new_page(ledger: LedgerWriter, client: Client, administrator: User) -> None:
-    other = LedgerWriter("other", ClusterInfo("self", "OTHER", votes=1, survives=0), role("alpha"))
+    alpha, beta, gamma = (role(name, persistent_online=False) for name in ("alpha", "beta", "gamma"))
+    other = LedgerWriter("other", ClusterInfo("self", "OTHER", votes=1, survives=0), alpha)
     browser = Browser(client, ROLES)
     page = page_of(browser, administrator)
     page = replace(page, view=page_views.with_closed_clusters(page.view))
     sent = []
-    for changed in (role("beta"), role("gamma"), role("alpha", status="failed", severity=4)):
+    for changed in (beta, gamma, role("alpha", status="failed", severity=4)):
         other.write(changed)
         frame = updates.render_frame(page, positions.now(page.view.clusters))
         browser.apply(frame.html)
