@@ -29,6 +29,7 @@ from clusters.domain.keys import Key
 from clusters.domain.log import Cause
 from clusters.domain.messages import NOTHING, Message
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.placement.guest_nodes import hosts_among
 from clusters.domain.requests.operation_names import shown_name
 from clusters.domain.states import NodeState
 from clusters.domain.values.node_states import IN_SERVICE
@@ -148,7 +149,7 @@ class StoredRecords:
     @cached_property
     def _stop(self) -> ClusterStop | None:
         events = LogEntry.objects.filter(self._until, cluster_id=self._cluster_id)
-        return last_stop(self._changes(), events)
+        return last_stop(self._changes(), events, hosts_among(self._snapshot.state.nodes()))
 
     @cached_property
     def _power(self) -> PowerCycle | None:

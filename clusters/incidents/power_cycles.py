@@ -9,10 +9,11 @@ from django.db.models import QuerySet
 from clusters.domain.commands import CLUSTER, StartCluster, StopCluster
 from clusters.domain.incidents.circumstances import Departure, PowerCycle
 from clusters.domain.incidents.orderly_stops import EVENTS, STOPPED_TOGETHER, have_left_in_order
-from clusters.domain.items import Node
+from clusters.domain.items import Node, key_of
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.values.impact import ANY_ROLE
 from clusters.domain.values.node_states import IN_SERVICE
+from clusters.incidents import history
 from clusters.models import LogEntry, Operation, Transition
 
 MAX_CHANGES = 40
@@ -40,7 +41,7 @@ class ClusterStop:
         return self.formed.at if self.formed else None
 
 
-def last_stop(changes: QuerySet[Transition], events: QuerySet[LogEntry]) -> ClusterStop | None:
+def last_stop(changes: QuerySet[Transition], events: QuerySet[LogEntry], nodes: Sequence[Node]) -> ClusterStop | None:
     """Return the last stop, for whatever reason. If a server was silent, no quorum was reported as lost."""
     of_quorum = changes.filter(kind=CLUSTER.kind, key=CLUSTER.id, what="has_quorum")
     newest = list(of_quorum.select_related("operation").order_by("-id")[:MAX_CHANGES])
@@ -48,7 +49,7 @@ def last_stop(changes: QuerySet[Transition], events: QuerySet[LogEntry]) -> Clus
         loss = next((change for change in without if change.after == "false"), None)
         if operation := _operation(without, loss):
             return ClusterStop(loss or without[0], formed, operation, is_orderly=True)
-        is_orderly = bool(loss or place < MAX_DOUBTS) and _is_orderly(without[0], formed, changes, events)
+        is_orderly = bool(loss or place < MAX_DOUBTS) and _is_orderly(without[0], formed, changes, events, nodes)
         if loss or is_orderly:
             return ClusterStop(loss or without[0], formed, is_orderly=is_orderly)
     return None
@@ -85,17 +86,32 @@ def announces_stop(operation: Operation | None) -> bool:
 
 
 def _is_orderly(
-    first: Transition, formed: Transition | None, changes: QuerySet[Transition], events: QuerySet[LogEntry]
+    first: Transition,
+    formed: Transition | None,
+    changes: QuerySet[Transition],
+    events: QuerySet[LogEntry],
+    nodes: Sequence[Node],
 ) -> bool:
+    """`nodes` are as they are now. One whose state has never changed has no transition."""
     if first.evidence.get("code") == STOPPED_TOGETHER:
         return True
     since = first.at - NODES_LEAVE_WITHIN
     logged = events.filter(at__gte=since, code__in=EVENTS)
-    left = changes.filter(kind=Node.kind, what="state", before__in=list(IN_SERVICE), at__gte=since)
+    of_nodes = changes.filter(kind=Node.kind, what="state")
     if formed:
-        logged, left = logged.filter(at__lt=formed.at), left.filter(seq__lt=formed.seq)
-    found = list(logged.order_by("at", "id").values_list("code", "subject"))
-    return bool(found) and have_left_in_order(set(left.values_list("key", flat=True)), found)
+        logged, of_nodes = logged.filter(at__lt=formed.at), of_nodes.filter(seq__lt=formed.seq)
+    found = list(logged.order_by("at", "id").values_list("code", "subject", "at"))
+    if not found:
+        return False
+    last = history.latest(of_nodes, [key_of(node) for node in nodes])
+    states = (last[key_of(node)].after if key_of(node) in last else node.state for node in nodes)
+    if any(state in IN_SERVICE for state in states):
+        return False
+    recent = of_nodes.filter(at__gte=since, key__in=[node.id for node in nodes]).order_by("id")
+    joined = recent.filter(after__in=list(IN_SERVICE)).exclude(before__in=list(IN_SERVICE))
+    joins = dict(joined.values_list("key", "at"))
+    left = set(recent.filter(before__in=list(IN_SERVICE)).values_list("key", flat=True))
+    return have_left_in_order(left, [(code, node) for code, node, at in found if at >= joins.get(node, since)])
 
 
 def cycle_of(stop: ClusterStop, operations: QuerySet[Operation]) -> PowerCycle | None:
