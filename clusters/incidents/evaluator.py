@@ -83,7 +83,7 @@ class Evaluator:
         elif not self._must_check(thresholds, now):
             changed = changed.intersection(changes_since(self.cluster_id, self._seq))
         if self._state is not None:
-            self._timers.note_guests(self._state, snapshot.state)
+            self._note_change(self._state, snapshot.state)
         if "operation" in changed:
             self._timers.note_operations()
         incidents: Sequence[Incident] = ()
@@ -102,6 +102,12 @@ class Evaluator:
         elif self._saved_at is None or abs(now - self._saved_at) >= SAVE_POSITION:
             self._save_position(now)
         return self._gaps.follow(snapshot, self._known, now) or number
+
+    def _note_change(self, before: State, after: State) -> None:
+        self._timers.note_guests(before, after)
+        # The records explain only the last stop of a cluster, so earlier ones must not be evaluated again.
+        if before.cluster.has_quorum != after.cluster.has_quorum:
+            self._saved_at = None
 
     def _next_pause(self, snapshot: Snapshot, now: datetime) -> timedelta:
         """Return the wall time until a problem may be due."""

@@ -59,10 +59,10 @@ def departure_of(change: Transition | None) -> Departure | None:
     return Departure(change.at, change.operation) if change else None
 
 
-def has_failed_since(key: Key, departure: Departure, known: Circumstances) -> bool:
-    """Return whether the last operation of the object has failed after it went out of service."""
+def failure_since(key: Key, departure: Departure, known: Circumstances) -> Failure | None:
+    """Return the last operation of the object, if it has failed after the object went out of service."""
     failure = known.records.failures([key]).get(key)
-    return failure is not None and _follows(failure, departure)
+    return failure if failure and _follows(failure, departure) else None
 
 
 def of_nodes(

@@ -16,6 +16,7 @@ from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import say
 from clusters.domain.placement.recovery import by_priority
+from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.times import pauses
@@ -80,7 +81,7 @@ def phase_of(state: State, known: Circumstances, now: datetime) -> PowerPhase | 
     if not state.cluster.has_quorum:
         return _without_quorum(state, known, now)
     if is_shutting_down(state):
-        return PowerPhase(PowerStage.OFF_FROM_OUTSIDE, PowerCycle(Departure(now)))
+        return _while_members_stop(known.records.power, now)
     return _after_forming(state, known, now)
 
 
@@ -89,6 +90,13 @@ def after_shutdown(state: State, known: Circumstances) -> Circumstances:
     if _quorum_incident(known) != SHUT_DOWN_OUTSIDE or not state.cluster.has_quorum or is_shutting_down(state):
         return known
     return replace(known, open={identity: one for identity, one in known.open.items() if identity != QUORUM})
+
+
+def _while_members_stop(cycle: PowerCycle | None, now: datetime) -> PowerPhase:
+    """A restarted console evaluates its last changes again, also those of a shutdown whose operation has ended."""
+    if cycle and cycle.stopped_at and now <= cycle.stopped_at and (own := _earlier_shutdown(cycle, now)):
+        return own
+    return PowerPhase(PowerStage.OFF_FROM_OUTSIDE, PowerCycle(Departure(now)))
 
 
 def _quorum_incident(known: Circumstances) -> str:
@@ -103,13 +111,19 @@ def _without_quorum(state: State, known: Circumstances, now: datetime) -> PowerP
         return _after_forming(state, known, now)
     if cycle is None or not cycle.is_off_at(now):
         cycle = _other_cycle(state, known)
-    if cycle is None or plans.has_failed_since(CLUSTER, cycle.stop, known):
+    if cycle is None or _has_failed_since(cycle, known):
         return None
     if cycle.stop.operation and _quorum_incident(known) in LOST:
         return None
     if cycle.is_starting:
         return PowerPhase(PowerStage.STARTING, cycle)
     return PowerPhase(PowerStage.OFF if cycle.stop.operation else PowerStage.OFF_FROM_OUTSIDE, cycle)
+
+
+def _has_failed_since(cycle: PowerCycle, known: Circumstances) -> bool:
+    """A start that would have done more than was confirmed was never sent, so the cluster is as it was."""
+    failure = plans.failure_since(CLUSTER, cycle.stop, known)
+    return failure is not None and failure.reason.code != MORE_THAN_CONFIRMED
 
 
 def _other_cycle(state: State, known: Circumstances) -> PowerCycle | None:

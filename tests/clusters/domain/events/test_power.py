@@ -135,6 +135,23 @@ def test_a_failed_start_is_a_lost_quorum():
     assert found(cluster(STOPPED), Records(power=cycle(), failed=failed)) == ["quorum LAB"]
 
 
+def test_a_start_that_was_refused_for_lack_of_consent_leaves_the_cluster_shut_down():
+    refused = {CLUSTER: Failure(NOW, "start-cluster", say("more-than-confirmed"))}
+    assert stage(cluster(UNSEEN), Records(power=cycle(), failed=refused)) is PowerStage.OFF
+
+
+@pytest.mark.parametrize(
+    ("power", "expected"),
+    [
+        (PowerCycle(REQUEST, NOW + MINUTE), PowerStage.STOPPING),
+        (PowerCycle(Departure(NOW + MINUTE), NOW + MINUTE), PowerStage.OFF_FROM_OUTSIDE),
+        (cycle(formed_ago=MINUTE), PowerStage.OFF_FROM_OUTSIDE),
+    ],
+)
+def test_members_that_stop_belong_to_a_request_that_has_ended_since(power, expected):
+    assert stage(cluster(LEAVING), Records(power=power)) is expected
+
+
 def test_a_shutdown_from_outside_is_one_problem_also_while_its_roles_stop():
     assert found(cluster(LEAVING, OFF)) == ["quorum LAB"]
     assert found(cluster(UNSEEN), Records(power=cycle("")), reported=(SILENT,)) == ["quorum LAB"]

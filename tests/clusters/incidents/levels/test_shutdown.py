@@ -10,7 +10,7 @@ from clusters.domain.operations import Status
 from clusters.domain.values.role_statuses import CHANGING, CRITICAL
 from clusters.incidents.absences import absence_of
 from clusters.incidents.records import incident_of
-from clusters.models import Incident, NodeAbsence
+from clusters.models import Incident, Ledger, NodeAbsence, Transition
 from clusters.presenters.incidents.steps import next_steps
 from clusters.presenters.lists.power import finished_start, power_of
 from clusters.presenters.lists.servers import Service
@@ -235,3 +235,9 @@ def test_the_result_of_a_start_is_no_news_after_a_failure(lab):
     lab.wait_a_minute()
     lab.wait_a_minute()
     assert (summarize(lab.cluster).headline, finished_start(lab.cluster)) == ("Nothing is down", None)
+
+
+def test_the_change_of_the_quorum_is_not_evaluated_again_after_a_restart(lab):
+    lab.carry_out("stop-cluster")
+    loss = Transition.objects.filter(what="has_quorum").last()
+    assert Ledger.objects.get().incidents_seq >= loss.seq
