@@ -116,6 +116,10 @@ def _answer_of_start(state: State, table: GroupTable) -> Answer:
     if not silent:
         return Answer(headline, "")
     values = {"count": len(silent), "names": listed(silent)}
+    votes = state.cluster.votes
+    if Trait.FENCING in state.cluster.traits and 2 * sum(node.assigned_vote for node in silent) > votes > 0:
+        waits = _("Pacemaker will start no role until more servers respond. Switch them on first.")
+        return Answer(_("Too few servers respond for a quorum"), "crit", (waits,))
     if of_cluster.fenced_by_start(state):  # the warning has their names
         fenced = ngettext("%(count)s node will be fenced", "%(count)s nodes will be fenced", len(silent)) % values
         return Answer(phrases.joined([headline, fenced]), "crit")

@@ -22,6 +22,7 @@ from clusters.models import Change, Cluster, Outage
 from clusters.presenters.current_state import moment_of, snapshot_of
 from clusters.presenters.lists.circumstances import sources_of
 
+ELECTION = "no-coordinator-yet"
 MAX_OUTAGES = 200
 """The error of a cluster changes with each server that is switched off or on."""
 SHORTEST_BOOT = timedelta(seconds=10)
@@ -93,6 +94,9 @@ def have_returned(cluster: Cluster, servers: Sequence[Server], stopped_at: datet
 
 
 def _has_responded(node: Node) -> bool:
+    """While Pacemaker elects a coordinator, all nodes are unknown. Their information names those that take part."""
+    if node.information.code == ELECTION:
+        return node.name in dict(node.information.params).get("nodes", "").split(", ")
     return node.state is NodeState.JOINING or not is_missing(node)
 
 
@@ -113,7 +117,7 @@ def _are_all_silent(cluster: Cluster) -> bool:
 
 def _is_of_all(stored_error: codec.Json) -> bool:
     error = codec.decode_as(Message, stored_error)
-    return PARTLY not in error.params and error.code not in WITHOUT_QUORUM
+    return PARTLY not in error.params and error.code not in (*WITHOUT_QUORUM, ELECTION)
 
 
 def _outages(cluster: Cluster) -> list[Outage]:

@@ -95,13 +95,13 @@ def _now_starting(coming: Sequence[Role]) -> str:
 def _stopped_line(power: Power) -> PowerLine:
     if power.may_switch_off:
         return PowerLine(_advice_for_servers(power), "circle-check", _("All roles have stopped."))
+    if waiting := [server.node for server in power.servers if server.service is Service.WAITING]:
+        text = ngettext("%(names)s waits for the other nodes.", "%(names)s wait for the other nodes.", len(waiting))
+        return PowerLine(text % {"names": first_names(waiting)}, "hourglass", _("The cluster may start by itself."))
     if roles := power.not_stopped:
         title = ngettext("%(names)s was not seen to stop.", "%(names)s were not seen to stop.", len(roles))
         text = _("Check on the servers that no role runs before you switch them off.")
         return PowerLine(text, mark=StateMark("warn", "warn", title % {"names": first_names(roles)}))
-    if waiting := [server.node for server in power.servers if server.service is Service.WAITING]:
-        text = ngettext("%(names)s waits for the other nodes.", "%(names)s wait for the other nodes.", len(waiting))
-        return PowerLine(text % {"names": first_names(waiting)}, "hourglass", _("The cluster may start by itself."))
     return PowerLine(_("The nodes are leaving the cluster."), "hourglass", _("Keep the servers on."))
 
 

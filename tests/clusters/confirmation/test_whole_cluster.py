@@ -37,12 +37,12 @@ def action(machine, chosen, **more):
     return VirtualMachine, machine, {"offline_action": chosen, **more}
 
 
-def stopped(cluster, *, silent=(), traits=(Trait.FENCING,), code="cluster-service-stopped", hint=NOTHING):
+def stopped(cluster, *, silent=(), traits=(Trait.FENCING,), code="cluster-service-stopped", hint=NOTHING, **more):
     responding = {"state": NodeState.DOWN, "information": say(code, node="a node")}
     unknown = {"state": NodeState.UNKNOWN, "information": NOTHING}
     change(
         cluster,
-        (ClusterInfo, "self", {"has_quorum": None if silent else False, "traits": traits, "hint": hint}),
+        (ClusterInfo, "self", {"has_quorum": None if silent else False, "traits": traits, "hint": hint, **more}),
         (Role, "dc-01", {"priority": Priority.NO_AUTO_START}),
         (Role, "dc-02", {"persistent_online": False}),
         *((Node, node, unknown if node in silent else responding) for node in sample_cluster.NODES),
@@ -184,6 +184,12 @@ def test_pacemaker_fences_only_the_nodes_that_the_person_has_read(alice, cluster
     assert not Operation.objects.exists()
     send(alice, START, again.text, typed=cluster.name)
     assert Operation.objects.get().status == "queued"
+
+
+@pytest.mark.parametrize(("count", "is_too_few"), [(3, False), (4, True)])
+def test_a_start_without_a_majority_promises_no_role(alice, cluster, count, is_too_few):
+    stopped(cluster, silent=sample_cluster.NODES[:count], votes=6)
+    assert (Block(opened(alice, START)).answer == "Too few servers respond for a quorum") is is_too_few
 
 
 def test_without_a_response_the_nodes_are_not_called_started(alice, cluster):

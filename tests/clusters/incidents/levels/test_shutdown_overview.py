@@ -11,11 +11,11 @@ from django.utils import timezone
 
 from clusters.domain.actions.definition import Tier
 from clusters.domain.commands import StartCluster, StopCluster
-from clusters.domain.items import key_of
+from clusters.domain.items import Role, key_of
 from clusters.domain.keys import Key
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
-from clusters.domain.states import RoleState
+from clusters.domain.states import NodeState, RoleState
 from clusters.domain.times.moments import with_moment
 from clusters.domain.values.traits import Trait
 from clusters.models import Cluster
@@ -214,6 +214,19 @@ def test_pacemaker_would_fence_a_silent_server(db, monkeypatch):
     page = overview()
     assert "Switch N3 on before you start. Pacemaker fences a node that is missing." in page
     assert "Name Server Pacemaker" in page
+
+
+def test_nodes_that_elect_a_coordinator_respond(db, monkeypatch):
+    watch = LabWatch(monkeypatch, "simulator", SETUP)
+    watch.wait(HOUR)
+    watch.run("stop-cluster", 5 * MINUTE)
+    electing = say("no-coordinator-yet", nodes="N1, N2")
+    items = [replace(node, state=NodeState.UNKNOWN, information=electing) for node in watch.state.nodes()]
+    items += [replace(role, state=RoleState.UNKNOWN) for role in watch.state.all(Role)]
+    watch.see(watch.state.with_changes((key_of(item), item) for item in items))
+    page = overview()
+    assert "The cluster may start by itself. N1 and N2 wait for the other nodes." in page
+    assert "N2 Responds Waiting N3 No response" in page
 
 
 def test_a_read_only_cluster_offers_no_start(calm_watch_of):
