@@ -98,13 +98,14 @@ def test_a_new_key_replaces_the_stored_one(
 
 
 def test_actions_can_be_allowed_on_the_page(superuser: Client, real_cluster: Cluster) -> None:
-    assert "/connection/allow-actions/" in superuser.get("/clusters/lab/connection/").content.decode()
+    button = 'class="btn" href="/clusters/lab/connection/allow-actions/"'
+    assert button in superuser.get("/clusters/lab/connection/").content.decode()
     assert 'name="acts" value="yes"' in superuser.get("/clusters/lab/connection/allow-actions/").content.decode()
     superuser.post("/clusters/lab/connection/switch/", {"acts": "yes"})
     cluster = Cluster.objects.get()
     assert (cluster.enabled, cluster.options) == (True, {**real_cluster.options, "acts": True})
     assert cluster.credentials.count() == 1
-    assert "/connection/allow-actions/" not in superuser.get("/clusters/lab/connection/").content.decode()
+    assert button not in superuser.get("/clusters/lab/connection/").content.decode()
 
 
 def test_allowing_actions_needs_no_new_tests(superuser: Client, real_cluster: Cluster) -> None:
