@@ -17,7 +17,8 @@ from clusters.domain.actions.command_risks import Assessment, risk_of
 from clusters.domain.messages import NOTHING, Message, say, to_parameter
 from clusters.domain.requests.approvals import CLOCK_TOLERANCE, ApprovalLevel, Outcome, Topic
 from clusters.domain.requests.command_request import CommandRequest
-from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED, beyond, beyond_by_command
+from clusters.domain.requests.confirmed import beyond, beyond_by_command
+from clusters.domain.values.impact import MORE_THAN_CONFIRMED
 from clusters.ledger import clocks, snapshots
 from clusters.models import Approval, Cluster
 from clusters.operations import approvals, batches, protecting, services, undoing

@@ -10,8 +10,8 @@ from clustermgr.bulk.domain.lines import Line, message_json, read_message
 from clusters.domain.commands import StartRole
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
 from clusters.domain.times import pauses
+from clusters.domain.values.impact import MORE_THAN_CONFIRMED
 from vms.domain.shared_settings import PresentValues, is_reached
 
 TIME_TO_REPORT = timedelta(minutes=5)

@@ -23,6 +23,7 @@ from clusters.domain.values.impact import (
     DOWN,
     INTRODUCED_IN,
     LOST,
+    MORE_THAN_CONFIRMED,
     ROLE_PREFIX,
     RULES,
     Down,
@@ -30,7 +31,6 @@ from clusters.domain.values.impact import (
     RoleInterruption,
 )
 
-MORE_THAN_CONFIRMED = "more-than-confirmed"
 MAX_DIFFERENCES = 8
 MAX_VALUE_LENGTH = 80
 
@@ -55,13 +55,13 @@ def beyond(
         differences += [one for one in now.weakenings if not covers(confirmed, now.state, *weakening_entry(one))]
     if not differences:
         return NOTHING
-    return say("more-than-confirmed", why=to_parameter(differences[:MAX_DIFFERENCES]))
+    return say(MORE_THAN_CONFIRMED, why=to_parameter(differences[:MAX_DIFFERENCES]))
 
 
 def beyond_shown_stops(shown: Impact, state: State) -> Message:
     """Return which roles a shutdown of the cluster would stop more harshly than its dialog has shown, or NOTHING."""
     differences = list(_further_interruptions(shown, of_cluster.stops(state), state))
-    return say("more-than-confirmed", why=to_parameter(differences[:MAX_DIFFERENCES])) if differences else NOTHING
+    return say(MORE_THAN_CONFIRMED, why=to_parameter(differences[:MAX_DIFFERENCES])) if differences else NOTHING
 
 
 def beyond_by_command(confirmed: Impact | None, commands: Sequence[Command], state: State) -> list[Message]:

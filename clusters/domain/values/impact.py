@@ -24,6 +24,8 @@ RULES = (ANY_ROLE, ANY_MACHINE, ANY_OTHER_ROLE)
 """These stand for roles that nobody can name yet. `ANY_ROLE` permits every harm, and the others their own entries."""
 
 ROLE_PREFIX = "role/"
+MORE_THAN_CONFIRMED = "more-than-confirmed"
+"""The code of the refusal of a request that would do more."""
 
 Entry = int | str
 """The grade of a harm, or the present value of a setting that is overwritten."""

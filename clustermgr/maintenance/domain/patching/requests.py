@@ -21,7 +21,7 @@ from clusters.domain.commands import (
     StartRole,
 )
 from clusters.domain.messages import NOTHING, Message
-from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
+from clusters.domain.values.impact import MORE_THAN_CONFIRMED
 from vms.domain.commands import LiveMigrate, ShutDownMachine
 
 ACCEPTED_WITHIN = timedelta(minutes=3)

@@ -40,9 +40,9 @@ from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.placement import hypervisors
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step
 from clusters.domain.pools.resilience import has_direct_storage
-from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
 from clusters.domain.requests.out_of_service import refusal, restart_refusal
 from clusters.domain.state import State
+from clusters.domain.values.impact import MORE_THAN_CONFIRMED
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.domain.verdicts.emptied_nodes import keeps_only_offline_roles
 

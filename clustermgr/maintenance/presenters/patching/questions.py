@@ -12,8 +12,8 @@ from clustermgr.maintenance.domain.patching.stages import PatchingStage
 from clusters.domain.items import Node
 from clusters.domain.messages import say
 from clusters.domain.pools.maintenance_mode import needs_maintenance_step, nodes_in_maintenance
-from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
 from clusters.domain.requests.out_of_service import immediate_restart_refusal
+from clusters.domain.values.impact import MORE_THAN_CONFIRMED
 from clusters.domain.values.node_states import IN_SERVICE
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of

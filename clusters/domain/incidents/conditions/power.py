@@ -16,10 +16,10 @@ from clusters.domain.incidents.rules import RuleCode, is_node_failure
 from clusters.domain.items import Node, Role, key_of
 from clusters.domain.messages import say
 from clusters.domain.placement.recovery import by_priority
-from clusters.domain.requests.confirmed import MORE_THAN_CONFIRMED
 from clusters.domain.state import State
 from clusters.domain.text.name_lists import listed
 from clusters.domain.times import pauses
+from clusters.domain.values.impact import MORE_THAN_CONFIRMED
 
 START = timedelta(minutes=15)
 """For the roles of a cluster to start, from its first quorum."""
