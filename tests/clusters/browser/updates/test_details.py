@@ -68,7 +68,7 @@ def test_the_forecast_of_a_power_failure_disappears_when_it_is_simulated(panel: 
 
 
 def test_the_longest_dutch_words_fit_into_the_list_of_roles(sign_in: Callable[..., Page]) -> None:
-    page = sign_in(language="nl")
+    page = sign_in((1920, 1080), language="nl")  # narrower windows leave out the priority
     page.goto("/clusters/amsterdam/roles/?q=LAB")
     cells = page.locator("#rows > .row").first.get_by_role("gridcell")
     expect(cells.filter(has_text="Niet automatisch starten")).to_be_visible()
