@@ -10,12 +10,14 @@ from datetime import datetime
 from typing import Any
 
 from django import template
+from django.http import HttpRequest
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from clusters.live.fragment_cache import render_cached
 from clusters.presenters.moment_urls import record_url
+from clusters.presenters.pages.lasting_pages import LASTING, lasting_paths
 from clusters.presenters.person_zone import shown_zone
 from clusters.presenters.words.states import StateMark
 
@@ -80,6 +82,14 @@ def moment_link(slug: str, at: datetime, show: str = "clock", in_grid: bool = Fa
 def moment_url(slug: str, at: datetime) -> str:
     """Return the URL of this time of the cluster."""
     return record_url(slug, at)
+
+
+@register.simple_tag
+def lasting_pages(request: HttpRequest) -> str:
+    """Name the pages that share the frame, if this is one of them."""
+    if request.resolver_match is None or request.resolver_match.view_name not in LASTING:
+        return ""
+    return format_html('<meta name="lasting-pages" content="{}">', " ".join(lasting_paths()))
 
 
 @register.simple_tag

@@ -51,6 +51,8 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/css/frame/oldbrowser.css",
     ),
     "clusters/js/console.js": (
+        "clusters/js/visits/eachpage.js",
+        "clusters/js/visits/address.js",
         "clusters/js/live/morph.js",
         "clusters/js/live/times.js",
         "clusters/js/live/announce.js",
@@ -100,6 +102,9 @@ JOINED: dict[str, tuple[str, ...]] = {
         "clusters/js/requests/leaving.js",
         "accounts/js/passkeys.js",
         "clusters/js/frame/terms.js",
+        "clusters/js/visits/loading.js",
+        "clusters/js/visits/showing.js",
+        "clusters/js/visits/visits.js",
     ),
     "clusters/js/board/all.js": tuple(
         f"clusters/js/board/{name}.js" for name in ("arrange", "select", "carry", "highlight")

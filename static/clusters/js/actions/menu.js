@@ -390,9 +390,14 @@
     const page = document.querySelector('form[data-then]');
     const token = elt.elements?.token?.value;
     const then = elt.dataset.then || (token && token === page?.elements.token?.value && page.dataset.then);
-    if (then) location.href = then;
+    if (then) page().visit(then);
   });
   window.clusterConsole = Object.assign(window.clusterConsole || {}, { openMenu, isBackdropClick });
+  document.addEventListener('page:left', () => {
+    closeMenu(false);
+    for (const box of boxes) box.replaceChildren();
+    opener = closedOpener = itemUnderPointer = pressed = null;
+  });
   document.addEventListener('asked', (event) => {
     const said = document.getElementById('announcements');
     if (said) said.textContent = event.detail.text;

@@ -2,6 +2,6 @@
 (() => {
   document.addEventListener('click', (event) => {
     const action = event.target.closest('[data-page-href]');
-    if (action) location.assign(action.dataset.pageHref);
+    if (action) window.clusterConsole.visit(action.dataset.pageHref, { control: action });
   });
 })();

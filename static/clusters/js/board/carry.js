@@ -1,6 +1,6 @@
 /* Moves a role to another node: drag it, or press M and the number of the node. Meanwhile, each card says whether the role fits
    there. Both ways open the dialog of the move with that node selected. */
-(() => {
+window.clusterConsole.eachPage(({ listen, signal }) => {
   const page = window.clusterConsole,
     main = document.getElementById('main'),
     bar = () => document.getElementById('carrying'),
@@ -98,7 +98,8 @@
   main.addEventListener('focusin', (event) => {
     if (carried) carried.focused = event.target.closest('.node-answer')?.dataset.node;
   });
-  document.addEventListener(
+  listen(
+    document,
     'keydown',
     (event) => {
       if (document.querySelector('dialog[open]') || event.ctrlKey || event.altKey || event.metaKey) return;
@@ -115,7 +116,7 @@
       event.preventDefault();
       event.stopPropagation();
     },
-    true,
+    { capture: true },
   );
 
   /* Mouse and pen. A finger scrolls the page; the menu of the role has the same moves. */
@@ -152,14 +153,15 @@
       for (const card of page.cardsOfBoard()) card.classList.remove('is-over');
       drop(event.type === 'pointerup' ? cardAt(event) : null);
     };
-    addEventListener('pointermove', move);
-    addEventListener('pointerup', end);
-    addEventListener('pointercancel', end);
+    addEventListener('pointermove', move, { signal });
+    addEventListener('pointerup', end, { signal });
+    addEventListener('pointercancel', end, { signal });
   });
 
-  document.addEventListener('live:frame', () => {
+  listen(document, 'page:left', () => stop());
+  listen(document, 'live:frame', () => {
     if (!carried) return;
     show();
     if (carried.isAnswered) carried.timer ||= setTimeout(load, REPEAT_AFTER, carried);
   });
-})();
+});

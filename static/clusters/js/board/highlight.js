@@ -1,6 +1,6 @@
 /* Highlights what contains the text in the field above the board: everything else fades, and nothing moves. Where the roles of a
    node are only a pattern, the server says which nodes have a match. */
-(() => {
+window.clusterConsole.eachPage(({ listen }) => {
   const page = window.clusterConsole,
     main = document.getElementById('main'),
     field = main.querySelector('[data-highlight]'),
@@ -43,7 +43,7 @@
     highlight();
     loadAfter(TYPING_PAUSE);
   });
-  document.addEventListener('live:frame', () => {
+  listen(document, 'live:frame', () => {
     if (!text()) return;
     highlight();
     loadAfter(REPEAT_AFTER);
@@ -55,7 +55,8 @@
     event.preventDefault();
     page.goToFirst((element) => !element.closest('.is-faded'));
   });
-  document.addEventListener(
+  listen(
+    document,
     'keydown',
     (event) => {
       const isTyping = event.target.closest?.('input, textarea, select') || document.querySelector('dialog[open]');
@@ -63,6 +64,7 @@
       event.preventDefault();
       field.focus();
     },
-    true,
+    { capture: true },
   );
-})();
+  listen(document, 'page:left', () => clearTimeout(timer));
+});

@@ -1,8 +1,8 @@
 /* Shows the processor use of nodes, on the board, in the list and on dashboards. Frames do not contain it, because it changes all the time.
    One request returns the figures of all nodes, every ten seconds while the page is visible and connected. */
-(() => {
+window.clusterConsole.eachPage(({ dataset, listen, repeat, signal }) => {
   const INTERVAL = 1e4,
-    { address } = document.currentScript.dataset;
+    { address } = dataset;
   const gauges = new Map();
   let version = '',
     isLoading = false;
@@ -28,6 +28,7 @@
       });
       if (answer.status !== 200 || answer.redirected) return;
       const parts = new DOMParser().parseFromString(await answer.text(), 'text/html');
+      if (signal.aborted) return;
       ({ version } = parts.querySelector('[data-version]').dataset);
       gauges.clear();
       for (const part of parts.querySelectorAll('[data-of]')) gauges.set(part.dataset.of, part.innerHTML);
@@ -38,8 +39,8 @@
       isLoading = false;
     }
   };
-  for (const name of ['live:frame', 'live:released', 'htmx:afterSettle']) document.addEventListener(name, fill);
-  document.addEventListener('visibilitychange', load);
-  setInterval(load, INTERVAL);
+  for (const name of ['live:frame', 'live:released', 'htmx:afterSettle']) listen(document, name, fill);
+  listen(document, 'visibilitychange', load);
+  repeat(load, INTERVAL);
   load();
-})();
+});

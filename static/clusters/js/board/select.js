@@ -1,6 +1,6 @@
 /* Selects roles on the board with the mouse and the keyboard. The board has one tab stop, and the arrow keys go to the nearest tile
    in their direction. */
-(() => {
+window.clusterConsole.eachPage(({ listen }) => {
   const page = window.clusterConsole,
     main = document.getElementById('main'),
     DIRECTIONS = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] };
@@ -47,7 +47,7 @@
     page.select([rangeStart], machine);
   };
   const open = (machine) => {
-    location.href = machine.dataset.href;
+    page.visit(machine.dataset.href);
   };
 
   main.addEventListener('click', (event) => {
@@ -120,7 +120,7 @@
     else if (link) focusLink(link);
   };
 
-  document.addEventListener('live:frame', ensureTabStop);
+  listen(document, 'live:frame', ensureTabStop);
   ensureTabStop();
   Object.assign(page, { nearest, goToFirst, cardsOfBoard: cards });
-})();
+});

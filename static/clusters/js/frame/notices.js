@@ -101,6 +101,10 @@
     else target.closest('.notice-list').replaceChildren();
     render();
   });
+  document.addEventListener('page:shown', ({ detail }) => {
+    render();
+    if (!detail.isKept) announceNew();
+  });
   addEventListener('storage', (event) => {
     if (event.key === storageKey) render();
   });

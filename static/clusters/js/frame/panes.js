@@ -241,7 +241,12 @@
     if (tray) showTray(tray, stored('tray') === 'true');
   };
   restoreAll();
-  rememberOpen(clusters().find((item) => item.ariaExpanded === 'true'));
+  const rememberShown = () => rememberOpen(clusters().find((item) => item.ariaExpanded === 'true'));
+  rememberShown();
+  document.addEventListener('page:shown', () => {
+    showTree(false);
+    rememberShown();
+  });
   document.addEventListener('htmx:afterSettle', restoreAll);
   document.addEventListener('htmx:oobAfterSwap', (event) => {
     if (event.target.closest?.('.tree, .tray')) restoreAll();

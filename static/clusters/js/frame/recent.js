@@ -11,17 +11,20 @@
     }
   };
   /* When the page is left, because the selected object is part of its address. */
-  window.addEventListener('pagehide', () => {
+  const remember = () => {
     if (!person) return;
-    const selected = new URLSearchParams(location.search).getAll('sel'),
-      page = location.pathname + (selected.length === 1 ? `?${new URLSearchParams({ sel: selected[0] })}` : '');
+    const url = new URL(window.clusterConsole.address(), location.href),
+      selected = url.searchParams.getAll('sel'),
+      page = url.pathname + (selected.length === 1 ? `?${new URLSearchParams({ sel: selected[0] })}` : '');
     const pages = [page, ...read().filter((other) => other !== page)].slice(0, MAX_PAGES);
     try {
       localStorage.recent = JSON.stringify({ person, pages });
     } catch {
       /* storage is blocked or full: the search offers other pages */
     }
-  });
+  };
+  window.addEventListener('pagehide', remember);
+  document.addEventListener('page:left', remember);
   document.addEventListener('htmx:configRequest', (event) => {
     const { elt, parameters } = event.detail;
     if (elt.matches('#find input') && !parameters.q.trim()) parameters.recent = read();

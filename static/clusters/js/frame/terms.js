@@ -137,6 +137,10 @@
     },
     true,
   );
+  document.addEventListener('page:left', () => {
+    hide();
+    current = 0;
+  });
   document.addEventListener('scroll', hide, { capture: true, passive: true });
 
   const start = async () => {

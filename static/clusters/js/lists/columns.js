@@ -1,5 +1,5 @@
 /* The choice of columns. A tick always means that the column is visible; the form itself saves the choice. */
-(() => {
+window.clusterConsole.eachPage(({ listen }) => {
   const main = document.getElementById('main');
   const choice = document.getElementById('columns');
   const numbers = (selector) =>
@@ -18,7 +18,7 @@
     sorted.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 
   choice.addEventListener('beforetoggle', tickVisible);
-  addEventListener('resize', tickVisible);
+  listen(window, 'resize', tickVisible);
   choice.addEventListener('change', () => {
     main.dataset.hidden = `${numbers(':not(:checked)')} ${choice.dataset.notOffered}`;
     main.dataset.shown = numbers(':checked');
@@ -28,4 +28,4 @@
     main.dataset.shown = '';
     tickVisible();
   });
-})();
+});

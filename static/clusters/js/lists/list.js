@@ -1,12 +1,12 @@
 /* Selects rows of a list, keeps the selection in the address, and loads the details and actions of the selected objects. */
 (() => {
-  const root = document.body,
-    main = document.getElementById('main');
+  const root = document.body;
+  let main = document.getElementById('main');
   if (!main) return;
   const grid = () => document.getElementById('grid');
   const rows = () => [...document.querySelectorAll('#rows > .row:not(.gone), .machines > .machine:not([data-vacant])')];
   const kind = () => root.dataset.kind || '';
-  const params = () => new URLSearchParams(location.search);
+  const params = () => new URL(window.clusterConsole.address(), location.href).searchParams;
   let selected = new Set(params().getAll('sel')),
     rangeStart = null,
     isAllSelected = false;
@@ -25,7 +25,7 @@
     stop = all.includes(document.activeElement) ? document.activeElement : stop || all[0];
     for (const row of all) row.tabIndex = row === stop ? 0 : -1;
   };
-  const updateAddress = (changes) => {
+  const addressWith = (changes) => {
     const query = params();
     query.delete('sel');
     for (const id of selected) query.append('sel', id);
@@ -34,8 +34,9 @@
       else query.delete(name);
     if ([...query.getAll('sel')].length > 50) query.delete('sel');
     for (const [name, value] of [...query]) if (!value) query.delete(name, value);
-    history.replaceState(null, '', `${location.pathname}${query.size ? `?${query}` : ''}`);
+    return `${window.clusterConsole.address().split('?')[0]}${query.size ? `?${query}` : ''}`;
   };
+  const updateAddress = (changes) => window.clusterConsole.setAddress(addressWith(changes));
 
   /* Return the selection as a query: ids, or the filter if all objects that match it are selected, also those not shown. */
   const selectionQuery = (name) => {
@@ -242,7 +243,7 @@
     if (row) open(row);
   });
   const open = (row) => {
-    if (row.dataset.href && ['role', 'node'].includes(row.dataset.kind)) location.href = row.dataset.href;
+    if (row.dataset.href && ['role', 'node'].includes(row.dataset.kind)) window.clusterConsole.visit(row.dataset.href);
   };
 
   /* Open the page of the selected object. Use its row, because its details may not be loaded yet. */
@@ -329,9 +330,10 @@
       : period
         ? { period: period.dataset.period }
         : { cause: cause.dataset.cause };
-    updateAddress(changes);
-    if (main.dataset.one !== undefined) location.reload();
+    if (main.dataset.one !== undefined)
+      window.clusterConsole.visit(addressWith(changes), { control: tab ?? period ?? cause, isNew: false });
     else {
+      updateAddress(changes);
       outdatedParts.add('details');
       isAwaited = true;
       fetchSelection(tab ?? period ?? cause);
@@ -392,7 +394,7 @@
   document.addEventListener('htmx:afterSwap', (event) => {
     if (event.detail.target?.id !== 'list-body') return;
     const query = params();
-    history.replaceState(null, '', event.detail.pathInfo.finalRequestPath);
+    window.clusterConsole.setAddress(event.detail.pathInfo.finalRequestPath);
     updateAddress(Object.fromEntries(['tab', 'period', 'cause'].map((name) => [name, query.get(name)])));
     if (selectsAllLater) {
       selectsAllLater = false;
@@ -404,11 +406,35 @@
     if (selected.size > 1) load();
   }); /* the address may not contain all of them */
   document.addEventListener('htmx:afterSettle', markSelected);
-  markSelected();
-  document.querySelector('[role="tab"][aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
-  if (innerWidth > 720)
-    document.querySelector('#rows > .row[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
-  if (selected.size > 1) load();
+  const showSelection = () => {
+    markSelected();
+    document
+      .querySelector('[role="tab"][aria-selected="true"]')
+      ?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    const row = document.querySelector('#rows > .row[aria-selected="true"]');
+    if (row && innerWidth > 720) row.scrollIntoView({ block: 'nearest' });
+    if (selected.size > 1) load();
+  };
+  showSelection();
+  document.addEventListener('page:left', (event) => {
+    const isInAddress = main.dataset.one !== undefined || params().getAll('sel').length === selected.size;
+    if (outdatedParts.size || isAllSelected || !isInAddress || isFiltering()) event.preventDefault();
+    latestRequest += 1;
+    clearTimeout(timer);
+    timer = 0;
+    outdatedParts.clear();
+    markPrevious('');
+    rangeStart = null;
+    pressedAction = '';
+    isAllSelected = isLoading = isAwaited = mustRepeat = selectsAllLater = false;
+    areActionsCurrent = true;
+  });
+  document.addEventListener('page:shown', () => {
+    main = document.getElementById('main');
+    selected = new Set(main.dataset.one === undefined ? params().getAll('sel') : [main.dataset.one]);
+    lastState = stateOfSelection();
+    showSelection();
+  });
   window.clusterConsole = Object.assign(window.clusterConsole || {}, {
     selected: () => [...selected],
     selectionQuery,

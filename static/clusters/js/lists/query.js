@@ -33,6 +33,6 @@
     menu.open = false;
     menu.querySelector('summary').focus();
   });
-  document.addEventListener('live:frame', read);
+  for (const name of ['live:frame', 'page:shown']) document.addEventListener(name, read);
   read();
 })();

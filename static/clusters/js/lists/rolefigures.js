@@ -1,7 +1,7 @@
 /* Fills in what changes all the time in the list of roles: processor use, which arrives over the websocket, and uptime. */
-(() => {
+window.clusterConsole.eachPage(({ dataset, listen, repeat }) => {
   const INTERVAL = 1e4;
-  const unknown = document.currentScript.dataset.unknown;
+  const { unknown } = dataset;
   const gauge = document.getElementById('use-gauge').content.firstElementChild;
   let use = new Map();
 
@@ -28,7 +28,7 @@
     document.querySelectorAll(`#rows [data-up-since]${selector}`).forEach(drawUptime);
   };
 
-  document.addEventListener('live:use', ({ detail: { token, figures } }) => {
+  listen(document, 'live:use', ({ detail: { token, figures } }) => {
     const ids = [...document.querySelectorAll('#rows > .row:not(.gone)')].map((row) => row.dataset.id).sort();
     const isForTheseRows = token === document.getElementById('at').dataset.token.replace(/~$/, '');
     if (!isForTheseRows || figures.length !== ids.length) return;
@@ -36,8 +36,8 @@
     draw();
   });
   /* An update of a row empties its places. */
-  for (const name of ['live:frame', 'htmx:afterSettle']) document.addEventListener(name, () => draw(':empty'));
-  document.addEventListener('visibilitychange', () => draw());
-  setInterval(() => document.hidden || draw(), INTERVAL);
+  for (const name of ['live:frame', 'htmx:afterSettle']) listen(document, name, () => draw(':empty'));
+  listen(document, 'visibilitychange', () => draw());
+  repeat(() => document.hidden || draw(), INTERVAL);
   draw();
-})();
+});

@@ -1,6 +1,6 @@
 /* Keeps the selected row in sight when less of the list is visible: on a phone the details open over it, and on a large screen
    the details or the operations may become higher. */
-(() => {
+window.clusterConsole.eachPage(({ listen, signal }) => {
   const GAP = 8;
   const list = document.getElementById('list');
   if (!list) return;
@@ -15,7 +15,7 @@
       end = isOverList(details) ? details.getBoundingClientRect().top : innerHeight;
     return Math.min(box().getBoundingClientRect().bottom, end);
   };
-  let end = visibleEnd();
+  let end = 0;
   const keepInSight = () => {
     const before = end,
       bottom = selectedRow()?.getBoundingClientRect().bottom ?? 0;
@@ -24,6 +24,8 @@
     const scroller = getComputedStyle(box()).overflowY === 'visible' ? window : box();
     scroller.scrollBy(0, bottom - end + GAP);
   };
-  document.addEventListener('htmx:afterSettle', keepInSight);
-  new ResizeObserver(keepInSight).observe(list);
-})();
+  listen(document, 'htmx:afterSettle', keepInSight);
+  const observer = new ResizeObserver(keepInSight);
+  observer.observe(list);
+  signal.addEventListener('abort', () => observer.disconnect());
+});

@@ -173,5 +173,6 @@
     applyParts,
     replacePage,
     merge,
+    isOwnAttribute: RULES.keepsAttribute,
   });
 })();

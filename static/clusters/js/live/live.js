@@ -22,7 +22,7 @@
     version = document.documentElement.dataset.version,
     findBand = () => document.getElementById('band'),
     readPosition = () => document.getElementById('at').dataset,
-    address = () => location.pathname + location.search,
+    address = () => window.clusterConsole.address?.() ?? location.pathname + location.search,
     loadedBranches = () => window.clusterConsole.loadedBranches?.() ?? ''; /* a wall has no tree */
   const silentSince = () =>
     Date.parse(document.querySelector('.strip.is-old .no-response:not([hidden]) time')?.dateTime);
@@ -48,6 +48,7 @@
     isReloading = false,
     otherVersions = 0 /* connections in a row that reached a process of another version */,
     isOutdated = false,
+    shownAt = 0 /* when this page was put into the frame */,
     changes = 0;
 
   /* The older of two positions. Part of the page may have been requested before the latest frame, so it is older than that. */
@@ -79,6 +80,30 @@
   addEventListener('popstate', () => {
     if (address() !== connectedAddress) reconnect();
   });
+  /* Each page in the frame has its own connection. One that is kept for Back takes along how old it is. */
+  document.addEventListener('page:left', (event) => {
+    if (body.matches('.stale, .actions-off')) event.preventDefault();
+    disconnect();
+    Object.assign(readPosition(), { position, token, now: '', seen: '', lastMessage });
+  });
+  document.addEventListener('page:shown', ({ detail: { isKept } }) => {
+    ({ position, token } = readPosition());
+    shownAt = Date.now();
+    lastMessage = isKept ? Number(readPosition().lastMessage) : shownAt;
+    delete readPosition().lastMessage;
+    closedSince = isKept ? shownAt : 0;
+    refusal = '';
+    isReloading = isOutdated = false;
+    attempts = otherVersions = countShown = 0;
+    if (isKept) {
+      showStatus('wait');
+      findBand().hidden = true;
+      delete findBand().dataset.ofRequest;
+    }
+    window.clusterConsole.updateAges();
+    dateOldTexts();
+    connect();
+  });
 
   const receive = (frame) => {
     const result = window.clusterConsole.applyFrame(frame);
@@ -94,14 +119,16 @@
 
   /* Load the page again, and change only what differs, when no frame leads from its position to the present. */
   const reloadPage = async () => {
+    const leaving = window.clusterConsole.pageSignal?.();
     isReloading = true;
     try {
       const requested = address();
       const options = { headers: { 'X-Requested-With': 'live' }, signal: AbortSignal.timeout(RELOAD_TIMEOUT) };
-      const answer = await fetch(location.href, options);
+      const answer = await fetch(requested, options);
       if (answer.status >= 500) throw new Error('the server is not ready'); /* or a proxy whose server is away */
       const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html');
-      if (!answer.ok || new URL(answer.url).pathname !== location.pathname || !fresh.getElementById('at')) {
+      if (leaving?.aborted) return;
+      if (!answer.ok || new URL(answer.url).pathname !== requested.split('?')[0] || !fresh.getElementById('at')) {
         location.reload();
         return;
       }
@@ -119,6 +146,7 @@
       }
     } catch {
       /* The server does not respond: the next connection tries again. */
+      if (leaving?.aborted) return;
     }
     isReloading = false;
     retryLater();
@@ -294,7 +322,7 @@
     if (countShown && Date.now() - countShown >= COUNT_STAYS) showStatus('live');
     if (closedSince && Date.now() - closedSince > DISABLE_ACTIONS_AFTER) body.classList.add('actions-off');
     dateOldTexts();
-    if (silence <= OLD_AFTER || refusal) return;
+    if (silence <= OLD_AFTER || refusal || Date.now() - shownAt < DISABLE_ACTIONS_AFTER) return;
     const wasCurrent = !body.classList.contains('stale');
     if (wasCurrent) showDisconnected();
     /* While the server waits, a new connection would not help. */
@@ -313,6 +341,7 @@
   addEventListener('pageshow', (event) => {
     if (!event.persisted) return;
     refusal = '';
+    showStatus('wait');
     reconnect();
   });
   document.addEventListener('click', (event) => {

@@ -4,7 +4,8 @@
 (() => {
   const INTERVAL = 1e4;
   const requests = new WeakMap(); // the current request of each element: a new page fires several events at once
-  const period = () => new URLSearchParams(location.search).get('span') ?? '';
+  const shownUrl = () => new URL(window.clusterConsole.address() + location.hash, location.href);
+  const period = () => shownUrl().searchParams.get('span') ?? '';
   const load = async (element) => {
     const address = element.dataset.readings,
       span = period();
@@ -64,9 +65,9 @@
   document.addEventListener('click', (event) => {
     const choice = event.target.closest('[data-span]');
     if (!choice) return;
-    const address = new URL(location.href);
+    const address = shownUrl();
     address.searchParams.set('span', choice.dataset.span);
-    history.replaceState(null, '', address);
+    window.clusterConsole.setAddress(address);
     /* What is shown is of another period, and must not count as the latest */
     const element = choice.closest('[data-readings]');
     element.querySelector('[data-at]').dataset.at = '';

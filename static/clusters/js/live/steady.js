@@ -41,5 +41,6 @@
   /* After scrolling, everything is elsewhere because the user wanted it. */
   for (const name of ['scroll', 'resize'])
     addEventListener(name, () => (layouts = []), { capture: true, passive: true });
+  document.addEventListener('page:left', () => (layouts = []));
   window.clusterConsole = Object.assign(window.clusterConsole ?? {}, { rememberLayout });
 })();

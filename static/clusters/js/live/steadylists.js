@@ -36,6 +36,10 @@
     }
   };
 
+  document.addEventListener('page:left', (event) => {
+    if (postponed.size > 0) event.preventDefault();
+    postponed.clear();
+  });
   window.clusterConsole.holdLists = holdLists;
   window.clusterConsole.everySecond(release);
 })();

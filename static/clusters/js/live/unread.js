@@ -40,6 +40,11 @@
       line.classList.toggle('is-unread', unread.has(Number(line.dataset.number)));
   };
 
+  /* A page that was kept for Back may have marks. */
+  document.addEventListener('page:left', () => {
+    hasMarks = true;
+    announced = 0;
+  });
   window.clusterConsole.showUnread = showUnread;
   /* A part that is loaded again arrives without its mark. */
   everySecond(showUnread);

@@ -33,6 +33,7 @@
     { capture: true },
   );
   dialog.addEventListener('cancel', (event) => hasChanges() && askFirst(event, true));
+  document.addEventListener('page:leaving', (event) => hasChanges() && askFirst(event, true));
   addEventListener('beforeunload', (event) => {
     if (hasChanges()) event.preventDefault();
   });

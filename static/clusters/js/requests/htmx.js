@@ -10,6 +10,7 @@
   const words = document.getElementById('request-bar').dataset;
 
   const isStartedByUser = ({ triggeringEvent }) => [...PRESSES, ...ENTRIES].includes(triggeringEvent?.type);
+  const isAction = ({ verb, triggeringEvent }) => verb !== 'get' && PRESSES.includes(triggeringEvent?.type);
   const controlOf = ({ triggeringEvent: event, elt }) => {
     if (event.type === 'submit') return event.submitter;
     return event.type === 'click' && elt.matches('a, button') ? elt : null;
@@ -43,8 +44,8 @@
 
   document.addEventListener('htmx:beforeSend', ({ detail: { xhr, requestConfig } }) => {
     if (!isStartedByUser(requestConfig)) return;
-    const { elt, verb, triggeringEvent } = requestConfig;
-    const isSent = verb !== 'get' && PRESSES.includes(triggeringEvent.type);
+    const { elt } = requestConfig;
+    const isSent = isAction(requestConfig);
     const footer = isSent && dialog.contains(elt) ? elt.querySelector('.dialog-footer') : null;
     const lock = footer && lockFooter(footer);
     const end = page.showBusy(controlOf(requestConfig), lock?.showWaiting ?? page.showWaiting);
@@ -59,5 +60,24 @@
       xhr.addEventListener(failure, () => page.showSilence(elt, { mayHaveArrived: isSent }));
   });
 
-  page.isStartedByUser = isStartedByUser;
+  const pending = new Map();
+  document.addEventListener('htmx:beforeSend', ({ detail: { xhr, requestConfig } }) => {
+    pending.set(xhr, requestConfig);
+    xhr.addEventListener('loadend', () => pending.delete(xhr));
+  });
+  const isSending = () =>
+    [...pending].some(([xhr, config]) => isAction(config) && xhr.readyState !== XMLHttpRequest.DONE);
+
+  /* Responses about the old page must not change the new one. htmx logs a cancelled request as an error, and need not
+     learn of it if its element leaves with the page. */
+  document.addEventListener('page:left', (event) => {
+    for (const [xhr, { elt }] of pending) {
+      if (xhr.readyState === XMLHttpRequest.DONE) continue;
+      event.preventDefault();
+      if (!elt.isConnected || elt.closest('#main, #actions, #dialog')) xhr.onabort = null;
+      xhr.abort();
+    }
+  });
+
+  Object.assign(page, { isStartedByUser, isSending });
 })();
