@@ -390,7 +390,7 @@
     const page = document.querySelector('form[data-then]');
     const token = elt.elements?.token?.value;
     const then = elt.dataset.then || (token && token === page?.elements.token?.value && page.dataset.then);
-    if (then) page().visit(then);
+    if (then) window.clusterConsole.visit(then);
   });
   window.clusterConsole = Object.assign(window.clusterConsole || {}, { openMenu, isBackdropClick });
   document.addEventListener('page:left', () => {
