@@ -146,7 +146,7 @@ class PageSocket:
         try:
             async with join_viewers(self.page.view) as viewers:
                 self.page = replace(self.page, view=viewers.view)  # the same object is compared much faster
-                await self._send_position()
+                await self._send_position(is_behind=self._is_behind())
                 async with following_use(self, is_wanted=USE_PARAMETER in self._query):
                     # After a process has failed, many pages are behind. The group renders one frame for equal ones.
                     if self._is_behind() and not self.is_check_due():
@@ -221,10 +221,11 @@ class PageSocket:
         await asyncio.sleep(PACE_SECONDS)
         return outcome.list_pending
 
-    async def _send_position(self) -> None:
+    async def _send_position(self, *, is_behind: bool = False) -> None:
         """Show the browser that it is connected, and how old the content of the page is."""
         ages = self._hub.ages(self.page.view.clusters)
-        await self._send_text(updates.position_of_page(self.page, updates.format_ages(ages)))
+        position = updates.position_of_page(self.page, updates.format_ages(ages))
+        await self._send_text(updates.marked_as_behind(position) if is_behind else position)
 
     async def _check_regularly(self) -> None:
         """Check the permissions every minute. The page is updated meanwhile, because a thousand checks take seconds."""

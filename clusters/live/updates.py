@@ -191,6 +191,11 @@ def position_element(position: Position, token: str, ages: str = "", now: str = 
     )
 
 
+def marked_as_behind(element: str) -> str:
+    """Return the element of a position that a frame will follow. Until then, the page must not call itself live."""
+    return element.replace(" hidden>", " data-behind hidden>")
+
+
 @lru_cache(maxsize=MAX_POSITION_TEXTS)
 def _position_text(position: Position) -> SafeString:
     """Return the position for an attribute. Cached, because it is long, and many views reach the same one."""

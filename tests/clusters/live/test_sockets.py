@@ -157,6 +157,16 @@ async def test_a_page_that_is_behind_is_updated_by_its_group(
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("is_behind", [False, True])
+async def test_the_first_message_says_whether_the_page_is_behind(ledger, browser, connect, is_behind):
+    if is_behind:
+        await sync_to_async(ledger.write)(role("beta"))
+    socket = await connect(browser)
+    await socket.connect(PATIENCE_SECONDS)
+    assert ("data-behind" in await socket.receive_from(PATIENCE_SECONDS)) is is_behind
+
+
+@pytest.mark.slow
 async def test_many_changes_are_a_few_updates(ledger: LedgerWriter, browser: Browser, connect: Connect) -> None:
     socket = await connect(browser)
     await socket.connect(PATIENCE_SECONDS)

@@ -193,9 +193,10 @@
       wasAccepted = true;
       attempts = otherVersions = 0;
       lastMessage = Date.now();
-      closedSince = 0;
       showHeartbeat();
       receive(event.data);
+      if ('behind' in readPosition()) return; /* the frame with what the page has missed follows */
+      closedSince = 0;
       if (!isReloading) showConnected();
     };
     mine.onclose = (event) => {
