@@ -9,13 +9,14 @@ from argparse import Namespace
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
-from statistics import median
+from statistics import geometric_mean, median
 
 from playwright.sync_api import BrowserContext, Page
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from benchmarks.support.browser import chromium, open_page
+from benchmarks.support.page_changes import CLICKS, page_changes
 from benchmarks.support.report import Figures, arguments, report
 from benchmarks.support.server import Server, Visitor
 
@@ -50,8 +51,7 @@ def _round(context: BrowserContext, cluster: str) -> Iterator[tuple[str, float]]
     page.on("request", lambda request: requests.append(request))
     yield "first load", _timed(page, partial(page.goto, f"{cluster}nodes/?view=list", wait_until="commit"), LIVE)
     yield "its requests", len(requests)
-    has_roles = "location.pathname.endsWith('/roles/') && document.querySelector('#rows > .row')"
-    yield "click in the tree", _timed(page, _click(page, '.tree-box a[href$="/roles/"]'), has_roles)
+    page.goto(f"{cluster}roles/")
     page.wait_for_function(f"() => {LIVE}")
     row = '#rows > .row[data-name*="VM-0003"], #rows > .row[data-name="APP-PROD-01"]'
     name = page.locator(row).first.get_attribute("data-name")
@@ -72,13 +72,19 @@ def _round(context: BrowserContext, cluster: str) -> Iterator[tuple[str, float]]
     page.close()
 
 
+def _medians(rounds: list[dict[str, float]]) -> dict[str, float]:
+    """The first round only fills the caches."""
+    return {name: median(one[name] for one in rounds[1:]) for name in rounds[0]}
+
+
 def measure(options: Namespace, checkout: Path) -> Figures:
     server = Server(checkout, 1, nodes=64, machines=8000, add_clusters="" if options.large else DEMO)
     viewport = {"width": 1440, "height": 900}
     with server, chromium(server.address, Visitor(server).cookie("sessionid"), viewport=viewport) as context:
-        cluster = f"{server.address}/clusters/{'bench001' if options.large else 'amsterdam'}/"
-        rounds = [dict(_round(context, cluster)) for _ in range(ROUNDS + 1)][1:]
-    return {name: median(one[name] for one in rounds) for name in rounds[0]}
+        path = f"/clusters/{'bench001' if options.large else 'amsterdam'}/"
+        changes = _medians([dict(page_changes(context, server.address, path)) for _ in range(ROUNDS + 1)])
+        others = _medians([dict(_round(context, server.address + path)) for _ in range(ROUNDS + 1)])
+    return {"another page, geometric mean": geometric_mean(changes[name] for name in CLICKS), **changes, **others}
 
 
 def main() -> None:

@@ -32,7 +32,11 @@ def chromium(address: str, session: str, **options: Any) -> Iterator[BrowserCont
     if program is None:
         raise SystemExit("Chromium is missing. .ci/packages installs it.")
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program, args=["--no-sandbox", "--disable-dev-shm-usage"])
+        browser = playwright.chromium.launch(
+            executable_path=program,
+            args=["--no-sandbox", "--disable-dev-shm-usage"],
+            ignore_default_args=["--disable-back-forward-cache"],
+        )
         try:
             context = browser.new_context(**options)
             context.add_cookies([{"name": "sessionid", "value": session, "url": address}])
