@@ -73,7 +73,7 @@ class FileSelect(forms.Select):
 class NewMachineForm(WindowsSetupForm):
     """Only the name has no default, and how to sign in to a cloud image."""
 
-    name = forms.CharField(max_length=100)
+    name = forms.CharField(max_length=100, widget=forms.TextInput(attrs={"autofocus": True}))
     memory = GigabytesField(least_mb=MIN_MEMORY_MB, most_gb=MAX_MEMORY_GB)
     dynamic = forms.BooleanField(required=False)
     minimum = GigabytesField(least_mb=MIN_MEMORY_MB, most_gb=MAX_MEMORY_GB, required=False)

@@ -66,6 +66,20 @@ def test_a_list_shows_what_another_user_does(browser, sign_in, administrator):
     assert browser.evaluate("window.isSamePage")
 
 
+def test_the_everyday_pages_share_one_document(browser, sign_in):
+    sign_in(f"{CLUSTER}/roles/")
+    browser.wait_for("[data-live-word]", "Live")
+    browser.evaluate("window.isSamePage = true")
+    for path, shown in (("nodes/", ".node-card"), ("disks/", ".kind-disk"), ("", "#headline")):
+        browser.click(f"#tree a[href='{CLUSTER}/{path}']")
+        browser.wait_for(shown)
+        browser.wait_for("[data-live-word]", "Live")
+    browser.evaluate("history.go(-3)")
+    browser.wait_for(".kind-role")
+    browser.wait_for("[data-live-word]", "Live")
+    assert browser.evaluate("window.isSamePage")
+
+
 def test_escape_closes_the_settings_from_their_search_field(browser, sign_in):
     sign_in(f"{CLUSTER}/roles/VM-0002")
     browser.wait_for("[data-live-word]", "Live")

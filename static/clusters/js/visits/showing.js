@@ -72,6 +72,8 @@
 
   /* The focus stays in the tree and on its tabs, as in a desktop program. */
   const moveFocus = (place) => {
+    if (document.activeElement.closest('#treebox'))
+      document.querySelector('#treebox [aria-current]')?.closest('[role="treeitem"]').focus();
     if (document.activeElement.closest('#tree, #page-tabs, [data-open-tree]')) return;
     if (place) document.querySelector(place)?.focus({ preventScroll: true });
     if (place && document.activeElement.matches(place)) return;

@@ -61,13 +61,14 @@
 
   const open = async (href, { control, isNew }) => {
     const mine = takePressed(href) ?? begin(href);
+    const openBefore = document.querySelector('dialog[open]');
     latest = mine;
     mine.end = page.showBusy(control, page.showWaiting);
     const { content, url, failure } = await mine.result;
     if (mine !== latest) return;
     endLatest();
     /* A late page does not replace a dialog that was opened meanwhile. */
-    if (failure || dialog.open) stay(failure);
+    if (failure || [...document.querySelectorAll('dialog[open]')].some((one) => one !== openBefore)) stay(failure);
     else if (!content || page.isSending()) load(href, { isNew });
     else show(content, url, { isNew: isNew && url !== location.href });
   };

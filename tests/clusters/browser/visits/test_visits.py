@@ -119,6 +119,21 @@ def test_a_page_that_was_kept_is_not_live_before_it_is_connected(sign_in):
     expect(page.locator("body")).to_have_class(re.compile("actions-off"))
 
 
+def test_a_page_that_has_missed_something_is_live_only_after_the_frame(sign_in):
+    page = sign_in()
+    sockets = []
+    page.route_web_socket("**/live/**", lambda socket: sockets.append(socket))
+    page.goto(ROLES)
+    while not sockets:
+        page.wait_for_timeout(20)
+    position = page.locator("#at").evaluate("(element) => element.outerHTML")
+    sockets[0].send(position.replace("<i ", "<i data-behind "))
+    page.locator("#at[data-behind]").wait_for(state="attached")
+    assert page.locator("[data-live-word]").text_content().strip() == "Connecting"
+    sockets[0].send(position)
+    expect_live(page)
+
+
 def test_back_does_not_show_the_details_of_the_previous_selection(page):
     row(page, "APP-PROD-01").click()
     expect(page.locator("#details h2")).to_have_text("APP-PROD-01")
@@ -155,6 +170,19 @@ def test_a_late_page_does_not_replace_a_dialog(sign_in):
     assert (page.url.endswith(ROLE), page.locator("#dialog").is_visible()) == (True, True)
 
 
+def test_a_late_page_does_not_close_the_search(page):
+    late = DelayedResponse(page, f"**{DISKS}")
+    link(page, DISKS).click()
+    late.wait_for_request()
+    page.keyboard.press("Control+k")
+    late.deliver()
+    expect(link(page, DISKS)).not_to_have_attribute("aria-busy", "true")
+    page.locator("#find input").fill("APP-PROD-02")
+    page.locator(f"#find .hit[href='{ROLE}']").first.click()
+    expect_page(page, "APP-PROD-02")
+    expect(page.locator("#find")).to_be_hidden()
+
+
 def test_a_late_dialog_does_not_open_on_the_next_page(sign_in):
     page = opened(sign_in(), ROLE)
     page.route("**/properties/?*", lambda route: None)
@@ -188,8 +216,9 @@ def test_a_failed_click_stays_on_the_page_and_says_so(page, answer, message):
     link(page, DISKS).click()
     expect(page.locator("#band")).to_contain_text(message, use_inner_text=True)
     assert page.url.endswith(ROLES)
-    page.unroute(f"**{DISKS}")
-    go_to(page, DISKS, "Disks")
+    strip = page.locator("#strip").bounding_box()
+    assert page.locator("#band").bounding_box()["y"] >= strip["y"] + strip["height"]
+    go_to(page, NETWORKS, "Networks")
     expect(page.locator("#band")).to_be_hidden()
 
 

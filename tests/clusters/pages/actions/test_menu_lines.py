@@ -33,7 +33,7 @@ LINES = [
 
 def lines_of(menu: str) -> list[str]:
     """Return the texts of the items, without reasons and hints."""
-    texts = re.findall(r'class="(?:action|menu-item)\b[^>]*>.*?<span>([^<]+)', menu, re.DOTALL)
+    texts = re.findall(r'class="(?:action|menu-item)\b[^>]*>.*?<span[^>]*>([^<]+)', menu, re.DOTALL)
     return [unescape(text.strip()) for text in texts]
 
 
