@@ -248,6 +248,7 @@ SESSION_COOKIE_AGE = number("CLUSTERMGR_IDLE_HOURS", 12) * 3600  # after this ti
 PROOF_DAYS = 7  # after this time every user has to enter the password again
 PROOF_MINUTES = 15  # destructive actions need the password again after this time
 SOCKETS_PER_PERSON = number("CLUSTERMGR_SOCKETS_PER_PERSON", 50)  # open pages of one user in each process
+SCREEN_PICTURES = not is_on("CLUSTERMGR_NO_SCREEN_PICTURES")  # the small ones in the details of machines
 SESSION_COOKIE_HTTPONLY = CSRF_COOKIE_HTTPONLY = True
 # Lax instead of Strict, so that links to a cluster in tickets and mails work without a new sign-in.
 SESSION_COOKIE_SAMESITE = CSRF_COOKIE_SAMESITE = "Lax"

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from vms.views import balancing, capacity, checkpoints, evacuation, new_machine, screen, settings, volume_sizes
+from vms.views import balancing, capacity, checkpoints, evacuation, new_machine, picture, screen, settings, volume_sizes
 
 urlpatterns = [
     path("clusters/<slug:slug>/machines/new/", new_machine.page, name="new-machine"),
@@ -16,5 +16,6 @@ urlpatterns = [
     path("clusters/<slug:slug>/changes/<key:key>", settings.changes, name="machine-changes"),
     path("clusters/<slug:slug>/roles/<key:key>/screen/", screen.page, name="machine-screen"),
     path("clusters/<slug:slug>/roles/<key:key>/screen/ticket/", screen.ticket, name="machine-screen-ticket"),
+    path("clusters/<slug:slug>/roles/<key:key>/screen/picture/", picture.current, name="machine-screen-picture"),
     path("clusters/<slug:slug>/roles/<key:key>/screen/rdp/", screen.remote_desktop, name="machine-screen-rdp"),
 ]

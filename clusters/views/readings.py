@@ -55,9 +55,8 @@ def roles_on_node(request: UserRequest, access: ClusterAccess, node: str) -> Htt
         return HttpResponse(status=204)
     if state_of(access.cluster).find(Node, node) is None:
         raise Http404
-    return render(
-        request, "clusters/details/_noderoles.html", {"roles": node_roles(access.cluster, node, now), "at": at}
-    )
+    template = "clusters/details/_busiest.html" if "busiest" in request.GET else "clusters/details/_noderoles.html"
+    return render(request, template, {"roles": node_roles(access.cluster, node, now), "at": at})
 
 
 def _is_current(request: UserRequest, at: datetime | None, now: datetime) -> bool:

@@ -6,8 +6,17 @@ from clusters.domain.actions import permits
 from clusters.domain.actions.permits import Rights
 from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from vms.domain.items import Power, VirtualMachine
+
+WITHOUT_PICTURE = {
+    Power.OFF: "picture-off",
+    Power.SAVED: "picture-saved",
+    Power.PAUSED: "picture-paused",
+    Power.PAUSED_CRITICAL: "picture-paused",
+    Power.UNKNOWN: "picture-state-unknown",
+}
 
 
 class OpenScreen:
@@ -20,3 +29,11 @@ def refusal(state: State, role: str, rights: Rights) -> Message:
     """Return why a user cannot open the screen of this machine, or NOTHING. Users who see a screen can also type."""
     key = Key("role", role)
     return permits.refusal(rights, OpenScreen.name, state, key) or Refusals(state).reason(OpenScreen, key) or NOTHING
+
+
+def picture_refusal(state: State, role: str) -> Message:
+    """Return why the machine has no small picture of its screen now, or NOTHING."""
+    machine = state.find(VirtualMachine, role)
+    if machine is None:
+        return say("no-screen")
+    return NOTHING if machine.power is Power.RUNNING else say(WITHOUT_PICTURE.get(machine.power, "picture-not-running"))

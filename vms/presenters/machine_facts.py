@@ -5,13 +5,16 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
+from clusters.domain.items import Disk
 from clusters.domain.placement.recovery import MoveMethod
-from clusters.presenters.lists.facts import Fact, Note
+from clusters.domain.state import State
+from clusters.presenters.lists.facts import Fact, Meter, Note, percent
 from clusters.presenters.words import values
 from clusters.presenters.words.durations import duration
 from clusters.presenters.words.fields import field_word, value_word
 from vms.domain.hardware import NetworkAdapter
 from vms.domain.items import VirtualMachine
+from vms.domain.volumes import cluster_disks
 from vms.words.hardware import VLAN_MODES, vlan_text
 
 MOVE_TYPES = {
@@ -24,25 +27,44 @@ MOVE_TYPES = {
 }
 
 
-def hardware_facts(vm: VirtualMachine) -> Iterator[Fact]:
+def hardware_facts(state: State, vm: VirtualMachine) -> Iterator[Fact]:
     """Yield disks, network adapters and notes, as far as the machine has them."""
     if not vm.is_hardware_known:
         yield Fact(_("Disks and networks"), _("not read from the node yet"))
-    if vm.disks:
-        disks = (f"{disk.name} {values.size(disk.size_mb)}" if disk.size_mb else disk.name for disk in vm.disks)
-        yield Fact(_("Disks"), ", ".join(disks))
-    if vm.adapters:
-        networks = ", ".join(map(_network, vm.adapters))
-        yield Fact(_("Networks"), networks)
-    if vm.default_move:
-        yield Fact("DefaultMoveType", str(MOVE_TYPES[vm.default_move]))
+    if vm.memory_mb is None:
+        yield Fact(_("Memory"), _("unknown"))
+    if vm.cpus is None:
+        yield Fact(_("Processors"), _("unknown"))
+    yield from _disks(state, vm)
+    yield from _adapters(vm)
     if vm.host_parts:
         yield Fact(_("Depends on its node"), ", ".join(name for name, _tie in vm.host_parts))
     yield from _hyper_v_facts(vm)
     if vm.created_at:
-        yield Fact(_("Created"), at=vm.created_at)
+        yield Fact(_("Created"), at=vm.created_at, show="date")
     if vm.notes:
         yield Fact(_("Notes"), vm.notes, long=True)
+
+
+def _disks(state: State, vm: VirtualMachine) -> Iterator[Fact]:
+    """A disk names its place unless the machine has only one volume, which the summary shows."""
+    has_several = len(cluster_disks(state, vm)) > 1
+    for disk in vm.disks:
+        if volume := state.find(Disk, disk.volume):
+            place = volume.name if has_several else ""
+        else:
+            place = disk.source or disk.path
+        if disk.used_mb is None or not disk.size_mb:
+            yield Fact(disk.name, values.size(disk.size_mb), hint=place)
+            continue
+        text = values.memory_in_use(disk.used_mb, disk.size_mb)
+        yield Fact(disk.name, text, hint=place, meter=Meter(disk.name, text, percent(disk.used_mb, disk.size_mb)))
+
+
+def _adapters(vm: VirtualMachine) -> Iterator[Fact]:
+    for number, adapter in enumerate(vm.adapters, start=1):
+        label = _("Network adapter %(number)s") % {"number": number} if len(vm.adapters) > 1 else _("Network adapter")
+        yield Fact(label, _network(adapter), hint=adapter.mac)
 
 
 def _hyper_v_facts(vm: VirtualMachine) -> Iterator[Fact]:

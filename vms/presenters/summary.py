@@ -1,77 +1,128 @@
-"""The summary of a virtual machine. Its own page also shows its disks, network adapters and last moves."""
+"""The summary of a virtual machine: is it well, where does it run, and what has happened last."""
 
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import replace
 
 from django.utils.translation import gettext as _
 
-from clusters.domain.items import Disk
+from clusters.domain.actions import registry
+from clusters.domain.items import Disk, Role, key_of
+from clusters.domain.values.role_statuses import RoleStatus
+from clusters.presenters.actions.links import action_url, properties_url
+from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.places import selected
-from clusters.presenters.details.why import PastMove, moves
-from clusters.presenters.lists.definition import Cell
-from clusters.presenters.lists.facts import Facts, FactTable, Meter, TableRow, percent
-from clusters.presenters.words import values
-from vms.domain.items import VirtualMachine
-from vms.words.hardware import VLAN_MODES
+from clusters.presenters.details.readings import readings_url
+from clusters.presenters.details.sizes import size_text
+from clusters.presenters.details.summary.last_events import last_events
+from clusters.presenters.details.summary.of_role import failover_group
+from clusters.presenters.details.summary.parts import Group, Headline, KeyFact, Phrase, Progress, Summary
+from clusters.presenters.details.summary.role_state import role_headline, role_problem, role_progress, with_last_change
+from clusters.presenters.details.usage import usage_url
+from clusters.presenters.incidents.step_list import NextStep
+from clusters.presenters.lists.facts import Fact
+from clusters.presenters.words import replication, values
+from vms.domain.items import Heartbeat, Power, VirtualMachine
+from vms.domain.volumes import cluster_disks
+from vms.presenters.guest_facts import guest_facts
+from vms.presenters.machine_facts import MOVE_TYPES, hardware_facts
+from vms.presenters.machine_notes import machine_notes
+from vms.presenters.picture import present_picture
+from vms.words.actions import HEARTBEATS, MIGRATIONS, OFFLINE_ACTIONS
 
-MAX_MOVES = 5
+CANCEL = "cancel-migration"
+CANCELLABLE = (RoleStatus.LIVE_MIGRATING, RoleStatus.QUEUED)
 
 
-@dataclass(frozen=True, slots=True)
-class DiskRow:
-    """One virtual disk. `used` is None if that is unknown."""
+def present_summary(subject: TabSubject, vm: VirtualMachine) -> Summary:
+    """Return the summary of the machine of this role."""
+    role: Role = subject.item
+    key = key_of(role)
+    volumes = [_volume(subject, disk) for disk in cluster_disks(subject.state, vm)]
+    hardware = tuple(_hardware(subject, vm, volumes[1:]))
+    failover = failover_group(subject, *_failover_facts(role, vm))
+    return Summary(
+        slug=subject.slug,
+        headline=_headline(subject, vm),
+        key_facts=_key_facts(vm, volumes),
+        groups=(failover, Group(_("Hardware"), hardware, "memory")) if hardware else (failover,),
+        last_events=last_events(subject, vm.blackout_ms),
+        notes=machine_notes(subject, vm),
+        problem=role_problem(subject),
+        progress=_progress(subject, vm),
+        properties=properties_url(subject.slug, [key]),
+        readings=readings_url(subject.slug, key, role),
+        usage=usage_url(subject.slug, key, role),
+        picture=present_picture(subject),
+        picture_template="vms/screen/_picture.html",
+    )
 
-    name: str
-    size: str
-    used: Meter | None
-    volume: str
-    volume_href: str
+
+def _headline(subject: TabSubject, vm: VirtualMachine) -> Headline:
+    headline = role_headline(subject)
+    if vm.power is Power.RUNNING and vm.started_at:
+        headline = replace(headline, since=vm.started_at, is_uptime=True)
+    else:
+        headline = with_last_change(subject, headline)
+    if vm.power is not Power.RUNNING:
+        return headline
+    is_lost = vm.heartbeat is Heartbeat.LOST
+    if is_lost and headline.mark.tone == "calm":
+        headline = replace(headline, mark=replace(headline.mark, shape="warn", tone="warn"))
+    heartbeat = _("not monitored") if vm.heartbeat is Heartbeat.NONE else values.word(HEARTBEATS, vm.heartbeat)
+    remark = Phrase(_("Heartbeat: %(state)s") % {"state": heartbeat}, tone="warn" if is_lost else "")
+    return replace(headline, remarks=(*headline.remarks, remark))
 
 
-@dataclass(frozen=True, slots=True)
-class MachineSummary:
-    """The content of `vms/_summary.html`. Only the page of the machine calls the methods."""
+def _progress(subject: TabSubject, vm: VirtualMachine) -> Progress | None:
+    progress = role_progress(subject)
+    if progress is None:
+        return None
+    if vm.migration_round:
+        left = {"phase": values.word(MIGRATIONS, int(vm.migration)), "left": values.memory(vm.migration_left_mb)}
+        progress = replace(progress, text=_("%(phase)s, %(left)s left") % left)
+    if subject.item.status not in CANCELLABLE:
+        return progress
+    href = action_url(registry.ACTIONS[CANCEL], subject.slug, [key_of(subject.item)])
+    return replace(progress, cancel=NextStep("", "", _("Cancel migration…"), href, is_action=True))
 
-    facts: Facts
-    subject: TabSubject
-    machine: VirtualMachine
 
-    def disks(self) -> tuple[DiskRow, ...]:
-        """Return the virtual disks."""
-        rows = []
-        for disk in self.machine.disks:
-            volume = self.subject.state.find(Disk, disk.volume)
-            used = None
-            if disk.used_mb is not None and disk.size_mb:
-                text = values.memory_in_use(disk.used_mb, disk.size_mb)
-                used = Meter(disk.name, text, percent(disk.used_mb, disk.size_mb))
-            href = selected("storage", self.subject.slug, disk.volume) if volume else ""
-            rows.append(
-                DiskRow(
-                    disk.name,
-                    values.size(disk.size_mb),
-                    used,
-                    volume.name if volume else disk.source or disk.path or "–",
-                    href,
-                )
-            )
-        return tuple(rows)
-
-    def adapters(self) -> FactTable:
-        """Return the network adapters."""
-        rows = (
-            (
-                Cell(_("Network adapter %(number)s") % {"number": number}, "name"),
-                Cell(adapter.switch or _("Not connected")),
-                Cell(str(VLAN_MODES.get(adapter.vlan_mode) or adapter.vlan or "–")),
-                Cell(adapter.mac or "–"),
-            )
-            for number, adapter in enumerate(self.machine.adapters, start=1)
+def _key_facts(vm: VirtualMachine, volumes: list[Fact]) -> tuple[KeyFact, ...]:
+    """Return the same four facts for each machine, so that they keep their places."""
+    if vm.ip_addresses:
+        first, *others = vm.ip_addresses
+        address = KeyFact(Fact(_("IP address"), first), ", ".join(vm.ip_addresses), len(others), is_copied=True)
+    else:
+        address = KeyFact(
+            Fact(_("IP address"), hint=_("not reported by the guest") if vm.power is Power.RUNNING else "–")
         )
-        return FactTable(
-            _("Networks"), (_("Adapter"), _("Switch"), _("VLAN"), _("MAC address")), tuple(map(TableRow, rows))
-        )
+    volume = volumes[0] if volumes else Fact(_("Volume"), hint="–")
+    tags = ", ".join(vm.tags)
+    return (
+        address,
+        KeyFact(Fact(_("Guest"), vm.guest_os, hint="" if vm.guest_os else "–"), vm.guest_os),
+        KeyFact(volume, ", ".join(one.text for one in volumes), len(volumes[1:])),
+        KeyFact(Fact(_("Tags"), tags, hint="" if tags else "–"), tags),
+    )
 
-    def moves(self) -> tuple[PastMove, ...]:
-        """Return the last moves, newest first."""
-        return moves(self.subject.cluster, "role", self.subject.id, self.subject.names, limit=MAX_MOVES)
+
+def _volume(subject: TabSubject, disk: Disk) -> Fact:
+    free = "· " + _("%(free)s free") % {"free": values.size(disk.space.free_mb)} if disk.space else ""
+    return Fact(_("Volume"), disk.name, selected("storage", subject.slug, disk.id), hint=free)
+
+
+def _failover_facts(role: Role, vm: VirtualMachine) -> Iterator[Fact]:
+    action = values.word(OFFLINE_ACTIONS, int(vm.offline_action)) if vm.is_offline_action_known else _("unknown")
+    yield Fact(_("Offline action"), action, hint=_("only for Move and Take offline"))
+    if vm.default_move:
+        yield Fact("DefaultMoveType", str(MOVE_TYPES[vm.default_move]))
+    if mode := values.word(replication.MODES, role.replication_mode):  # a note has its state
+        yield Fact(_("Replication"), mode, hint=values.word(replication.HEALTH, role.replication_health))
+
+
+def _hardware(subject: TabSubject, vm: VirtualMachine, further_volumes: list[Fact]) -> Iterator[Fact]:
+    if moment_of(subject.cluster) and (size := size_text(subject.state, subject.item)):  # instead of the curves
+        yield Fact(_("Size"), size)
+    yield from further_volumes
+    yield from hardware_facts(subject.state, vm)
+    yield from guest_facts(subject.state.cluster, vm, subject.item.name)

@@ -41,6 +41,11 @@ SCREENS = {
         "This virtual machine has no VNC display. Add <graphics type='vnc'> to its definition, and start it again."
     ),
     "no-screen": lazy("Only virtual machines have a VM console."),
+    "picture-off": lazy("No picture while it is off"),
+    "picture-saved": lazy("No picture while it is saved"),
+    "picture-paused": lazy("No picture while it is paused"),
+    "picture-state-unknown": lazy("No picture while its state is unknown"),
+    "picture-not-running": lazy("No picture while it starts or stops"),
 }
 
 REFUSALS = {

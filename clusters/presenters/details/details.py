@@ -10,7 +10,6 @@ from typing import Any
 
 from django.urls import reverse
 from django.utils.functional import Promise
-from django.utils.translation import gettext as _
 
 from clusters.domain import items
 from clusters.domain.keys import Key
@@ -19,7 +18,7 @@ from clusters.domain.values.registries import ListRegistry, Registration, Regist
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details.availability import availability, availability_of
-from clusters.presenters.details.return_offer import ReturnOffer, is_away, return_offer
+from clusters.presenters.details.return_offer import ReturnOffer, return_offer
 from clusters.presenters.lists import listing
 from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.protections import ProtectionLine, protection_line
@@ -48,13 +47,17 @@ class TabSubject:
 
 @dataclass(frozen=True, slots=True)
 class TabSpec:
-    """A tab for the objects that `when` accepts. Of several with the same name, the first that fits is used."""
+    """A tab for the objects that `when` accepts. Of several with the same name, the first that fits is used.
+
+    With `has_state`, the tab shows the state of the object, and the header does not.
+    """
 
     name: str
     label: Promise
     template: str
     build: Callable[[TabSubject], Any]
     when: Callable[[TabSubject], bool] = lambda subject: True
+    has_state: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +77,6 @@ class Details:
     name: str
     icon: str
     mark: StateMark | None
-    subtitle: str
     href: str
     tabs: tuple[Tab, ...]
     template: str
@@ -132,8 +134,9 @@ def present(subject: TabSubject, tab: str = "") -> Details:
     selected = available.get(tab) or next(iter(available.values()))
     page = reverse("selection", args=[subject.slug])
     return Details(
-        kind=subject.kind, id=subject.id, name=title(subject), icon=icon(subject), mark=mark(subject),
-        subtitle=subtitle(subject), href=page_of(subject), template=selected.template, body=selected.build(subject),
+        kind=subject.kind, id=subject.id, name=title(subject), icon=icon(subject),
+        mark=None if selected.has_state else mark(subject),
+        href=page_of(subject), template=selected.template, body=selected.build(subject),
         tabs=tuple(Tab(spec.name, str(spec.label), page, spec is selected) for spec in available.values()),
         availability=(
             availability_of(subject.item)
@@ -179,26 +182,6 @@ def mark(subject: TabSubject) -> StateMark | None:
             return states.mark(states.LEVEL, subject.item.level)
         case _:
             return states.mark(states.OPERATION, subject.item.status)
-
-
-def subtitle(subject: TabSubject) -> str:
-    """Return the owner node of a role and its preferred owners, which are shown beside its name."""
-    if subject.kind != "role":
-        return ""
-    names = ", ".join(subject.names.get(node, node) for node in subject.item.preferred_owners)
-    text = _("Away from its preferred owners: %(names)s") if is_away(subject.item) else _("Preferred owners: %(names)s")
-    preferred = text % {"names": names} if names else _("Preferred owners: any node")
-    possible = _("Possible owners: %(names)s") % {"names": owners} if (owners := restricted_owners(subject)) else ""
-    return " · ".join(filter(None, (subject.names.get(subject.item.owner, subject.item.owner), preferred, possible)))
-
-
-def restricted_owners(subject: TabSubject) -> str:
-    """Return the names of the nodes that may run a role; "" if all may."""
-    resources = subject.state.resources_of(subject.item.id)
-    lists = [one.possible_owners for one in resources if one.possible_owners is not None]
-    nodes = subject.state.nodes()
-    allowed = [node.name for node in nodes if all(node.id in owners for owners in lists)]
-    return "" if len(allowed) == len(nodes) else ", ".join(allowed) or _("none")
 
 
 def page_of(subject: TabSubject) -> str:

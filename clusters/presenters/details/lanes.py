@@ -40,7 +40,9 @@ class Lane:
     detail: str = ""
 
 
-def lanes(item: Role | Node, latest: Reading, means: Sequence[Reading], missing: str) -> Iterator[Lane]:
+def lanes(
+    item: Role | Node, cpus: int | None, latest: Reading, means: Sequence[Reading], missing: str
+) -> Iterator[Lane]:
     """Yield the measures that are known in this time. `missing` is shown if the latest value is unknown."""
     cpu = [reading.cpu for reading in means]
     memory = [reading.memory_mb for reading in means]
@@ -54,7 +56,7 @@ def lanes(item: Role | Node, latest: Reading, means: Sequence[Reading], missing:
 
     if _is_known(cpu):
         yield _limited(
-            _("Processor"), now(values.percentage, latest.cpu, _processors(item)), cpu, 100, values.percentage
+            _("Processor"), now(values.percentage, latest.cpu, _processors(cpus)), cpu, 100, values.percentage
         )
     if _is_known(memory):
         present = now(_memory, latest.memory_mb, _assigned(item))
@@ -120,11 +122,11 @@ def _mbit(megabytes: float | None) -> float | None:
     return None if megabytes is None else MBIT * megabytes
 
 
-def _processors(item: Role | Node) -> str:
+def _processors(cpus: int | None) -> str:
     """Return what a percentage refers to."""
-    if isinstance(item, Role) or not item.cpus:
+    if cpus is None:
         return _("of its processors")
-    return ngettext("of %(count)s processor", "of %(count)s processors", item.cpus) % {"count": item.cpus}
+    return ngettext("of %(count)s processor", "of %(count)s processors", cpus) % {"count": cpus}
 
 
 def _assigned(item: Role | Node) -> str:

@@ -21,6 +21,7 @@ from clusters.presenters.words.rates import MBIT, network_rate, storage_rate
 from clusters.presenters.words.sentences import sentence
 
 MAX_ROLES = 200
+MAX_BUSIEST = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +47,12 @@ class NodeRoles:
     rows: tuple[RoleUse, ...]
     has_storage: bool
     has_network: bool
+
+    @property
+    def busiest(self) -> list[RoleUse]:
+        """The roles with the highest processor use, for `clusters/details/_busiest.html`."""
+        measured = [row for row in self.rows if row.processor is not None]
+        return sorted(measured, key=lambda row: -(row.processor or 0))[:MAX_BUSIEST]
 
 
 def roles_url(slug: str, state: State, node: str) -> str:

@@ -1,108 +1,29 @@
 """Tabs of nodes, disks and networks."""
 
-from dataclasses import dataclass
 from urllib.parse import urlencode
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 
-from clusters.domain.incidents.rules import RuleCode
-from clusters.domain.items import ClusterInfo, Disk, Interface, Node, Resource, Role, VolumeAccess, key_of
-from clusters.domain.keys import Key
+from clusters.domain.items import Disk, Interface, Resource, Role, VolumeAccess
 from clusters.domain.placement.capacity import Capacity
-from clusters.domain.placement.host_memory import doubtful_mb
 from clusters.domain.pools.items import PhysicalDisk
 from clusters.domain.pools.resilience import has_direct_storage
 from clusters.domain.states import USABLE_ACCESS, DiskUse, DrainState
-from clusters.presenters.actions.links import properties_url
 from clusters.presenters.details.details import TabSpec, TabSubject, register_tabs
-from clusters.presenters.details.draining import Draining, draining, why_it_stayed
-from clusters.presenters.details.node_connections import network_table, volume_table
-from clusters.presenters.details.node_facts import (
-    connection_facts,
-    failover_facts,
-    hardware_text,
-    role_counts,
-    vote_text,
-)
-from clusters.presenters.details.node_roles import roles_url
-from clusters.presenters.details.readings import readings_url
+from clusters.presenters.details.draining import why_it_stayed
 from clusters.presenters.details.roles import event_table
+from clusters.presenters.details.summary.of_node import node_summary
 from clusters.presenters.details.tables import FACTS, TABLE, FieldFact, facts_tab, table_tab
-from clusters.presenters.details.usage import usage_url
-from clusters.presenters.incidents.notes import incident_notes, move_back_notes
 from clusters.presenters.lists.columns.disks import disk_space
 from clusters.presenters.lists.definition import Cell, Column
 from clusters.presenters.lists.facts import Fact, Facts, FactTable, Meter, Note, TableRow
-from clusters.presenters.lists.present_work import excused_nodes
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.pools import drives
 from clusters.presenters.words import states, values
 from clusters.presenters.words.catalogue.backups import BACKUP_STATES
 from clusters.presenters.words.sentences import sentence
-
-
-@dataclass(frozen=True, slots=True)
-class NodeSummary:
-    """The content of `clusters/details/_node.html`. The page of the node requests its roles from the address `roles`.
-
-    Only this page calls the method.
-    """
-
-    drain: Draining | None
-    facts: Facts
-    roles: str
-    subject: TabSubject
-
-    def connections(self) -> tuple[FactTable, ...]:
-        """Return the volumes and networks that the node uses, as far as the cluster reports them."""
-        state = self.subject.state
-        slug = self.subject.slug
-        node = self.subject.id
-        return tuple(table for table in (volume_table(state, slug, node), network_table(state, node)) if table.rows)
-
-
-def node_facts(subject: TabSubject, is_explained: bool = False) -> Facts:
-    """Return votes, memory, hardware and notes of a node. `is_explained`: its drain already says why it stopped."""
-    node: Node = subject.item
-    left = [Fact(_("Roles"), role_counts(subject.state, node.id)), *failover_facts(subject.state, node, subject.names)]
-    left.append(Fact(_("Vote"), vote_text(node), setting="assigned_vote"))
-    if node.until:
-        left.append(Fact(_("Ends in"), at=node.until, show="left"))
-    right = [Fact(_("Hardware"), hardware_text(node) or "–"), *connection_facts(subject.state, node.id)]
-    if node.site:
-        right.append(Fact(_("Site"), node.site, setting="site"))
-    right += [Fact(_("Note"), sentence(remark, subject.names)) for remark in node.remarks]
-    used = values.memory_in_use(node.memory_used_mb, node.memory_mb)
-    if node.host_memory_mb and node.memory and node.id not in doubtful_mb(subject.state):
-        used = _("%(used)s; %(host)s for the host") % {"used": used, "host": values.memory(node.host_memory_mb)}
-    meter = Meter(_("Assigned Memory"), used, round(node.memory.percent) if node.memory else 0)
-    key = Key("node", node.id)
-    notes = _node_notes(subject, node, is_explained)
-    addresses = readings_url(subject.slug, key), usage_url(subject.slug, key)
-    settings = properties_url(subject.slug, [key])
-    return Facts((tuple(left), tuple(right)), notes, () if node.memory_mb == 0 else (meter,), *addresses, settings)
-
-
-def node_summary(subject: TabSubject) -> NodeSummary:
-    """Return the facts of a node, with its drain if there is one."""
-    drain = draining(subject)
-    facts = node_facts(subject, is_explained=drain is not None and bool(drain.stayed))
-    return NodeSummary(drain, facts, roles_url(subject.slug, subject.state, subject.id), subject)
-
-
-def _node_notes(subject: TabSubject, node: Node, is_explained: bool) -> tuple[Note, ...]:
-    notes = [*incident_notes(subject.cluster, key_of(node), RuleCode.DRAIN_STUCK if is_explained else None)]
-    notes += move_back_notes(subject.cluster, node.id)
-    text = sentence(node.information, subject.names)
-    if text and not is_explained and states.node_severity(node) >= 2:
-        mark = excused_nodes(subject.cluster).get(node.id) or states.node_mark(node)
-        notes.append(Note(mark.word, text, "warn" if mark.tone == "unk" else mark.tone))
-    info = subject.state.find(ClusterInfo, "self")
-    if info and info.hint:
-        notes.append(Note(_("Note"), sentence(info.hint, subject.names)))
-    return tuple(notes)
 
 
 def node_roles(subject: TabSubject) -> FactTable:
@@ -278,7 +199,7 @@ def _is_shared(subject: TabSubject) -> bool:
 TABS = (
     register_tabs(
         "node",
-        TabSpec("summary", lazy("Summary"), "clusters/details/_node.html", node_summary),
+        TabSpec("summary", lazy("Summary"), "clusters/details/_node.html", node_summary, has_state=True),
         TabSpec("roles", lazy("Roles"), TABLE, node_roles),
         CONNECTIONS,
         TabSpec("disks", lazy("Disks"), TABLE, node_disks),

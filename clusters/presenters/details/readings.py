@@ -4,7 +4,7 @@ Missing readings are gaps in the curve, and old readings show their age.
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.urls import reverse
@@ -21,25 +21,28 @@ from clusters.ledger.readings.stored import recent
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import curves
-from clusters.presenters.lists.facts import Fact
+from clusters.presenters.details.sizes import memory_text, processors_text
 from clusters.presenters.lists.ranked_objects import CURRENT_FOR
 from clusters.presenters.words import values
 
 RESTS = frozenset({RoleState.OFFLINE, RoleState.FAILED})
+AXIS_STEP = 10  # minutes
 
 
 @dataclass(frozen=True, slots=True)
 class Curve:
-    """One measure.
+    """One measure of an object of this `size`. `verb` stands before the value.
 
-    `line` and `area` are paths of an image 118 wide and 34 high. `description` is for screen readers.
+    `line` and `area` are paths of an image 34 high. `description` is for screen readers.
     """
 
-    label: str
     value: str
+    is_known: bool
     line: str
     area: str
     description: str
+    size: str = ""
+    verb: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,9 +50,10 @@ class Readings:
     """The content of `clusters/details/_readings.html`. `old_since` is the time of the last reading, if it is old."""
 
     curves: tuple[Curve, ...]
-    facts: tuple[Fact, ...]
+    width: int
+    period: str
     old_since: datetime | None
-    page: str  # with the curves of longer periods
+    page: str  # with all measures, and longer periods
 
 
 def readings_url(slug: str, key: Key, item: Role | Node | None = None) -> str:
@@ -86,27 +90,33 @@ def readings(cluster: Cluster, key: Key, now: datetime) -> Readings | None:
     last_hour = recent(cluster.pk, key, now)
     without_value = _("not running") if is_stopped(item) else _("unknown")
     latest = Reading() if is_stopped(item) else last_hour.latest  # the last one is from before the stop
-    cpu = [minute.cpu for minute in last_hour.means]
-    used = [minute.memory_mb for minute in last_hour.means]
-    processor = _curve(_("CPU Usage, last hour"), latest.cpu, cpu, 100, values.percentage, without_value)
-    label = _("Memory Demand, last hour") if isinstance(item, Role) else _("Memory in use, last hour")
+    minutes = _since_first_reading(last_hour.means)
+    is_whole = len(minutes) == len(last_hour.means)
+    period = _("last hour") if is_whole else _("last %(count)s min") % {"count": len(minutes)}
+    cpu = [minute.cpu for minute in minutes]
+    used = [minute.memory_mb for minute in minutes]
+    label = _("CPU Usage")
+    processor = _curve(f"{label}, {period}", latest.cpu, cpu, 100, values.percentage, without_value)
+    label, verb = (_("Memory Demand"), _("needs")) if isinstance(item, Role) else (_("Memory in use"), _("uses"))
     all_mb = item.memory_mb or max(filter(None, used), default=0)
-    memory = _curve(label, latest.memory_mb, used, all_mb, values.memory, without_value)
-    old = last_hour.at if last_hour.at and is_old(last_hour.at, now) else None
+    memory = _curve(f"{label}, {period}", latest.memory_mb, used, all_mb, values.memory, without_value)
     return Readings(
-        (processor, memory), () if old else _facts(item, latest), old, reverse(key.kind, args=[cluster.slug, key.id])
+        curves=(
+            replace(processor, size=processors_text(state_of(cluster), item) or _("Processor")),
+            replace(memory, size=memory_text(item) or _("Memory"), verb=verb),
+        ),
+        width=curves.WIDTH * (len(minutes) - 1),
+        period=period,
+        old_since=last_hour.at if last_hour.at and is_old(last_hour.at, now) else None,
+        page=reverse(key.kind, args=[cluster.slug, key.id]),
     )
 
 
-def _facts(item: Role | Node, latest: Reading) -> tuple[Fact, ...]:
-    """Return the assigned and available memory of a virtual machine, to compare its demand with."""
-    demand = latest.memory_mb
-    if isinstance(item, Node) or not item.memory_mb or demand is None:
-        return ()
-    return (
-        Fact(_("Assigned Memory"), values.memory(item.memory_mb)),
-        Fact(_("Available Memory"), values.memory(max(0, item.memory_mb - demand))),
-    )
+def _since_first_reading(minutes: Sequence[Reading]) -> Sequence[Reading]:
+    """Return the minutes from the first reading on, in whole steps, so that a few readings are no dots at the edge."""
+    known = (place for place, one in enumerate(minutes) if one.cpu is not None or one.memory_mb is not None)
+    first = next(known, 0)
+    return minutes[first - first % AXIS_STEP :]
 
 
 def _curve(
@@ -116,7 +126,7 @@ def _curve(
     maximum = max(full, 1)
     line = curves.line(minutes, maximum)
     area = curves.area(minutes, maximum)
-    return Curve(label, value, line, area, _description(label, value, minutes, word))
+    return Curve(value, latest is not None, line, area, _description(label, value, minutes, word))
 
 
 def _description(label: str, value: str, minutes: Sequence[int | None], word: Callable[[int], str]) -> str:

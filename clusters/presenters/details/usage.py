@@ -20,6 +20,7 @@ from clusters.presenters.current_state import state_of
 from clusters.presenters.details import curves
 from clusters.presenters.details.lanes import Lane, lanes
 from clusters.presenters.details.readings import is_old, is_stopped, measured_item
+from clusters.presenters.details.sizes import processors_of, size_text
 from clusters.presenters.details.usage_events import UsageEvent, events_of
 from clusters.presenters.person_zone import shown_zone
 
@@ -82,6 +83,7 @@ class Usage:
     at: datetime | None
     old_since: datetime | None
     empty: str
+    size: str
 
     @property
     def has_second_lines(self) -> bool:
@@ -108,8 +110,9 @@ def usage(cluster: Cluster, key: Key, now: datetime, period: str = "") -> Usage 
     start = found.last - length
     missing = _("not running") if stopped else _("unknown")
     # The last reading of a stopped role is from before the stop.
-    shown = tuple(lanes(item, Reading() if stopped else found.latest, found.means, missing))
-    events = events_of(cluster, state_of(cluster), key, start, now) if shown else ()
+    state = state_of(cluster)
+    shown = tuple(lanes(item, processors_of(state, item), Reading() if stopped else found.latest, found.means, missing))
+    events = events_of(cluster, state, key, start, now) if shown else ()
     return Usage(
         periods=tuple(Choice(other, str(PERIODS[other].label), other == name) for other in PERIODS),
         lanes=shown,
@@ -120,6 +123,7 @@ def usage(cluster: Cluster, key: Key, now: datetime, period: str = "") -> Usage 
         at=found.at,
         old_since=found.at if found.at and is_old(found.at, now) and not stopped else None,
         empty=_("Not running in this time.") if stopped else _("No measurements of this time yet."),
+        size=size_text(state, item),
     )
 
 

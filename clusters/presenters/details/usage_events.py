@@ -57,7 +57,7 @@ def events_of(cluster: Cluster, state: State, key: Key, start: datetime, now: da
         pairs = ((change.recorded_at if is_simulated else change.at, change) for change in found[:limit])
         return [(at, change) for at, change in pairs if start <= at <= now]
 
-    found = [*_operations(cluster, key, start), *_own_changes(dated(_own(changes, key), MAX_EVENTS), key, names)]
+    found = [*_operations(cluster, key, start), *_own_changes(dated(unrequested(changes, key), MAX_EVENTS), names)]
     if key.kind == "node":
         is_here = Q(before=key.id) | Q(after=key.id)
         moves = dated(changes.filter(is_here, what="owner", kind="role"), MAX_MOVES)
@@ -72,23 +72,31 @@ def _operations(cluster: Cluster, key: Key, start: datetime) -> Iterator[UsageEv
     requested = requested.filter(since_beginning(cluster.pk, key), requested_at__gte=start)
     requested = requested.exclude(status=Status.REFUSED)
     for operation in requested.order_by("-requested_at")[:MAX_EVENTS]:
-        label = operation_label(operation.action, operation.command)
-        who = {"what": label, "who": requester(operation)}
-        yield UsageEvent(operation.requested_at, _("%(what)s, requested by %(who)s") % who)
+        yield UsageEvent(operation.requested_at, request_text(operation))
 
 
-def _own(changes: QuerySet[Transition], key: Key) -> QuerySet[Transition]:
+def request_text(operation: Operation) -> str:
+    """Return the action, and who has requested it."""
+    label = operation_label(operation.action, operation.command)
+    return _("%(what)s, requested by %(who)s") % {"what": label, "who": requester(operation)}
+
+
+def state_text(change: Transition) -> str:
+    """Return the new state of a role or node."""
+    return states.mark(states.ROLE if change.kind == "role" else states.NODE, change.after).word
+
+
+def unrequested(changes: QuerySet[Transition], key: Key) -> QuerySet[Transition]:
     """Return the moves and states of the object that no operation on it has caused."""
     is_shown = Q(what="owner") | Q(what__in=("state", "status"), after__in=SHOWN_STATES[key.kind])
     own = changes.filter(is_shown, kind=key.kind, key=key.id)
     return own.exclude(operation__subject=key.id, operation__subject_kind=key.kind)
 
 
-def _own_changes(changes: Sequence[tuple[datetime, Transition]], key: Key, names: Names) -> Iterator[UsageEvent]:
-    words = states.ROLE if key.kind == "role" else states.NODE
+def _own_changes(changes: Sequence[tuple[datetime, Transition]], names: Names) -> Iterator[UsageEvent]:
     for at, change in changes:
         if change.what != "owner":
-            yield UsageEvent(at, states.mark(words, change.after).word)
+            yield UsageEvent(at, state_text(change))
         elif change.after:
             cause = str(values.CAUSES.get(change.cause, values.CAUSES["unknown"])[2])
             source = names.get(change.before, change.before) or "–"

@@ -45,6 +45,8 @@ class PastMove:
     target_id: str
     from_console: bool = False  # whether it was requested in this console
     token: str = ""
+    operation: int | None = None
+    reason: str = ""  # as the person wrote it
 
     @property
     def who(self) -> str:
@@ -107,12 +109,6 @@ def method_at(migrations: Migrations, at: datetime) -> Method:
     return Method.UNKNOWN
 
 
-def last_move(cluster: Cluster, kind: str, key: str, names: Mapping[str, str]) -> PastMove | None:
-    """Return the newest move; None if the object has never moved."""
-    newest = transitions(cluster, kind, key).order_by("-at", "-id").first()
-    return present_move(newest, names) if newest else None
-
-
 def present_move(transition: Transition, names: Mapping[str, str], method: Method = Method.UNKNOWN) -> PastMove:
     """Return a change of the owner node as a move. `method` is how the role moved, if the console observed it."""
     icon, css, cause = values.CAUSES.get(transition.cause, values.CAUSES["unknown"])
@@ -135,6 +131,8 @@ def present_move(transition: Transition, names: Mapping[str, str], method: Metho
         target_id=transition.after,
         from_console=operation is not None,
         token=operation.token_name if operation else "",
+        operation=transition.operation_id,
+        reason=operation.reason if operation else "",
     )
 
 

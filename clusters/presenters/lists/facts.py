@@ -16,40 +16,6 @@ class StateLink:
 
 
 @dataclass(frozen=True, slots=True)
-class Fact:
-    """A label with a text or a time; `hint` follows in a lighter colour. A `long` text is placed under its label.
-
-    `setting` is the name of the field in the form "Properties" that changes it.
-    """
-
-    label: str
-    text: str = ""
-    href: str = ""
-    at: datetime | None = None
-    show: str = "both"
-    mark: StateMark | None = None
-    hint: str = ""
-    long: bool = False
-    setting: str = ""
-    slug: str = ""  # the time leads to its moment in this cluster
-    has_lines: bool = False  # the text keeps its line breaks
-
-
-@dataclass(frozen=True, slots=True)
-class Note:
-    """A message at the top of a tab, in tone "warn", "crit" or "". `action_href` is the URL of a useful action, or
-    of a page if `opens_page`. With `posts`, the click requests the action without a dialog."""
-
-    title: str
-    text: str
-    tone: str = ""
-    action_href: str = ""
-    action_label: str = ""
-    opens_page: bool = False
-    posts: bool = False
-
-
-@dataclass(frozen=True, slots=True)
 class Meter:
     """A bar in percent: used, added and leaving. Above the limit it changes colour."""
 
@@ -69,20 +35,43 @@ class Meter:
 
 
 @dataclass(frozen=True, slots=True)
-class Facts:
-    """The content of `clusters/details/_facts.html`: notes, two columns of facts, and meters.
+class Fact:
+    """A label with a text or a time; `hint` follows in a lighter colour. A `long` text is placed under its label."""
 
-    `readings` is the URL of the processor and memory use, which pages request and show in the third column. The
-    page of the object itself shows all measures instead, from the URL `usage`. `properties` is the URL of the
-    form that changes the settings.
-    """
+    label: str
+    text: str = ""
+    href: str = ""
+    at: datetime | None = None
+    show: str = "both"
+    mark: StateMark | None = None
+    hint: str = ""
+    long: bool = False
+    meter: Meter | None = None
+    slug: str = ""  # the time leads to its moment in this cluster
+    has_lines: bool = False  # the text keeps its line breaks
+
+
+@dataclass(frozen=True, slots=True)
+class Note:
+    """A message at the top of a tab, in tone "warn", "crit" or "". `action_href` is the URL of a useful action, or
+    of a page if `opens_page`. With `posts`, the click requests the action without a dialog."""
+
+    title: str
+    text: str
+    tone: str = ""
+    action_href: str = ""
+    action_label: str = ""
+    opens_page: bool = False
+    posts: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Facts:
+    """The content of `clusters/details/_facts.html`: notes, two columns of facts, and meters."""
 
     columns: tuple[tuple[Fact, ...], ...]
     notes: tuple[Note, ...] = ()
     meters: tuple[Meter, ...] = ()
-    readings: str = ""
-    usage: str = ""
-    properties: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -194,7 +194,7 @@ def test_the_break_panel_offers_failures_of_links_disks_and_resources(alice: Cli
 
 
 def test_a_live_migration_shows_its_remaining_memory(bob: Client) -> None:
-    assert "round 3, 512 MB left" in bob.get("/clusters/ams/roles/exch-02").content.decode()
+    assert "Copying memory, 512 MB left" in bob.get("/clusters/ams/roles/exch-02").content.decode()
 
 
 def test_a_drained_node_says_why_it_is_not_safe_to_reboot(alice: Client, cluster: Cluster) -> None:

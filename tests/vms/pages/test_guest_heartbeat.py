@@ -14,7 +14,7 @@ from vms.domain.items import Heartbeat, Power, VirtualMachine
     [
         (Power.RUNNING, Heartbeat.OK, "OK"),
         (Power.RUNNING, Heartbeat.NONE, "not monitored"),
-        (Power.OFF, Heartbeat.NONE, "not running"),
+        (Power.OFF, Heartbeat.NONE, ""),
     ],
 )
 def test_the_page_of_a_machine_shows_its_heartbeat(
@@ -23,4 +23,4 @@ def test_the_page_of_a_machine_shows_its_heartbeat(
     machine = VirtualMachine("dc-01", "DC-01", "dc-01", owner="ams-hv01", power=power, heartbeat=heartbeat)
     sample_cluster.store(cluster, instead=(machine,))
     shown = alice.get("/clusters/ams/roles/dc-01").content.decode()
-    assert re.search(rf"<dt>Heartbeat</dt><dd>{expected}\s*<", shown)
+    assert "".join(re.findall(r">Heartbeat: ([^<]+?)\s*<", shown)) == expected

@@ -171,6 +171,7 @@
     pressedAction = '';
     markSelected();
     updateAddress();
+    document.dispatchEvent(new Event('list:selected'));
     if (row) {
       for (const other of rows()) other.tabIndex = other === row ? 0 : -1;
       row.focus({ preventScroll: false });

@@ -1,7 +1,8 @@
 /* Returns a text that changes when other actions may be possible for the selected objects. Frames update rows and details, but
    the actions depend on the user, so the page requests them again. `rows` are the selected rows of a list. */
 (() => {
-  const PARTS = '.page-header .state, .page-header p, #main > .answer, #headline, #margin, #main .note';
+  const PARTS =
+    '.page-header .state, .page-header p, .glance-headline, #main > .answer, #headline, #margin, #main .note';
   const withoutProgress = (part) => part.textContent.replace(/\d+ %/g, '');
   const cellsOf = (row) =>
     row.matches('.row') ? [...row.children].filter((cell) => !cell.querySelector('[data-use], [data-up-since]')) : row;

@@ -43,6 +43,7 @@
   const source = (element) =>
     element.getAttribute?.('data-readings') ??
     element.getAttribute?.('data-processors') ??
+    element.getAttribute?.('data-picture') ??
     (element.matches?.('.forecast-panel') ? element.getAttribute('hx-post') : null);
   /* If only the parameters of its address have changed, its content stays until the new one is there: nothing jumps. */
   const follow = (old, fresh) => {

@@ -4,7 +4,6 @@ import re
 from dataclasses import replace
 from html import unescape
 
-import pytest
 from django.test import Client
 
 from clusters.domain.items import Node, Role
@@ -30,9 +29,8 @@ def prefer(cluster: Cluster, *owners: str, **changes: object) -> None:
     sample_cluster.store(cluster, instead=(replace(role, preferred_owners=owners), replace(node, **changes)))
 
 
-@pytest.mark.parametrize(("address", "kind"), [(MACHINE, "role"), (NODE, "node")])
-def test_each_pencil_opens_properties_at_a_setting_that_is_there(alice: Client, address: str, kind: str) -> None:
-    shown = page(alice, address)
+def test_each_group_opens_properties_at_a_setting_that_is_there(alice: Client) -> None:
+    shown = page(alice, MACHINE)
     settings = re.findall(r'data-setting="([^"]+)"\s+hx-get="([^"]+)"', shown)
     assert settings
     form = page(alice, settings[0][1])
@@ -43,7 +41,7 @@ def test_a_machine_away_from_its_preferred_owners_can_be_moved_back(cluster: Clu
     assert "Move back" not in page(alice, MACHINE)
     prefer(cluster, "ams-hv06", "ams-hv05")
     shown = page(alice, MACHINE)
-    assert "Away from its preferred owners: AMS-HV06, AMS-HV05" in shown
+    assert re.search(r"AMS-HV06, AMS-HV05 +\(it runs elsewhere\)", re.sub(r"<[^>]+>", "", shown))
     offer = re.search(r'hx-get="([^"]+)"[^>]*>(?:(?!</button>).)*Move back to AMS-HV06…', shown, re.DOTALL)
     assert offer
     assert re.search(r'value="ams-hv06"[^>]* checked', page(alice, offer[1]))
@@ -60,20 +58,20 @@ def test_a_preferred_owner_that_is_no_possible_owner_is_not_offered(cluster: Clu
     assert role
     limited = replace(resource, possible_owners=("ams-hv03", "ams-hv05"))
     sample_cluster.store(cluster, instead=(replace(role, preferred_owners=("ams-hv06",)), limited))
-    assert "Away from its preferred owners" in page(alice, MACHINE)
+    assert "(it runs elsewhere)" in page(alice, MACHINE)
     assert "Move back" not in page(alice, MACHINE)
 
 
 def test_a_node_shows_its_memory_after_the_failure_of_another_one(alice: Client) -> None:
-    facts = re.sub(r"<[^>]+>|\s+", " ", page(alice, NODE)).partition("If another node fails")[2]
-    assert re.match(r" *\d+ GB of 384 GB +with \d+ GB from AMS-HV06", facts)
+    facts = re.sub(r"<[^>]+>|\s+", " ", page(alice, NODE)).partition("If AMS-HV06 fails")[2]
+    assert re.match(r" *\d+ GB +Vote", facts)
 
 
 def test_a_node_without_memory_for_a_failover_says_so(cluster: Cluster, alice: Client) -> None:
     nodes = snapshots.current(cluster.pk).state.nodes()
     sample_cluster.store(cluster, instead=tuple(replace(node, memory_used_mb=node.memory_mb - 1024) for node in nodes))
-    facts = re.sub(r"<[^>]+>|\s+", " ", page(alice, NODE)).partition("If another node fails")[2]
-    assert re.match(r" *Not enough memory +for \d+ GB from", facts)
+    facts = re.sub(r"<[^>]+>|\s+", " ", page(alice, NODE))
+    assert re.search(r"If AMS-HV\d+ fails +Not enough memory +for \d+ GB more", facts)
 
 
 def test_a_machine_shows_its_network_adapters(cluster: Cluster, alice: Client) -> None:
@@ -82,7 +80,7 @@ def test_a_machine_shows_its_network_adapters(cluster: Cluster, alice: Client) -
     adapters = NetworkAdapter("n1", "LAN", vlan=20), NetworkAdapter("n2", mac="52:54:00:00:00:01")
     sample_cluster.store(cluster, instead=(replace(machine, adapters=adapters),))
     texts = re.sub(r"<[^>]+>|\s+", " ", page(alice, MACHINE))
-    rows = r"Network adapter 1 +LAN +20 +– +Network adapter 2 +Not connected +– +52:54:00:00:00:01"
+    rows = r"Network adapter 1 +LAN \(VLAN 20\) +Network adapter 2 +Not connected +52:54:00:00:00:01"
     assert re.search(rows, texts)
 
 

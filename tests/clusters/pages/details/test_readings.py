@@ -20,47 +20,50 @@ from tests.support.sample_readings import NODE, SQL, SampleReadings, points
 ADDRESS = "/clusters/ams/readings/role/sql-prod-02"
 
 
-def test_the_current_use_is_shown(recorder: SampleReadings) -> None:
-    recorder.record_one(NOON)
-    assert [(curve.label, curve.value) for curve in recorder.present().curves] == [
-        ("CPU Usage, last hour", "38 %"), ("Memory Demand, last hour", "41 GB")
-    ]  # fmt: skip
+def labels(shown):
+    return [(curve.size, curve.verb, curve.value) for curve in shown.curves]
 
 
-def test_assigned_and_available_memory_are_shown(recorder: SampleReadings) -> None:
+def test_the_current_use_is_shown_beside_the_size(recorder: SampleReadings) -> None:
     recorder.record_one(NOON)
-    assert [(fact.label, fact.text) for fact in recorder.present().facts] == [
-        ("Assigned Memory", "48 GB"), ("Available Memory", "7 GB")
-    ]  # fmt: skip
+    assert labels(recorder.present()) == [("4 processors", "", "38 %"), ("48 GB memory", "needs", "41 GB")]
 
 
 def test_a_node_shows_memory_in_use(recorder: SampleReadings) -> None:
     recorder.record_one(NOON, 20, 102_400, NODE)
-    shown = recorder.present(key=NODE)
-    assert (shown.curves[1].label, shown.curves[1].value, shown.facts) == ("Memory in use, last hour", "100 GB", ())
+    assert labels(recorder.present(key=NODE))[1] == ("384 GB memory", "uses", "100 GB")
+
+
+@pytest.mark.parametrize(
+    ("count", "period", "width"), [(3, "last 10 min", 18), (11, "last 20 min", 38), (51, "last hour", 118)]
+)
+def test_few_readings_have_a_shorter_axis(recorder: SampleReadings, count: int, period: str, width: int) -> None:
+    recorder.record_minutes(*[10] * count)
+    shown = recorder.present(count - 1)
+    assert (shown.period, shown.width) == (period, width)
 
 
 def test_the_curve_ends_at_the_current_time(recorder: SampleReadings) -> None:
     recorder.record_minutes(0, 50, 100)
-    assert recorder.present(2).curves[0].line == "M114 34.0 116 19.0 118 4.0"
+    assert recorder.present(2).curves[0].line == "M14 34.0 16 19.0 18 4.0"
 
 
 def test_missing_readings_are_a_gap_in_the_curve(recorder: SampleReadings) -> None:
     recorder.record_minutes(10, 10, None, None, 10, 10, 10)
     curve = recorder.present(6).curves[0]
-    assert points(curve.line) == [["106", "108"], ["114", "116", "118"]]
+    assert points(curve.line) == [["6", "8"], ["14", "16", "18"]]
     assert curve.area.count("z") == 2
 
 
 def test_a_single_reading_is_visible(recorder: SampleReadings) -> None:
     recorder.record_minutes(10, None, 10, 10)
-    assert recorder.present(3).curves[0].line.startswith("M111.4 31.0h1.2 M")
+    assert recorder.present(3).curves[0].line.startswith("M11.4 31.0h1.2 M")
 
 
 def test_the_curve_has_a_text_alternative(recorder: SampleReadings) -> None:
     recorder.record_minutes(12, 61, 38)
     assert recorder.present(2).curves[0].description == (
-        "CPU Usage, last hour: 38 %; between 12 % and 61 %; no data for 57 minutes"
+        "CPU Usage, last 10 min: 38 %; between 12 % and 61 %; no data for 7 minutes"
     )  # fmt: skip
 
 
@@ -68,13 +71,13 @@ def test_the_text_alternative_is_translated_into_dutch(recorder: SampleReadings)
     recorder.record_minutes(12, 61, 38)
     with translation.override("nl"):
         curve = recorder.present(2).curves[0]
-    assert curve.description == "CPU-gebruik, afgelopen uur: 38 %; tussen 12 % en 61 %; geen gegevens voor 57 minuten"
+    assert curve.description == "CPU-gebruik, afgelopen 10 min: 38 %; tussen 12 % en 61 %; geen gegevens voor 7 minuten"
 
 
 def test_values_without_readings_are_unknown(recorder: SampleReadings) -> None:
     shown = recorder.present()
     assert [curve.value for curve in shown.curves] == ["unknown", "unknown"]
-    assert (shown.curves[0].line, shown.facts, shown.old_since) == ("", (), None)
+    assert (shown.curves[0].line, shown.old_since) == ("", None)
 
 
 def test_a_machine_that_is_off_is_shown_as_not_running(recorder: SampleReadings) -> None:
@@ -93,7 +96,7 @@ def test_an_old_reading_shows_its_time(recorder: SampleReadings) -> None:
 
 def test_the_curve_is_limited_to_one_hundred_percent(recorder: SampleReadings) -> None:
     recorder.record_one(NOON, 38, 98_304)
-    assert recorder.present().curves[1].line == "M117.4 4.0h1.2"
+    assert recorder.present().curves[1].line == "M17.4 4.0h1.2"
 
 
 @pytest.mark.parametrize("page", ["roles/?sel=sql-prod-02", "selection/?kind=role&sel=sql-prod-02"])
@@ -115,8 +118,8 @@ def test_other_roles_have_no_readings(bob: Client) -> None:
 def test_readings_are_loaded_as_a_fragment(recorder: SampleReadings, bob: Client) -> None:
     recorder.record_one(timezone.now())
     page = bob.get(ADDRESS).content.decode()
-    assert "CPU Usage, last hour: <b>38 %</b>" in page
-    assert page.count('role="img"') == 2
+    assert "<b>38 %</b>" in page
+    assert page.count("aria-label=") == 2
 
 
 def test_without_a_new_reading_the_answer_is_empty(recorder: SampleReadings, bob: Client) -> None:

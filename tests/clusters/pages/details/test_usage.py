@@ -44,7 +44,7 @@ def texts(found: Usage) -> list[str]:
 def test_all_measures_are_shown_with_their_present_value(recorder: SampleReadings) -> None:
     recorder.record(NOON, {SQL: BUSY})
     assert [(lane.label, lane.value, lane.hint, lane.top, lane.detail) for lane in shown(recorder.cluster).lanes] == [
-        ("Processor", "38 %", "of its processors", "100 %", ""),
+        ("Processor", "38 %", "of 4 processors", "100 %", ""),
         ("Memory", "41 GB", "needed, 48 GB assigned", "48 GB", ""),
         ("Storage", "118 MB/s", "read, 38 MB/s written", "200 MB/s", "12,300 requests/s"),
         ("Network", "420 Mbit/s", "received, 610 Mbit/s sent", "1 Gbit/s", ""),

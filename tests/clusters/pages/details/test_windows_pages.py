@@ -98,8 +98,8 @@ def test_a_machine_that_was_not_read_claims_nothing(alice, cluster):
 def test_a_machine_shows_what_hyper_v_reports(bob):
     summary = shown(bob, f"roles/{READ_MACHINE}")
     facts = (
-        "Computer name dc-02.contoso.com", "IP addresses 10.1.0.53", "Integration services OK (disabled: VSS)",
-        "TPM On", "Processor compatibility On", "Automatic start delay 2 min", "Production Trunk 00:15:5D:01:02:03",
+        "Computer name dc-02.contoso.com", "IP address 10.1.0.53", "Integration services OK (disabled: VSS)",
+        "TPM On", "Processor compatibility On", "Automatic start delay 2 min", "Production (Trunk) 00:15:5D:01:02:03",
         "The guest does not respond to a shutdown.", "have not been read from its node",
         "Integration services version 6.3.9600.16384",
     )  # fmt: skip

@@ -1,0 +1,31 @@
+"""How many processors and how much memory a node or role has, which its readings are a share of."""
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from clusters.domain.items import Node, Role
+from clusters.domain.keys import Key
+from clusters.domain.state import State
+from clusters.presenters.words import values
+
+
+def processors_of(state: State, item: Role | Node) -> int | None:
+    """Return the number of processors; None if it is unknown. Those of a role are in its virtual machine."""
+    holder = item if isinstance(item, Node) else state.get(Key("vm", item.id))
+    return getattr(holder, "cpus", None) or None
+
+
+def processors_text(state: State, item: Role | Node) -> str:
+    """Return "2 processors", or "" if their number is unknown."""
+    count = processors_of(state, item)
+    return ngettext("%(count)s processor", "%(count)s processors", count) % {"count": count} if count else ""
+
+
+def memory_text(item: Role | Node) -> str:
+    """Return "4 GB memory", or "" if the amount is unknown."""
+    return _("%(amount)s memory") % {"amount": values.memory(item.memory_mb)} if item.memory_mb else ""
+
+
+def size_text(state: State, item: Role | Node) -> str:
+    """Return both, for a page without readings."""
+    return ", ".join(filter(None, (processors_text(state, item), memory_text(item))))

@@ -1,0 +1,76 @@
+"""What has happened last to a role or node, however long ago: moves, requests and changes of its state."""
+
+from collections.abc import Iterator
+
+from django.utils.translation import gettext as _
+
+from clusters.domain.items import Role
+from clusters.domain.keys import Key
+from clusters.domain.observing.move_methods import Method
+from clusters.domain.operations import OPEN, Status
+from clusters.ledger.identities import since_beginning
+from clusters.presenters.current_state import moment_of
+from clusters.presenters.details.details import TabSubject
+from clusters.presenters.details.summary.parts import LastEvent
+from clusters.presenters.details.usage_events import request_text, state_text, unrequested
+from clusters.presenters.details.why import PastMove, changes_of, moves
+from clusters.presenters.past_records import operation_then, requested
+from clusters.presenters.words import states
+from clusters.presenters.words.durations import duration
+from clusters.presenters.words.verdict import METHODS
+
+MAX_EVENTS = 2
+MAX_REQUESTS = 2 * MAX_EVENTS + 1
+"""Some of them are the moves themselves, or still open."""
+
+
+def last_events(subject: TabSubject, pause_ms: float | None = None) -> tuple[LastEvent, ...]:
+    """Return the newest events, newest first. `pause_ms` is how long the last live migration paused the guest."""
+    is_role = subject.kind == Role.kind
+    moved = moves(subject.cluster, subject.kind, subject.id, subject.names, limit=MAX_EVENTS) if is_role else ()
+    found = [_of_move(move, None if place else pause_ms) for place, move in enumerate(moved)]
+    found += _requests(subject, without={move.operation for move in moved})
+    found += _changes(subject)
+    return tuple(sorted(found, key=lambda event: event.at, reverse=True)[:MAX_EVENTS])
+
+
+def _of_move(move: PastMove, pause_ms: float | None) -> LastEvent:
+    values = {"method": move.method.strip("–") or _("Move"), "source": move.source, "target": move.target}
+    if move.source and move.target:
+        what = _("%(method)s from %(source)s to %(target)s") % values
+    elif move.target:
+        what = _("Assigned to %(target)s") % values
+    else:
+        what = _("Left %(source)s") % values
+    why = {"what": what, "cause": move.cause, "who": move.who}
+    if move.from_console and move.cause_name == "user":
+        text = _("%(what)s, requested by %(who)s") % why + "."
+    elif move.from_console:
+        text = _("%(what)s: %(cause)s, by %(who)s.") % why
+    else:
+        text = f"{what}: {move.cause}."
+    if pause_ms is not None and move.method == str(METHODS[Method.LIVE][1]):
+        text += " " + _("The guest paused for %(duration)s.") % {"duration": duration(pause_ms / 1000)}
+    return LastEvent(move.at, text, move.reason, "" if move.from_console else move.evidence)
+
+
+def _requests(subject: TabSubject, without: set[int | None]) -> Iterator[LastEvent]:
+    """Yield the operations on the object that were sent and have ended."""
+    moment = moment_of(subject.cluster)
+    own = since_beginning(subject.cluster.pk, Key(subject.kind, subject.id), moment.snapshot.seq if moment else None)
+    rows = requested(subject.cluster).filter(own, subject_kind=subject.kind, subject=subject.id)
+    for operation in map(operation_then, rows.exclude(submitted_at=None).order_by("-requested_at")[:MAX_REQUESTS]):
+        if operation.pk in without or operation.status in OPEN:
+            continue
+        text = request_text(operation)
+        if operation.status != Status.SUCCEEDED:
+            text += f": {states.mark(states.OPERATION, operation.status).word}"
+        yield LastEvent(operation.submitted_at, f"{text}.", operation.reason)
+
+
+def _changes(subject: TabSubject) -> Iterator[LastEvent]:
+    changes = unrequested(changes_of(subject.cluster, subject.kind, subject.id), Key(subject.kind, subject.id))
+    # A role reports a failure both as its state and as its status.
+    own = changes.filter(what="status" if subject.kind == Role.kind else "state")
+    for change in own.order_by("-at", "-id")[:MAX_EVENTS]:
+        yield LastEvent(change.at, f"{state_text(change)}.")

@@ -1,0 +1,118 @@
+"""The state of a role in its summary: the headline, its problem with the first step, and a move that is under way."""
+
+from dataclasses import replace
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from clusters.domain.items import Role
+from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import MOVING_STATUSES, RoleStatus
+from clusters.incidents.records import incident_of
+from clusters.models import Incident
+from clusters.presenters.details.details import TabSubject
+from clusters.presenters.details.last_move import current_move
+from clusters.presenters.details.summary.parts import Headline, Phrase, Problem, Progress, linked
+from clusters.presenters.details.why import changes_of
+from clusters.presenters.incidents.step_list import NextStep
+from clusters.presenters.incidents.steps import first_step, next_steps
+from clusters.presenters.lists.causes import open_causes
+from clusters.presenters.lists.circumstances import assessed_at
+from clusters.presenters.lists.problems import down_roles
+from clusters.presenters.words import states
+from clusters.presenters.words.incident_texts import incident_title
+from clusters.presenters.words.moves import step_sentence
+from clusters.presenters.words.sentences import sentence
+
+ELSEWHERE = frozenset({RoleStatus.RUNNING_TWICE, RoleStatus.RUNNING_OUTSIDE, RoleStatus.UNKNOWN})
+"""With these, the owner node does not say where the role runs."""
+
+
+def role_headline(subject: TabSubject) -> Headline:
+    """Return the state and the node. A role that should run and does not is critical, whatever its status."""
+    role: Role = subject.item
+    mark = states.mark(states.ROLE, role.status, fallback=states.role_mark(role).tone)
+    if _is_down(subject):
+        mark = replace(mark, shape="crit", tone="crit")
+    if role.target:
+        wording = _("Migration to %(link)s queued") if role.status == RoleStatus.QUEUED else _("%(state)s to %(link)s")
+        remarks = (_with_node(subject, _("Still on %(link)s"), role.owner),) if role.owner else ()
+        return Headline(mark, _with_node(subject, wording, role.target, state=mark.word), remarks)
+    if role.owner and role.state is RoleState.ONLINE and role.status not in ELSEWHERE:
+        return Headline(mark, _with_node(subject, _("%(state)s on %(link)s"), role.owner, state=mark.word))
+    remarks = (_with_node(subject, _("Owner node %(link)s"), role.owner),) if role.owner else ()
+    return Headline(mark, Phrase(mark.word), remarks)
+
+
+def with_last_change(subject: TabSubject, headline: Headline) -> Headline:
+    """Return the headline with the time since which the role has its state, if the history has it."""
+    if subject.item.status in MOVING_STATUSES:
+        return headline
+    changes = changes_of(subject.cluster, subject.kind, subject.id).filter(what="status")
+    last = changes.order_by("-at", "-id").values_list("after", "before", "at").first()
+    if last is None or last[0] != subject.item.status or last[1] in MOVING_STATUSES:
+        return headline
+    return replace(headline, since=last[2])
+
+
+def _with_node(subject: TabSubject, wording: str, node: str, **values: str) -> Phrase:
+    return linked(wording, subject.names.get(node, node), reverse("node", args=[subject.slug, node]), **values)
+
+
+def _is_down(subject: TabSubject) -> bool:
+    return any(role.id == subject.id for role in down_roles(subject.cluster))
+
+
+def role_problem(subject: TabSubject) -> Problem | None:
+    """Return what the cluster and the open incident say about a role that needs attention."""
+    role: Role = subject.item
+    row = _incident(subject)
+    is_down = _is_down(subject)
+    information = sentence(role.information, subject.names) if is_down or role.severity >= 2 else ""
+    if row is None:
+        step = _step_to_start(subject) if is_down else None
+        text = information or (_("The role should be running.") if is_down else "")
+        return Problem(text, step) if text else None
+    incident = incident_of(row)
+    href = reverse("incident", args=[subject.slug, row.pk])
+    title = f"{incident_title(incident, subject.names)}."
+    if not _is_own(subject, row):
+        return Problem(f"{title} {information}".strip(), _step_to_start(subject) if is_down else None, href)
+    steps = (step for step in next_steps(subject.cluster, incident, subject.names) if step.is_action)
+    return Problem(information or title, next(steps, None), href)
+
+
+def _is_own(subject: TabSubject, row: Incident) -> bool:
+    return (row.kind, row.key) == (Role.kind, subject.id)
+
+
+def _incident(subject: TabSubject) -> Incident | None:
+    """Return the role's own open incident, or else the one that keeps it down."""
+    causes = open_causes(subject.cluster)
+    own = (row for cause in causes for row in cause.rows if _is_own(subject, row))
+    of_others = (cause.rows[0] for cause in causes if any(role.id == subject.id for role in cause.down))
+    return next(own, None) or next(of_others, None)
+
+
+def _step_to_start(subject: TabSubject) -> NextStep | None:
+    step = first_step(subject.cluster, subject.item, subject.names, assessed_at(subject.cluster))
+    return step if step.is_action else None
+
+
+def role_progress(subject: TabSubject) -> Progress | None:
+    """Return the move that is under way, with who or what has caused it."""
+    role: Role = subject.item
+    if role.status not in MOVING_STATUSES and role.progress is None:
+        return None
+    percent = None if role.status == RoleStatus.QUEUED else role.progress
+    text = step_sentence(role) or (sentence(role.information, subject.names) if role.severity < 2 else "")
+    move = current_move(subject)
+    if move is None:
+        return Progress(percent, text, "", None)
+    if move.from_console and move.cause_name == "user":
+        cause = _("by %(who)s") % {"who": move.who}
+    elif move.from_console:
+        cause = _("%(cause)s, by %(who)s") % {"cause": move.cause, "who": move.who}
+    else:
+        cause = move.cause
+    return Progress(percent, text, cause, move.at)

@@ -1,0 +1,130 @@
+"""The first block of a summary: is the machine well, where does it run, and what has happened last."""
+
+import re
+from dataclasses import replace
+from html import unescape
+
+import pytest
+from django.template.loader import render_to_string
+
+from clusters.domain.commands import PauseNode
+from clusters.domain.items import Disk, Node
+from clusters.models import Cluster
+from clusters.presenters.current_state import load_state_once, state_of
+from clusters.presenters.details.details import details
+from tests.clusters.incidents import test_plans
+from tests.clusters.incidents.levels.watch import HOUR, MINUTE, LabWatch
+from tests.support import sample_cluster
+from vms.domain.commands import LiveMigrate, ShutDownMachine
+from vms.domain.hardware import VirtualDisk
+from vms.domain.items import Heartbeat, VirtualMachine
+
+SETUP = "cluster name=LAB profile=2022 nodes=3 witness=share\ncsv vol1\nvm web on=N1\nvm db on=N2\n"
+
+
+def words(html):
+    html = re.sub(r"<time.*?</time>", "T", html)
+    return " ".join(unescape(re.sub(r"<[^>]+>", " ", html)).split())
+
+
+def summary(name="web", kind="role"):
+    cluster = load_state_once(Cluster.objects.get())
+    found = next(key for key in state_of(cluster).kinds[kind] if state_of(cluster).get(key).name == name)
+    return details(cluster, kind, found.id).body
+
+
+def shown(body, **context):
+    return words(render_to_string("clusters/details/_summary.html", {"body": body, **context}))
+
+
+@pytest.fixture(params=["simulator", "windows"])
+def watch(request, db, monkeypatch):
+    watch = LabWatch(monkeypatch, request.param, SETUP)
+    watch.wait(HOUR)
+    return watch
+
+
+@pytest.fixture
+def night(db, monkeypatch):
+    monkeypatch.setattr(test_plans, "SETUP", f"{SETUP}----\nok\n")
+    night = test_plans.Night(monkeypatch)
+    night.after(HOUR, steps=2)
+    return night
+
+
+def changed_machine(cluster, **changes):
+    machine = state_of(cluster).find(VirtualMachine, "dc-02")
+    sample_cluster.store(cluster, instead=(replace(machine, **changes),))
+    return summary("DC-02")
+
+
+@pytest.mark.slow
+def test_a_healthy_machine_names_its_node_and_has_no_problem(watch):
+    body = summary()
+    assert "Running on N1 Up for T, since T Heartbeat: OK" in shown(body)
+    assert (body.headline.mark.tone, body.problem, body.progress) == ("calm", None, None)
+
+
+@pytest.mark.slow
+def test_a_failover_is_the_last_event(watch):
+    watch.run("fail power N1", 10 * MINUTE)
+    assert re.search(r"from N1 to N\d: Failover\.", " ".join(event.text for event in summary().last_events))
+
+
+@pytest.mark.slow
+def test_a_machine_that_cannot_start_is_red_and_has_its_incident(watch):
+    watch.run("fail start-fails web.vm\nfail guest-crash web", HOUR)
+    body = summary()
+    assert (body.headline.mark.tone, body.headline.text.link) == ("crit", "")
+    assert body.problem.text
+    assert "/incidents/" in body.problem.incident_href
+
+
+@pytest.mark.slow
+def test_a_machine_that_was_shut_down_is_calm_and_names_who_asked(night):
+    night.request(ShutDownMachine("web"))
+    body = summary()
+    assert (body.headline.mark.tone, body.problem) == ("calm", None)
+    assert re.search(r"Off For T, since T Owner node N1 .* T Shut down, requested by \w+\.", shown(body))
+
+
+@pytest.mark.slow
+def test_a_migration_shows_its_progress_and_is_then_one_event(night):
+    night.request(LiveMigrate("web", "N3"), seconds=2)
+    assert re.search(r"Live migrating to N3 .*Still on N1 .* \d+ % .*by \w+, T Cancel migration…", shown(summary()))
+    night.after(5 * MINUTE, steps=10)
+    (event,) = summary().last_events
+    assert re.fullmatch(r"Live migration from N1 to N3, requested by \w+\. The guest paused for .+\.", event.text)
+
+
+@pytest.mark.slow
+def test_a_node_names_its_roles_and_its_last_request(night):
+    assert "Up, with 1 role" in shown(summary("N1", "node").summary)
+    night.request(PauseNode("N1"))
+    assert re.search(r"Paused, drained No roles .* T Drain, requested by", shown(summary("N1", "node").summary))
+
+
+def test_a_lost_heartbeat_is_amber(cluster):
+    body = changed_machine(cluster, heartbeat=Heartbeat.LOST)
+    assert (body.headline.mark.tone, "Heartbeat: Lost communication" in shown(body)) == ("warn", True)
+
+
+def test_each_of_many_addresses_and_volumes_stands_once(cluster):
+    addresses = tuple(f"10.0.0.{number}" for number in range(1, 7))
+    volumes = list(state_of(cluster).all(Disk))[:4]
+    disks = tuple(VirtualDisk(id=one.id, name=f"Disk {place}", volume=one.id) for place, one in enumerate(volumes))
+    body = changed_machine(cluster, ip_addresses=addresses, disk=volumes[0].id, disks=disks)
+    text = shown(body)
+    assert [text.count(address) for address in addresses] == [1] * 6
+    assert [(key.fact.label, key.more) for key in body.key_facts] == [
+        ("IP address", 5), ("Guest", 0), ("Volume", 3), ("Tags", 0)
+    ]  # fmt: skip
+    assert [fact.text for fact in body.groups[1].facts if fact.label == "Volume"] == sorted(
+        one.name for one in volumes[1:]
+    )
+
+
+def test_a_name_that_looks_like_a_placeholder_stays_text(cluster, bob):
+    node = state_of(cluster).find(Node, state_of(cluster).find(VirtualMachine, "dc-02").owner)
+    sample_cluster.store(cluster, instead=(replace(node, name="<i>%(link)s"),))
+    assert ">&lt;i&gt;%(link)s</a>" in bob.get("/clusters/ams/roles/dc-02").text
