@@ -27,6 +27,7 @@ EVENTS = {
     AuditEvent.CHANGE_REFUSED: lazy("Change refused"),
     AuditEvent.REFUSALS_COUNTED: lazy("Further refusals counted"),
     AuditEvent.SCREEN_SHOWN: lazy("VM console opened"),
+    AuditEvent.SCREEN_PICTURE_SHOWN: lazy("Picture of a screen shown"),
     AuditEvent.RECORDING_CHANGED: lazy("Recorded rehearsal changed"),
     AuditEvent.RUN_STARTED: lazy("Run started"),
     AuditEvent.SCHEDULE_CHANGED: lazy("Schedule changed"),

@@ -169,6 +169,15 @@ class Stream(Protocol):
     def close(self) -> None: ...
 
 
+@dataclass(frozen=True, slots=True)
+class Pixels:
+    """A picture of a screen, row by row. A pixel has four bytes: red, green, blue, and one without meaning."""
+
+    width: int
+    height: int
+    data: bytes = field(repr=False)
+
+
 class Backend(Protocol):
     """One managed cluster. Every method ends within a time limit and raises only BackendError. Concurrent calls are
     allowed."""
@@ -191,6 +200,10 @@ class Backend(Protocol):
     async def open_screen(self, role: str, state: State) -> Stream:
         """Connect to the screen of a role with the VNC protocol. `state` is the stored one, because this backend may
         not have observed the cluster. Raises Refused where this is not possible."""
+        ...
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
+        """Return one picture of that screen, without any input. It may be scaled down. The caller limits the time."""
         ...
 
     def watch(self, wake: Callable[[], None]) -> None:

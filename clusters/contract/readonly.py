@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from clusters.contract.backend import Answer, Backend, Observation, Question, Refused, Stream
+from clusters.contract.backend import Answer, Backend, Observation, Pixels, Question, Refused, Stream
 from clusters.domain.commands import Command
 from clusters.domain.limits import refuse_all
 from clusters.domain.messages import say
@@ -35,6 +35,9 @@ class ReadOnly:
         return await self._backend.ask(question)
 
     async def open_screen(self, role: str, state: State) -> Stream:
+        raise Refused(say("cluster-read-only"))
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
         raise Refused(say("cluster-read-only"))
 
     def watch(self, wake: Callable[[], None]) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from clusters.contract.backend import Answer, Observation, Question, Refused, Stream, Unreachable
+from clusters.contract.backend import Answer, Observation, Pixels, Question, Refused, Stream, Unreachable
 from clusters.domain.commands import Command
 from clusters.domain.messages import Message
 from clusters.domain.state import State
@@ -27,6 +27,9 @@ class Unusable:
         return Answer((self._reason,))
 
     async def open_screen(self, role: str, state: State) -> Stream:
+        raise Refused(self._reason)
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
         raise Refused(self._reason)
 
     def watch(self, wake: Callable[[], None]) -> None:

@@ -4,8 +4,9 @@ import os
 from dataclasses import replace
 from typing import Any
 
+from clustermgr.backends.pacemaker.libvirt.screen_pixels import read_pixels
 from clustermgr.server import backend_table
-from clusters.contract.backend import Observation, Stream
+from clusters.contract.backend import Observation, Pixels, Stream
 from clusters.contract.ssh.transport import Local
 from clusters.domain.items import key_of
 from clusters.domain.state import State
@@ -30,6 +31,9 @@ class WithScreens:
 
     async def open_screen(self, role: str, state: State) -> Stream:
         return await Local("node").open_port(int(os.environ[PORT]))
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
+        return await read_pixels(await self.open_screen(role, state))
 
 
 def connect(cluster: Cluster, secrets: object = None) -> Any:

@@ -22,6 +22,7 @@ class VncServer:
         self.port = 0
         self.keys: list[int] = []
         self.clients: list[asyncio.StreamWriter] = []
+        self.shares: list[bool] = []  # whether each client lets the others stay
         self.asks_password = False
         self.floods = False  # instead of a picture, send much more than a client can take
         self.flooded = 0
@@ -54,7 +55,7 @@ class VncServer:
             writer.write(bytes(16))
             assert await reader.readexactly(16) == ENCRYPTED
         writer.write(b"\0\0\0\0")
-        await reader.readexactly(1)
+        self.shares.append(any(await reader.readexactly(1)))
         writer.write(struct.pack(">HH", WIDTH, HEIGHT) + PIXEL_FORMAT + struct.pack(">I", 4) + b"test")
 
     async def _answer(self, kind: int, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -1,4 +1,4 @@
-"""Decides who may see the screen of a virtual machine."""
+"""Decides who may see the screen of a virtual machine, and when it has a small picture."""
 
 from typing import ClassVar
 
@@ -8,8 +8,10 @@ from clusters.domain.keys import Key
 from clusters.domain.limits import Refusals
 from clusters.domain.messages import NOTHING, Message, say
 from clusters.domain.state import State
+from clusters.domain.values.traits import Trait
 from vms.domain.items import Power, VirtualMachine
 
+PICTURE_SIZE = (320, 240)  # at most
 WITHOUT_PICTURE = {
     Power.OFF: "picture-off",
     Power.SAVED: "picture-saved",
@@ -31,9 +33,17 @@ def refusal(state: State, role: str, rights: Rights) -> Message:
     return permits.refusal(rights, OpenScreen.name, state, key) or Refusals(state).reason(OpenScreen, key) or NOTHING
 
 
-def picture_refusal(state: State, role: str) -> Message:
+def picture_refusal(machine: VirtualMachine) -> Message:
     """Return why the machine has no small picture of its screen now, or NOTHING."""
-    machine = state.find(VirtualMachine, role)
-    if machine is None:
-        return say("no-screen")
     return NOTHING if machine.power is Power.RUNNING else say(WITHOUT_PICTURE.get(machine.power, "picture-not-running"))
+
+
+def picture_disturbs_viewers(state: State) -> bool:
+    """Return whether a picture would disturb an open VM console. When any viewer leaves, QEMU releases the keys that
+    the others hold, such as Shift in the middle of a password."""
+    return Trait.WINDOWS not in state.cluster.traits
+
+
+def screen_version(machine: VirtualMachine) -> str:
+    """Return a text that changes when an earlier picture of the machine is no longer current."""
+    return f"{machine.uuid} {machine.owner} {machine.heartbeat} {machine.started_at}"

@@ -13,7 +13,7 @@ from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.words.sentences import sentence
 from vms.domain.items import VirtualMachine
-from vms.domain.screens import picture_refusal, refusal
+from vms.domain.screens import picture_refusal, refusal, screen_version
 from vms.presenters.screen import DARK
 
 
@@ -38,7 +38,7 @@ def present_picture(subject: TabSubject) -> Picture | None:
         return None
     if refusal(state, subject.id, Tier.OPERATOR):
         return None
-    if reason := picture_refusal(state, subject.id):
+    if reason := picture_refusal(machine):
         start = _start_url(subject) if machine.power in DARK else ""
         return Picture(subject.id, subject.item.name, reason=sentence(reason, subject.names), start=start)
     return Picture(
@@ -46,7 +46,7 @@ def present_picture(subject: TabSubject) -> Picture | None:
         name=subject.item.name,
         href=reverse("machine-screen", args=[subject.slug, subject.id]),
         source=reverse("machine-screen-picture", args=[subject.slug, subject.id]),
-        version=f"{machine.owner} {machine.heartbeat} {machine.started_at}",
+        version=screen_version(machine),
     )
 
 

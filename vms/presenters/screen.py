@@ -1,4 +1,4 @@
-"""The screen of a virtual machine: its page while there is no picture, and the pictures of simulated machines."""
+"""The screen of a virtual machine: what its page shows while there is no picture, or if it is simulated."""
 
 from dataclasses import dataclass
 
@@ -22,6 +22,7 @@ from clusters.presenters.words.sentences import sentence
 from vms.domain.actions.effects import is_machine
 from vms.domain.items import Power, VirtualMachine
 from vms.domain.screens import OpenScreen, refusal
+from vms.presenters.simulated_screen import SimulatedScreen, simulated_screen
 
 DARK = frozenset({Power.OFF, Power.SAVED})
 TITLES = {
@@ -43,7 +44,7 @@ class Screen:
     title: str = ""  # why there is no picture
     start: str = ""  # URL of the dialog that starts it
     start_refusal: str = ""
-    picture: tuple[str, ...] = ()  # the lines of text on a simulated screen
+    picture: SimulatedScreen | None = None
     is_dark: bool = False
 
 
@@ -78,7 +79,7 @@ def present_screen(cluster: models.Cluster, role_id: str, rights: Rights) -> Scr
         title=str(TITLES.get(machine.power, "")) % {"name": role.name} if is_dark or is_simulated else "",
         start=action_url(start.action, cluster.slug, [key]) if is_dark and start.accepts else "",
         start_refusal=sentence(start.refusal, names) if is_dark else "",
-        picture=_picture(role.name, machine) if is_simulated else (),
+        picture=simulated_screen(state, machine) if is_simulated else None,
         is_dark=is_dark,
     )
 
@@ -86,22 +87,6 @@ def present_screen(cluster: models.Cluster, role_id: str, rights: Rights) -> Scr
 def _note(role: Role, power: Power, node: str) -> str:
     text = _("%(name)s is still running on %(node)s.") if power is Power.RUNNING else _("%(name)s is on %(node)s.")
     return text % {"name": role.name, "node": node}
-
-
-def _picture(name: str, machine: VirtualMachine) -> tuple[str, ...]:
-    """Return what a simulated machine shows. These are texts of operating systems, so they are not translated."""
-    system = machine.guest_os or "Windows Server"
-    match machine.power:
-        case Power.STARTING:
-            return system, "", "Starting ..."
-        case Power.STOPPING:
-            return system, "", "Shutting down ..."
-        case Power.OFF | Power.SAVED:
-            return ()
-        case _ if "windows" in system.lower():
-            return system, "", name, "", "Press Ctrl+Alt+Delete to sign in."
-        case _:
-            return f"{system} {name} tty1", "", f"{name} login: _"
 
 
 SCREEN_PAGE = ObjectPage(

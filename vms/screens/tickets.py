@@ -5,6 +5,7 @@ from datetime import timedelta
 from hashlib import sha256
 
 from django.contrib.auth.base_user import AbstractBaseUser
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from clusters.domain.times import pauses
@@ -45,9 +46,18 @@ def renew(used: ScreenTicket) -> None:
 
 def other_viewers(used: ScreenTicket) -> list[str]:
     """Return the names of the other users who are looking at the same screen now."""
-    valid = ScreenTicket.objects.filter(valid_until__range=pauses.ending(SEEN_FOR, timezone.now()))
-    looking = valid.filter(cluster=used.cluster_id, role=used.role, is_used=True).exclude(user=used.user_id)
+    looking = _looking(used.cluster_id, used.role).exclude(user=used.user_id)
     return sorted({viewer.user.get_username() for viewer in looking.select_related("user")})
+
+
+def has_viewers(cluster: Cluster, role: str) -> bool:
+    """Return whether somebody has the VM console of this machine open, in any process."""
+    return _looking(cluster.pk, role).exists()
+
+
+def _looking(cluster_id: int, role: str) -> QuerySet[ScreenTicket]:
+    valid = ScreenTicket.objects.filter(valid_until__range=pauses.ending(SEEN_FOR, timezone.now()))
+    return valid.filter(cluster=cluster_id, role=role, is_used=True)
 
 
 def _digest(ticket: str, session: str, cluster: Cluster, role: str) -> str:

@@ -41,6 +41,11 @@ SCREENS = {
         "This virtual machine has no VNC display. Add <graphics type='vnc'> to its definition, and start it again."
     ),
     "no-screen": lazy("Only virtual machines have a VM console."),
+    "picture-console-open": lazy("No picture while its VM console is open"),
+    "picture-needs-password": lazy("No picture, because the screen needs a password"),
+    "picture-connection-closed": lazy("The node closed the connection. Another viewer may have the screen to itself."),
+    "picture-unreadable": lazy("The node sent a picture that the console cannot read."),
+    "picture-late": lazy("The node did not send the picture in time."),
     "picture-off": lazy("No picture while it is off"),
     "picture-saved": lazy("No picture while it is saved"),
     "picture-paused": lazy("No picture while it is paused"),

@@ -27,7 +27,7 @@ from clustermgr.backends.pacemaker.state.moves import MAX_CLOCK_DIFFERENCE, read
 from clustermgr.backends.pacemaker.state.nodes import cluster_time
 from clustermgr.backends.pacemaker.state.snapshot import build_state
 from clustermgr.backends.pacemaker.supervision import leases
-from clusters.contract.backend import Answer, Question, Refused, Stream, Unreachable
+from clusters.contract.backend import Answer, Pixels, Question, Refused, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.contract.ssh.transport import Transport
 from clusters.domain.commands import StartNode
@@ -172,6 +172,9 @@ class ObservedCluster:
 
     async def open_screen(self, role: str, state: State) -> Stream:
         """Refuse it: only virtual machines have a screen, and their backend opens it."""
+        raise Refused(say("no-screen"))
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
         raise Refused(say("no-screen"))
 
     def watch(self, wake: Callable[[], None]) -> None:

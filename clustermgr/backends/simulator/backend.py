@@ -20,7 +20,17 @@ from clustermgr.backends.simulator.engine import checkpoint, readings
 from clustermgr.backends.simulator.engine.engine import Engine, Tables
 from clustermgr.backends.simulator.forecast import FORECAST_THREADS, forecast
 from clustermgr.backends.simulator.nodes import system_log
-from clusters.contract.backend import MAIN_SOURCE, Answer, Observation, Question, Refused, Source, Stream, Unreachable
+from clusters.contract.backend import (
+    MAIN_SOURCE,
+    Answer,
+    Observation,
+    Pixels,
+    Question,
+    Refused,
+    Source,
+    Stream,
+    Unreachable,
+)
 from clusters.domain.actions import registry
 from clusters.domain.commands import Command
 from clusters.domain.incidents.node_logs import NODE_LOG
@@ -175,6 +185,9 @@ class Simulator:
 
     async def open_screen(self, role: str, state: State) -> Stream:
         """Refuse it: pages draw the screens of simulated machines."""
+        raise Refused(say("screen-simulated"))
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
         raise Refused(say("screen-simulated"))
 
     def watch(self, wake: Callable[[], None]) -> None:

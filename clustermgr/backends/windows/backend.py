@@ -24,6 +24,7 @@ from clusters.contract.backend import (
     PARTLY,
     Answer,
     Observation,
+    Pixels,
     Question,
     Refused,
     Source,
@@ -184,6 +185,11 @@ class Windows:
         if self._screens is None:
             raise Refused(READ_ONLY)
         return await self._screens.open(role, state)
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
+        if self._screens is None:
+            raise Refused(READ_ONLY)
+        return await self._screens.read(role, state)
 
     def watch(self, wake: Callable[[], None]) -> None:
         self._wake = wake

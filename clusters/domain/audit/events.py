@@ -36,6 +36,7 @@ class AuditEvent(StrEnum):
     CHANGE_REFUSED = "change-refused"
     REFUSALS_COUNTED = "refusals-counted"
     SCREEN_SHOWN = "screen-shown"
+    SCREEN_PICTURE_SHOWN = "screen-picture-shown"
     RUN_STARTED = "run-started"
     RUN_DECIDED = "run-decided"
     RUN_ENDED = "run-ended"

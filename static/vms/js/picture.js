@@ -106,4 +106,5 @@
   window.addEventListener('pagehide', forget);
   window.addEventListener('pageshow', planUpdate);
   update();
+  document.documentElement.classList.add('knows-picture');
 })();

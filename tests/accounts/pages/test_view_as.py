@@ -62,7 +62,7 @@ def test_every_post_is_refused(as_alice):
 
 
 def test_screens_and_personal_pages_stay_closed(as_alice):
-    paths = [address(name) for name in ("machine-screen", "machine-screen-rdp", "logs")]
+    paths = [address(name) for name in ("machine-screen", "machine-screen-rdp", "machine-screen-picture", "logs")]
     paths += ["/tokens/", "/tokens/new/", "/sessions/", "/admin/", "/accounts/password_change/", START]
     for path in paths:
         response = as_alice.get(path)

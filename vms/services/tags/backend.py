@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 
-from clusters.contract.backend import Answer, Backend, Observation, Question, Refused, Stream
+from clusters.contract.backend import Answer, Backend, Observation, Pixels, Question, Refused, Stream
 from clusters.contract.submitting import submit_to
 from clusters.domain.commands import Command
 from clusters.domain.messages import say
@@ -76,6 +76,9 @@ class WithKeptTags:
 
     async def open_screen(self, role: str, state: State) -> Stream:
         return await self.backend.open_screen(role, state)
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
+        return await self.backend.read_screen(role, state)
 
     def watch(self, wake: Callable[[], None]) -> None:
         self.backend.watch(wake)

@@ -61,6 +61,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.restores import Restores
 from clustermgr.backends.pacemaker.libvirt.readings.traffic import Traffic
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Usage, counts
 from clustermgr.backends.pacemaker.libvirt.running_machines import RunningMachines
+from clustermgr.backends.pacemaker.libvirt.screen_pixels import read_pixels
 from clustermgr.backends.pacemaker.libvirt.stopped_machines import StoppedMachines
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
 from clustermgr.backends.pacemaker.libvirt.subjects import CompletedMachines, read_subjects
@@ -72,7 +73,7 @@ from clustermgr.backends.pacemaker.observing.queries import query_monitor
 from clustermgr.backends.pacemaker.observing.quiet import QuietPace
 from clustermgr.backends.pacemaker.whole_cluster.outage import Outage
 from clusters.contract.access_checks import Secrets
-from clusters.contract.backend import Answer, Observation, Question, Refused, Source, Stream, Unreachable
+from clusters.contract.backend import Answer, Observation, Pixels, Question, Refused, Source, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.domain.commands import Command, SetMigrationNetworks
 from clusters.domain.items import Node, Role
@@ -409,6 +410,9 @@ class Libvirt:
 
     async def open_screen(self, role: str, state: State) -> Stream:
         return await screens.open_screen(role, state, self._cluster.transports)
+
+    async def read_screen(self, role: str, state: State) -> Pixels:
+        return await read_pixels(await self.open_screen(role, state))
 
     def watch(self, wake: Callable[[], None]) -> None:
         """Wake the controller also after events of libvirt, which come earlier than those of the cluster."""

@@ -73,7 +73,7 @@ class Updates:
             yield _header(0, 8, len(ARROW), CURSOR) + pixels + mask
 
     def _rectangle(self, picture: Picture, top: int, bottom: int) -> bytes:
-        pixels = _converted(picture.rows(top, bottom), self.format)
+        pixels = converted(picture.rows(top, bottom), self.format)
         if ZLIB not in self.encodings:
             return _header(top, picture.width, bottom - top, RAW) + pixels
         packed = self._zlib.compress(pixels) + self._zlib.flush(zlib.Z_SYNC_FLUSH)
@@ -94,7 +94,7 @@ def _changed_rows(old: Picture | None, new: Picture) -> Iterator[tuple[int, int]
             yield tops[0], min(tops[-1] + BAND_ROWS, new.height)
 
 
-def _converted(pixels: bytes, wanted: PixelFormat) -> bytes:
+def converted(pixels: bytes, wanted: PixelFormat) -> bytes:
     """Work on whole colours, because a loop over the pixels of a screen would take a second."""
     low = pixels[0::2]
     high = pixels[1::2]

@@ -10,6 +10,7 @@ SENTENCES = Sentences({
     "screen-input-lost": lazy("%(why)s Your last keys and clicks may not have arrived. They are not sent again."),
     "screen-node-without-address": lazy("The console has no address for %(node)s. Enter it on the Connection page."),
     "screen-too-many": lazy("%(number)s VM consoles are open on %(node)s. Close one of them, or use Remote Desktop."),
+    "picture-node-busy": lazy("No picture while so many VM consoles are open on %(node)s"),
     "screen-not-in-endpoint": lazy(
         "The JEA endpoint on %(node)s does not allow VM consoles for this account. Install the current endpoint, and "
         "give the account the operator's role."

@@ -20,6 +20,7 @@
     keepsAttribute: (name, element) =>
       OWN_ATTRIBUTES.includes(name) ||
       (name === 'datetime' && element.matches('[data-seen-of]')) ||
+      (name === 'hidden' && element.id === 'picture') ||
       (name === 'aria-pressed' && element.matches(PRESSED_BY_USER)),
     keepsElement: (old, fresh) =>
       fresh.hasAttribute('data-personal') ||

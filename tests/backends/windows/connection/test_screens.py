@@ -222,3 +222,37 @@ async def test_an_error_of_windows_ends_the_screen_with_its_reason(fault, code):
         viewer = await lab.open()
         lab.lab.set(**fault)
         assert await end_of(viewer) == [code]
+
+
+async def small_picture(lab):
+    return await lab.screens.read(lab.console.id(Role, "web"), lab.console.state)
+
+
+async def test_a_small_picture_sends_no_input_and_leaves_an_open_screen_alone():
+    async with screens() as lab:
+        viewer = await lab.open()
+        picture = await small_picture(lab)
+        assert (picture.width, picture.height, len(picture.data)) == (320, 240, 4 * 320 * 240)
+        assert len(set(picture.data)) > 1
+        assert not lab.inputs()
+        await viewer.update(is_incremental=False)
+        assert viewer.rows == 768
+
+
+async def test_a_small_picture_never_takes_the_last_place(monkeypatch):
+    monkeypatch.setattr(opening, "MAX_PER_NODE", 2)
+    async with screens() as lab:
+        await small_picture(lab)
+        await lab.open()
+        with pytest.raises(Refused, match="picture-node-busy"):
+            await small_picture(lab)
+        assert (await lab.open()).size == (1024, 768)
+
+
+async def test_a_failed_small_picture_frees_its_place(monkeypatch):
+    monkeypatch.setattr(opening, "MAX_PER_NODE", 2)
+    async with screens() as lab:
+        lab.lab.set(failing=("Get-WsfcScreen",))
+        for _ in range(2):
+            with pytest.raises(Refused, match="screen-call-refused"):
+                await small_picture(lab)

@@ -70,6 +70,7 @@ CLUSTER_ADDRESSES: dict[str, tuple[str, ...]] = {
     "move-sheet": ("role", "dc-02"),
     **dict.fromkeys("role machine-settings machine-changes machine-screen machine-screen-ticket".split(), ("dc-02",)),
     "machine-screen-rdp": ("dc-02",),
+    "machine-screen-picture": ("dc-02",),
     "checkpoint": ("apply", "dc-02"),
     **dict.fromkeys(("housekeeping-details", "housekeeping-keep"), ("1",)),
     **dict.fromkeys(("evacuation", "read-sizes"), ("csv-02",)),

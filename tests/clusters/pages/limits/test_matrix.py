@@ -189,9 +189,11 @@ class Examination:
                 self.compare(name, action, key, self.is_let_in(response))
             with rolled_back():
                 ticket = self.browser.post(reverse("machine-screen-ticket", args=["ams", machine]))
+                picture = self.browser.get(reverse("machine-screen-picture", args=["ams", machine]))
                 patch = self.api.send("PATCH", f"clusters/ams/machines/{machine}/settings", {"notes": "x"})
                 owners = self.browser.post(f"{reverse('placement', args=['ams'])}?role={machine}", {"up": "1"})
             self.compare("ticket", "open-screen", key, self.is_let_in(ticket))
+            self.compare("picture", "open-screen", key, self.is_let_in(picture))
             self.compare("API settings", "configure-machine", key, self.is_let_in(patch))
             self.compare("placement", "set-preferred-owners", key, self.is_let_in(owners))
 
@@ -227,7 +229,8 @@ OPEN_PAGES = {
     "machine-screen-ticket placement acknowledge-all inquiry-again housekeeping-keep".split()
 } | {
     ("get", name)
-    for name in "machine-screen-rdp inquiry inquiry-age inquiry-next-loss inquiry-why housekeeping-keep".split()
+    for name in "machine-screen-rdp machine-screen-picture inquiry inquiry-age inquiry-next-loss inquiry-why "
+    "housekeeping-keep".split()
 }
 OPEN_CALLS = re.compile(
     r"^POST .*/(acknowledge|operations/.*/(cancel|undo|repeat)|approvals/.*/(approve|reject|withdraw))$"

@@ -12,10 +12,13 @@ from clustermgr.backends.windows.hyperv.screens.screen import Screen, reason_of
 from clustermgr.backends.windows.options import Address
 from clustermgr.backends.windows.remoting.account import Account
 from clustermgr.backends.windows.remoting.session import short_session
+from clustermgr.backends.windows.vnc.requests import PixelFormat
 from clustermgr.backends.windows.vnc.server import VncServer
-from clusters.contract.backend import BackendError, Refused, Stream
+from clustermgr.backends.windows.vnc.updates import converted
+from clusters.contract.backend import BackendError, Pixels, Refused, Stream
 from clusters.domain.messages import say
 from clusters.domain.state import State
+from vms.domain.screens import PICTURE_SIZE
 
 MAX_PER_NODE = 4  # Windows limits the sessions of an account, and reads and actions need most of them
 CLOSE_SECONDS = 5.0
@@ -35,8 +38,7 @@ class HyperVScreens:
     async def open(self, role: str, state: State) -> Stream:
         """Return the connection when the first picture is there. Raises Refused."""
         place = place_of(role, state)
-        if (address := self._account.settings.address(place.node)) is None:
-            raise Refused(say("screen-node-without-address", node=place.node))
+        address = self._address_of(place)
         if _open[address] >= MAX_PER_NODE:
             raise Refused(say("screen-too-many", node=place.node, number=MAX_PER_NODE))
         opened = asyncio.Future[VncServer]()
@@ -58,6 +60,22 @@ class HyperVScreens:
             raise Refused(say("windows-still-reading"))
         return opened.result()
 
+    async def read(self, role: str, state: State) -> Pixels:
+        """Return one small picture. The last place on a node stays free for a VM console. Raises Refused."""
+        place = place_of(role, state)
+        address = self._address_of(place)
+        if _open[address] >= MAX_PER_NODE - 1:
+            raise Refused(say("picture-node-busy", node=place.node))
+        _open[address] += 1
+        try:
+            async with short_session(address, self._account) as session:
+                picture = await Pictures(place.uuid, session, PICTURE_SIZE).read()
+        except BackendError as error:
+            raise Refused(reason_of(error, place.node)) from None
+        finally:
+            _open[address] -= 1
+        return Pixels(*picture.size, converted(picture.pixels, PixelFormat()))
+
     async def close(self) -> None:
         """End all screens, and give them time to release their keys."""
         for task, opened in self._serving.items():
@@ -70,6 +88,11 @@ class HyperVScreens:
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
+
+    def _address_of(self, place: Place) -> Address:
+        if (address := self._account.settings.address(place.node)) is None:
+            raise Refused(say("screen-node-without-address", node=place.node))
+        return address
 
     async def _serve(self, role: str, place: Place, address: Address, opened: asyncio.Future[VncServer]) -> None:
         async with short_session(address, self._account) as session:

@@ -26,23 +26,24 @@ NO_PICTURE = frozenset({"WsfcScreenRefused", "WsfcScreenUnavailable"})
 class Pictures:
     """`screen` is the real size of the screen. Hyper-V scales it to the size that a call names."""
 
-    def __init__(self, uuid: str, session: Session) -> None:
+    def __init__(self, uuid: str, session: Session, largest: Size = LARGEST) -> None:
         self.screen = USUAL
+        self._largest = largest
         self._uuid = uuid
         self._session = session
 
     async def read(self) -> Picture:
         """Return the present picture. Raises RemotingError."""
-        size = _fitted(self.screen)
+        size = _fitted(self.screen, self._largest)
         try:
             picture = await self._read(size)
         except CallRefused as error:
             if error.error_id not in NO_PICTURE or size == SMALL:
                 raise
             picture = await self._read(SMALL)  # Hyper-V may have refused only the size
-        if _fitted(self.screen) not in (size, picture.size):
+        if _fitted(self.screen, self._largest) not in (size, picture.size):
             with suppress(CallRefused):
-                picture = await self._read(_fitted(self.screen))
+                picture = await self._read(_fitted(self.screen, self._largest))
         return picture
 
     async def _read(self, size: Size) -> Picture:
@@ -68,7 +69,7 @@ def _parse(output: list[str], size: Size) -> tuple[Picture, Size | None]:
     return Picture(*size, pixels), screen if is_known else None
 
 
-def _fitted(screen: Size) -> Size:
-    scale = min(1, LARGEST[0] / screen[0], LARGEST[1] / screen[1])
+def _fitted(screen: Size, largest: Size) -> Size:
+    scale = min(1, largest[0] / screen[0], largest[1] / screen[1])
     # An even width, because Windows fills the rows of bitmaps up to four bytes.
     return max(MIN_PIXELS, round(screen[0] * scale) // 2 * 2), max(MIN_PIXELS, round(screen[1] * scale))
