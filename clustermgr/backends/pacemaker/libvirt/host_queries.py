@@ -103,6 +103,7 @@ class HostQueries:
 
     def read_event(self, line: str) -> bool:
         """Return whether devices have changed. The definitions of these machines are then read again."""
+        self.agents.read_event(line)
         devices_changed = any(word in line for word in DEVICE_EVENTS)
         for definitions in self._running_domains.values() if devices_changed else ():
             for name in [name for name in definitions if f" domain '{name}':" in line]:

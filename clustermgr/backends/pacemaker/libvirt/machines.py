@@ -124,7 +124,7 @@ def machine(subject: Subject, hosts: Mapping[str, Host], before: VirtualMachine 
         drift=drift(domain, stats, host.running.get(name) if host else None),
     )
     if vm.power in UP:  # after a migration, the new host has not asked the guest yet
-        former = before.ip_addresses if before else ()
+        former = before.ip_addresses if before and vm.started_at in (None, before.started_at) else ()
         vm = replace(vm, ip_addresses=host.addresses.get(name, former) if host else former)
     job = host.jobs.get(name) if host else None
     return _with_migration(vm, job, before) if role.status == RoleStatus.LIVE_MIGRATING else vm

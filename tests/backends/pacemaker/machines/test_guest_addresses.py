@@ -8,14 +8,17 @@ import pytest
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.domain_stats import Stats
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
-from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import QUERY, read_addresses
+from clustermgr.backends.pacemaker.libvirt.machines import Host, Subject, machine
+from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import QUERY, GuestAgents, read_addresses
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clusters.contract.ssh.errors import TimedOut
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Role
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
-from vms.domain.items import VirtualMachine
+from vms.domain.items import Power, VirtualMachine
 
 MAC = "52:54:00:aa:bb:01"
 TABLE = f""" Name       MAC address          Protocol     Address
@@ -28,6 +31,8 @@ TABLE = f""" Name       MAC address          Protocol     Address
  Ethernet 2 {MAC}    ipv4         192.0.2.7/24
  eth1       52:54:00:aa:bb:02    N/A          N/A
 """
+LATE = TimedOut("node1", program="virsh", seconds="3.0")
+NOT_RESPONDING = Finished(1, "", "error: Guest agent is not responding: Guest agent not available for now")
 ADDRESSES = ("192.0.2.7", "172.17.0.1", "2001:db8::7")
 DEFINITION = f"""<domain><name>vm1</name><devices><interface type='bridge'><mac address='{MAC}'/></interface>
 <channel type='unix'><target type='virtio' name='org.qemu.guest_agent.0' state='%s'/></channel></devices></domain>"""
@@ -102,7 +107,68 @@ async def test_observations_do_not_wait_for_a_silent_agent(cluster):
     assert (await cluster.addresses(), await cluster.addresses(600), cluster.host.asked) == ((), (), 1)
 
 
-async def test_an_agent_that_stops_answering_loses_its_addresses_and_is_left_alone(cluster):
+@pytest.mark.parametrize("silence", [LATE, NOT_RESPONDING], ids=["late", "not responding"])
+async def test_addresses_survive_a_missing_reply_and_the_agent_is_soon_asked_again(cluster, silence):
+    for seconds in (0, 20, 40, 80, 160):
+        await cluster.addresses(seconds)
+    cluster.host.reply = silence
+    assert (await cluster.addresses(300), cluster.host.asked) == (ADDRESSES, 6)
+    cluster.host.reply = Finished(0, TABLE.replace("192.0.2.7", "192.0.2.8"), "")
+    assert (await cluster.addresses(20))[0] == "192.0.2.8"
+    cluster.host.reply = silence
+    assert (await cluster.addresses(300))[0] == "192.0.2.8"
+
+
+async def test_addresses_appear_soon_after_a_late_first_reply(cluster):
+    cluster.host.reply = LATE
+    assert await cluster.addresses() == ()
+    cluster.host.reply = Finished(0, TABLE, "")
+    assert await cluster.addresses(20) == ADDRESSES
+
+
+async def test_an_agent_that_stays_silent_loses_its_addresses_and_is_asked_less_and_less_often(cluster):
     await cluster.addresses()
-    cluster.host.reply = TimedOut("node1", program="virsh", seconds="3.0")
-    assert (await cluster.addresses(20), await cluster.addresses(600), cluster.host.asked) == ((), (), 2)
+    cluster.host.reply = LATE
+    seen = [(await cluster.addresses(seconds), cluster.host.asked) for seconds in (20, 299, 1, 297, 1)]
+    assert seen == [(ADDRESSES, 2), (ADDRESSES, 3), ((), 3), ((), 3), ((), 4)]
+
+
+async def test_an_agent_that_reports_no_address_is_believed(cluster):
+    await cluster.addresses()
+    cluster.host.reply = Finished(0, "", "")
+    assert await cluster.addresses(20) == ()
+
+
+@pytest.mark.parametrize(
+    ("event", "addresses"),
+    [
+        ("event 'reboot' for domain 'vm1'", ()),
+        ("event 'lifecycle' for domain 'vm1': Started Booted", ()),
+        ("event 'lifecycle' for domain 'vm1': Started Migrated", ADDRESSES),
+        ("event 'reboot' for domain 'vm10'", ADDRESSES),
+    ],
+)
+async def test_addresses_do_not_survive_a_restart_of_their_guest(cluster, event, addresses):
+    await cluster.addresses()
+    cluster.host.reply = LATE
+    cluster.backend._read_event(event)
+    assert await cluster.addresses(20) == addresses
+
+
+async def test_a_new_host_does_not_call_a_silent_guest_one_without_addresses(cluster):
+    agents, domains = GuestAgents(lambda: cluster.now), {"vm1": read_domain(DEFINITION % "connected")}
+    cluster.host.reply = LATE
+    agents.read(cluster.host, domains, {"vm1"})
+    await asyncio.sleep(0)
+    assert (agents.read(cluster.host, domains, ()), cluster.host.asked) == ({}, 1)
+    cluster.now += timedelta(minutes=5)
+    assert agents.read(cluster.host, domains, ()) == {"vm1": ()}
+
+
+@pytest.mark.parametrize(("started_s", "addresses"), [(0, ADDRESSES), (60, ())], ids=["same run", "restarted"])
+def test_until_a_host_has_an_answer_only_the_same_run_keeps_its_addresses(started_s, addresses):
+    at = datetime(2026, 11, 22, 12, tzinfo=UTC)
+    before = VirtualMachine("vm1", "vm1", "vm1", owner="1", started_at=at, ip_addresses=ADDRESSES)
+    subject = Subject(Role("vm1", "vm1", owner="2"), None, None, started=at + timedelta(seconds=started_s))
+    host = Host({"vm1": Stats("vm1", Power.RUNNING, booted=True)}, {}, at)
+    assert machine(subject, {"2": host}, before).ip_addresses == addresses

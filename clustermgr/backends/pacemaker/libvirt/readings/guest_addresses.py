@@ -1,13 +1,14 @@
 """Asks the guest agents for the IP addresses of their machines.
 
 Observations never wait for an agent: they use the last answers. Each host asks one agent at a time, and only those
-that libvirt reports as connected.
+that libvirt reports as connected. An agent that does not answer keeps its addresses for some minutes, unless its guest
+restarts.
 """
 
 import asyncio
 import re
 from collections.abc import Callable, Container, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
@@ -21,7 +22,9 @@ QUERY = (*VIRSH, "domifaddr", "--source", "agent", "--full", "--domain")
 DEADLINE_SECONDS = 3.0
 FIRST_WAIT = timedelta(seconds=20)  # a guest that has just started gets its addresses late
 LONGEST_WAIT = timedelta(minutes=5)
-AFTER_TIMEOUT = timedelta(minutes=15)
+KEPT_FOR = timedelta(minutes=5)  # from the first query without an answer
+LONGEST_RETRY = timedelta(minutes=15)  # each query of a silent agent delays those of the others
+RESTART = re.compile(r"event '(?:reboot' for domain '(.*)'|lifecycle' for domain '(.*)': Started Booted)\s*$")
 MAX_OUTPUT = 256 * 1024
 ROW = re.compile(r" (\S{1,64}) +ipv[46] +(\S{2,64})/[0-9]{1,3} *$", re.MULTILINE)
 
@@ -30,9 +33,18 @@ ROW = re.compile(r" (\S{1,64}) +ipv[46] +(\S{2,64})/[0-9]{1,3} *$", re.MULTILINE
 class AgentReply:
     """The addresses that an agent has reported, the time of the next query, and the pause after that one."""
 
-    addresses: tuple[str, ...]
+    addresses: tuple[str, ...] | None  # None: it has not answered on this host yet
     due: datetime
-    next_wait: timedelta
+    next_wait: timedelta = FIRST_WAIT
+    silent_since: datetime | None = None
+
+    def after_silence(self, now: datetime) -> "AgentReply":
+        """Return the reply after a query without an answer. The longer the silence, the later the next query."""
+        since = self.silent_since or now
+        return replace(self, due=now + min(max(now - since, FIRST_WAIT), LONGEST_RETRY), silent_since=since)
+
+    def addresses_at(self, now: datetime) -> tuple[str, ...] | None:
+        return () if self.silent_since and now - self.silent_since >= KEPT_FOR else self.addresses
 
 
 class GuestAgents:
@@ -46,8 +58,8 @@ class GuestAgents:
     def read(
         self, transport: Transport, domains: Mapping[str, Domain], steady: Container[str]
     ) -> dict[str, tuple[str, ...]]:
-        """Return the addresses of a host's machines, without those that were not asked yet, and ask for those that are
-        due. Only `steady` machines can answer: they run, and do not migrate."""
+        """Return the addresses of a host's machines, without those that have not answered yet, and ask for those that
+        are due. Only `steady` machines can answer: they run, and do not migrate."""
         before = self._answers.get(transport.node, {})
         connected = {name: domain for name, domain in domains.items() if domain.has_agent}
         answers = self._answers[transport.node] = {name: before[name] for name in connected if name in before}
@@ -57,7 +69,16 @@ class GuestAgents:
         if due and (task is None or task.done()):
             self._tasks[transport.node] = asyncio.create_task(self._ask_all(transport, {n: connected[n] for n in due}))
         without_agent = {name: () for name in domains if name not in connected and name in steady}
-        return without_agent | {name: answer.addresses for name, answer in answers.items()}
+        reported = {name: answer.addresses_at(now) for name, answer in answers.items()}
+        return without_agent | {name: addresses for name, addresses in reported.items() if addresses is not None}
+
+    def read_event(self, line: str) -> None:
+        """Forget the addresses of a guest that boots. Its agent can be back before an observation misses it."""
+        if restart := RESTART.search(line):
+            name = restart[1] or restart[2]
+            for answers in self._answers.values():
+                if name in answers:
+                    answers[name] = AgentReply((), self._now())
 
     async def close(self) -> None:
         for task in self._tasks.values():
@@ -66,19 +87,23 @@ class GuestAgents:
 
     async def _ask_all(self, transport: Transport, domains: Mapping[str, Domain]) -> None:
         for name, domain in domains.items():
-            answer = await self._ask(transport, name, domain)
-            self._answers[transport.node][name] = answer
+            addresses = await _ask(transport, name, domain)
+            now, answers = self._now(), self._answers[transport.node]
+            before = answers.get(name, AgentReply(None, now))
+            if addresses is None:
+                answers[name] = before.after_silence(now)
+            else:
+                answers[name] = AgentReply(addresses, now + before.next_wait, min(2 * before.next_wait, LONGEST_WAIT))
 
-    async def _ask(self, transport: Transport, name: str, domain: Domain) -> AgentReply:
-        before = self._answers[transport.node].get(name)
-        wait = before.next_wait if before else FIRST_WAIT
-        try:
-            finished = await transport.run((*QUERY, name), DEADLINE_SECONDS)
-        except TransportError:
-            return AgentReply((), self._now() + AFTER_TIMEOUT, LONGEST_WAIT)
-        macs = {adapter.mac.lower() for adapter in domain.hardware.adapters}
-        addresses = read_addresses(finished.out, macs) if finished.code == 0 else ()
-        return AgentReply(addresses, self._now() + wait, min(2 * wait, LONGEST_WAIT))
+
+async def _ask(transport: Transport, name: str, domain: Domain) -> tuple[str, ...] | None:
+    """Return the addresses of the guest, or None without an answer."""
+    try:
+        finished = await transport.run((*QUERY, name), DEADLINE_SECONDS)
+    except TransportError:
+        return None
+    macs = {adapter.mac.lower() for adapter in domain.hardware.adapters}
+    return read_addresses(finished.out, macs) if finished.code == 0 else None
 
 
 def read_addresses(text: str, macs: Container[str]) -> tuple[str, ...]:
