@@ -102,7 +102,8 @@ def _adapter(identity: str, row: Record, machine: VirtualMachine) -> NetworkAdap
     mode = row.code("VlanMode")
     return NetworkAdapter(
         identity, row.text("SwitchName"), _mac(row), row.number_or("VlanId", 0, MAX_VLAN) if mode == ACCESS_VLAN else 0,
-        vlan_mode=VLAN_MODES.get(mode, VlanMode.ACCESS), addresses=() if machine.power in STOPPED else _addresses(row),
+        vlan_mode=VLAN_MODES.get(mode, VlanMode.ACCESS),
+        addresses=() if machine.power in STOPPED else reported_addresses(row),
     )  # fmt: skip
 
 
@@ -112,7 +113,7 @@ def _mac(row: Record) -> str:
     return ":".join(re.findall("..", digits)) if MAC.fullmatch(digits) and digits.strip("0") else ""
 
 
-def _addresses(row: Record) -> tuple[str, ...]:
+def reported_addresses(row: Record) -> tuple[str, ...]:
     """Return the IP addresses. The guest reports them, and can report anything."""
     addresses = []
     for text in row.texts("IPAddresses")[:MAX_ADDRESSES]:

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from clustermgr.backends.windows.hyperv.backups import Backups
+from clustermgr.backends.windows.hyperv.guest_addresses import GuestAddresses
 from clustermgr.backends.windows.hyperv.hardware import unknown_machine, with_hardware
 from clustermgr.backends.windows.hyperv.inference import with_inference
 from clustermgr.backends.windows.hyperv.moves import WAITING, Moves, activity
@@ -33,7 +34,6 @@ from clusters.domain.items import Node, Role
 from clusters.domain.messages import NOTHING, say, to_parameter
 from clusters.domain.placement.recovery import MoveMethod
 from clusters.domain.states import NodeState, ResourceState, RoleState
-from clusters.domain.text.ip_addresses import usable_addresses
 from clusters.domain.values.backups import Backup
 from clusters.domain.values.item_copies import updated
 from clusters.domain.values.replication import ReplicationHealth, ReplicationState
@@ -67,6 +67,7 @@ class Machines:
         seen = facts.draft.all(VirtualMachine)
         self.summaries = Summaries({machine.uuid: machine.started_at for machine in seen if machine.started_at})
         self.settings = MachineSettingsCache()
+        self.addresses = GuestAddresses(self.settings)
         self.parents = ParentDisks(facts)
         self.moves = Moves(facts)
         self.jobs = Jobs(facts)
@@ -127,7 +128,7 @@ class Machines:
         machine = self.jobs.with_jobs(self.parents.with_parents(with_hardware(machine, tables, folders)))
         for options in tables["options"].records[:1] if "options" in tables else ():
             machine = with_shielding(machine, options)
-        return _with_addresses(machine)
+        return updated(machine, ip_addresses=self.addresses.update(machine))
 
     def _summary(self, group: Group, machine: VirtualMachine) -> Summary | None:
         """Return the row of the machine's owner, if it was read since the role last changed."""
@@ -207,11 +208,6 @@ def _with_offline_action(machine: VirtualMachine, action: OfflineAction | None) 
     if not machine.is_offline_action_known:
         machine = with_notes(machine, UNKNOWN_OFFLINE_ACTION.code, (), ())
     return updated(machine, offline_action=action)
-
-
-def _with_addresses(machine: VirtualMachine) -> VirtualMachine:
-    reported = (address for adapter in machine.adapters for address in adapter.addresses)
-    return updated(machine, ip_addresses=() if machine.power in STOPPED else usable_addresses(reported))
 
 
 def _guest(group: Group, resource: ResourceState, machine: VirtualMachine, moving: str, backup: Backup) -> Guest:

@@ -146,7 +146,7 @@ class HyperVMirror(ClusterMirror):
         match answer.read.part:
             case Part.HOST | Part.MACHINE | Part.MACHINE_FILES:
                 self._machines.parents.plan(answer)
-                return self._machines.settings.take(answer)
+                return [*self._machines.settings.take(answer), *self._machines.addresses.take(answer)]
             case Part.PARENTS:
                 return self._machines.parents.take(answer)
             case Part.MONITORED:
@@ -201,10 +201,12 @@ class HyperVMirror(ClusterMirror):
         self._files.plan(answer)
         self._follow_ups.plan(answer)
         self._follow_ups.read_settings(self._machines.backups.take_reads())
+        self._follow_ups.read_settings(self._machines.addresses.take_reads())
         self._machines.moves.plan()
         self._machines.relationships.plan(answer)
         if answer.read.part is Part.CLUSTER:
             known = self._roles.keys() | {machine.id for machine in self.facts.draft.all(UnclusteredMachine)}
             self._machines.summaries.keep_only(known, self._former_order)
             self._machines.settings.keep_only(known, self._former_order)
+            self._machines.addresses.keep_only(known)
             self._former_order = answer.order
