@@ -29,7 +29,7 @@ from clusters.presenters.lists.summary import shown_roles, summarize
 from clusters.presenters.pages.first_steps import DRAINED_NODE, FAILING_NODE, MACHINE
 from tests.simulation.simulated_site import SimulatedCluster
 from vms.domain.commands import LiveMigrate, MoveStorage, SetMachine, SetOfflineAction
-from vms.domain.items import OfflineAction
+from vms.domain.items import OfflineAction, VirtualMachine
 
 HOUR = timedelta(hours=1)
 MINUTE = timedelta(minutes=1)
@@ -66,6 +66,9 @@ def test_the_first_start_has_a_past_day_and_planned_work(started_at, client):
             assert abs(now - moment - minutes_ago * MINUTE) < 5 * MINUTE
     state = snapshots.current(cluster.pk).state
     assert sorted(Counter(role.owner for role in shown_roles(state)).values()) == [10, 10, 10, 10, 10, 11]
+    # Moves keep an uptime, and the failure begins it again.
+    new = {vm.id for vm in state.all(VirtualMachine) if vm.started_at and vm.started_at > now - 24 * HOUR}
+    assert new == {role["id"] for role in incident.roles}
     scheduled_runs.step(PatchingSchedule.objects.get())
     schedule = present_schedule(cluster, state)
     assert (schedule.problems, schedule.excess) == ((), "")

@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo
 from clustermgr.backends.simulator.backend import CHECKPOINT_SECONDS, MAX_STEP_SECONDS, Input, Saved, Simulator
 from clustermgr.backends.simulator.engine import checkpoint
 from clustermgr.backends.simulator.engine.engine import Engine
-from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, samples
+from clustermgr.backends.simulator.machines import VIRTUAL_MACHINES, demo_past, samples
 from clustermgr.backends.simulator.machines.addresses import GuestAddresses
 from clustermgr.backends.simulator.machines.scenario.verbs import VOCABULARY
 from clustermgr.backends.simulator.scenario.encoding import MAX_BYTES, decoded
@@ -93,6 +93,8 @@ def create_simulator(
         build = partial(samples.with_idle_machine, build, idle)
     if cluster.demo_loaded_at:
         build = partial(samples.with_demo_volumes, build)
+    if cluster.options.get("has_past"):  # only `loaddemo` sets it; the demos of earlier versions lack it
+        build = partial(demo_past.with_past, build)
     storage = SimulatorStorage(SimulatorStore(cluster.pk))
     catches_up = cluster.demo_loaded_at is not None and clock is time.monotonic
     return Simulator(

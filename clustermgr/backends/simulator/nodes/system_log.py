@@ -41,6 +41,11 @@ def booted(engine: Engine, node: str) -> None:
         write(engine, node, NodeEvent(engine.moment(), NodeEventKind.UNEXPECTED_BOOT, 41, stop_code=stop_code))
 
 
+def add_earlier_boot(engine: Engine, node: str, at: datetime) -> None:
+    """Let a node of a new cluster have been running since that time."""
+    write(engine, node, NodeEvent(at, NodeEventKind.BOOT, 12))
+
+
 def lost_quorum(engine: Engine, node: str, members: Iterable[str]) -> None:
     """Let a node log the members that it no longer reaches, and the end of its service."""
     for other in members:
@@ -51,8 +56,10 @@ def lost_quorum(engine: Engine, node: str, members: Iterable[str]) -> None:
 
 
 def read(engine: Engine, node: str, since: datetime) -> NodeLog:
-    """Return the events since that time, and the last boot before. The first one was when the cluster was created."""
+    """Return the events since that time, and the last boot before. Unless the log is older than the cluster, the first
+    boot was when the cluster was created."""
     log = engine.world.system_logs.get(node, [])
-    first = [NodeEvent(engine.origin, NodeEventKind.BOOT, 12)] if len(log) < MAX_EVENTS else []
+    is_older = bool(log) and log[0].at < engine.origin
+    first = [] if is_older or len(log) >= MAX_EVENTS else [NodeEvent(engine.origin, NodeEventKind.BOOT, 12)]
     boots = [event for event in (*first, *log) if event.kind is NodeEventKind.BOOT and event.at < since]
     return NodeLog((*boots[-1:], *(event for event in log if event.at >= since)))

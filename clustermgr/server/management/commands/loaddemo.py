@@ -93,7 +93,7 @@ def _add(group: tuple[Demo, ...], length: timedelta) -> list[Cluster]:
     """Add one cluster, or the two of a pair, with so much history."""
     # Stored in the options, because the simulator needs the same start date after every restart.
     began = timezone.now().replace(microsecond=0) - length
-    shared: dict[str, object] = {"began": began.isoformat(), "AutoBalancerMode": 0}
+    shared: dict[str, object] = {"began": began.isoformat(), "AutoBalancerMode": 0, "has_past": True}
     shared |= {"loaded": (began + length).isoformat(), **({PAIR: str(uuid4())} if len(group) > 1 else {})}
     terms = {}
     with transaction.atomic():  # so that a running console cannot take control of a cluster first
