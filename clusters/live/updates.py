@@ -289,5 +289,6 @@ def _render_list_edges(cluster: Cluster, page_list: PageList, window: Window, me
     around = edge(cluster, page_list.spec, window.matching, len(window.keys))
     context = {"cluster": cluster, "list": around, "merged": merged}
     # A list that is sorted by readings keeps saying when that was.
-    names = ("chips", "count", "more") if page_list.spec.column.is_measured else ("chips", "count", "resort", "more")
+    hints = () if page_list.spec.column.is_measured else ("resort", "new_rows")
+    names = ("chips", "count", *hints, "more")
     return [render_to_string(f"clusters/lists/_{name}.html", context) for name in names]

@@ -62,5 +62,15 @@ def test_closing_the_details_clears_the_selection_and_a_curve_leads_to_its_week(
 def test_information_has_room_on_a_laptop(sign_in, language):
     page = sign_in((1366, 768), language=language)
     page.goto(ROLES)
-    assert page.locator(".header-row .info").bounding_box()["width"] >= 190
+    assert page.locator(".header-row .info").bounding_box()["width"] > 200
     assert page.locator("#list-body").evaluate(OVERFLOW) == 0
+
+
+def test_sort_again_covers_no_row_and_leaves_room_for_the_quick_filters(sign_in):
+    page = sign_in(language="nl")
+    page.goto(f"{ROLES}?sort=processor")
+    for width in (1920, 1366, 1024):
+        page.set_viewport_size({"width": width, "height": 768})
+        link = page.get_by_role("link", name="Opnieuw sorteren").bounding_box()
+        assert link["y"] + link["height"] <= page.locator("#list-body").bounding_box()["y"]
+        assert link["width"] < page.locator("#chips").bounding_box()["width"]

@@ -66,7 +66,7 @@ def test_a_new_event_is_counted_and_not_shown(ledger: LedgerWriter, client: Clie
     ledger.log("alpha runs again")
     update_page(browser, administrator)
     assert len(browser.rows) == 1
-    assert "1 new row is not shown yet." in browser.text("resort")
+    assert "1 new row is not shown yet." in browser.text("new-rows")
 
 
 def test_a_removed_row_disappears_and_returns_at_the_end(
