@@ -102,7 +102,7 @@ class Tour:
     def wait(self, seconds):
         self.now += timedelta(seconds=seconds)
         self.site.observe(self.now)
-        return {issue.name for issue in summarize(Cluster.objects.get(pk=self.cluster.pk)).issues}
+        return {issue.problem.subject.id for issue in summarize(Cluster.objects.get(pk=self.cluster.pk)).issues}
 
     def step(self, *commands):
         for command in commands:
