@@ -31,7 +31,9 @@ class Viewer:
         await self.stream.write(b"\x01")
         assert await self._read(4) == bytes(4)
         await self.stream.write(b"\x01")
-        self._resize(*struct.unpack(">HH20x", await self._read(24)))
+        width, height, name_length = struct.unpack(">HH16xI", await self._read(24))
+        await self._read(name_length)
+        self._resize(width, height)
         await self.stream.write(struct.pack(">4xBBBBHHHBBB3x", 32, 24, 0, 1, 255, 255, 255, *shifts))
         await self.stream.write(struct.pack(f">BxH{len(encodings)}i", 2, len(encodings), *encodings))
         await self.update(is_incremental=False)
@@ -47,7 +49,8 @@ class Viewer:
                 self._resize(width, height)
             elif encoding < 0:
                 self.announced.add(encoding)
-                await self._read((4 * width + (width + 7) // 8) * height)
+                if encoding == -239:
+                    await self._read((4 * width + (width + 7) // 8) * height)
             else:
                 self.pixels[4 * width * top : 4 * width * (top + height)] = await self._pixels(width * height, encoding)
                 self.rows += height

@@ -12,12 +12,13 @@ from clusters.domain.values.traits import Trait
 from vms.domain.items import Power, VirtualMachine
 
 PICTURE_SIZE = (320, 240)  # at most
-WITHOUT_PICTURE = {
-    Power.OFF: "picture-off",
-    Power.SAVED: "picture-saved",
-    Power.PAUSED: "picture-paused",
-    Power.PAUSED_CRITICAL: "picture-paused",
-    Power.UNKNOWN: "picture-state-unknown",
+PICTURE_REFUSALS = {
+    Power.RUNNING: NOTHING,
+    Power.OFF: say("picture-off"),
+    Power.SAVED: say("picture-saved"),
+    Power.PAUSED: say("picture-paused"),
+    Power.PAUSED_CRITICAL: say("picture-paused"),
+    Power.UNKNOWN: say("picture-state-unknown"),
 }
 
 
@@ -35,7 +36,7 @@ def refusal(state: State, role: str, rights: Rights) -> Message:
 
 def picture_refusal(machine: VirtualMachine) -> Message:
     """Return why the machine has no small picture of its screen now, or NOTHING."""
-    return NOTHING if machine.power is Power.RUNNING else say(WITHOUT_PICTURE.get(machine.power, "picture-not-running"))
+    return PICTURE_REFUSALS.get(machine.power, say("picture-not-running"))
 
 
 def picture_disturbs_viewers(state: State) -> bool:

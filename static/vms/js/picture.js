@@ -57,7 +57,7 @@
 
   const forget = () => {
     stopLoading();
-    if (watched?.content.matches('.picture-content')) show(watched.content, {});
+    if (watched) show(watched.content, {});
     watched = null;
   };
 
@@ -74,9 +74,14 @@
     timer = setTimeout(load, FIRST_AFTER, content);
   };
 
+  /* View as shows the actions of the other person, but no screens. */
+  const mayConnect = () =>
+    !document.getElementById('view-as') &&
+    document.querySelector('#actions [data-act="open-screen"]:not([aria-disabled])') !== null;
+
   const update = () => {
     const root = document.getElementById('picture');
-    if (root) root.hidden = !document.querySelector('#actions [data-act="open-screen"]:not([aria-disabled])');
+    if (root) root.hidden = !mayConnect();
     const content = root?.querySelector('[data-picture]');
     if (!content) return forget();
     const isConnected = !document.body.matches('.stale, .actions-off');

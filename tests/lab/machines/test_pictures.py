@@ -4,6 +4,7 @@ import pytest
 
 from clusters.contract.backend import Refused
 from clusters.domain.operations import Phase
+from tests.lab.conftest import UNLIMITED
 from tests.lab.machines.test_life_of_a_machine import TEMPLATE, screen
 from tests.lab.machines.test_life_of_a_machine import volumes as volumes
 from tests.lab.machines.test_machine_actions import do, is_clean, names
@@ -16,7 +17,6 @@ from vms.screens.thumbnails import thumbnail
 pytestmark = pytest.mark.lab
 
 SHIFT, Q = 0x2A, 0x10
-UNLIMITED = "8796093022207"
 
 
 async def test_a_picture_is_read_beside_a_viewer_and_during_a_migration_but_not_after_a_stop(

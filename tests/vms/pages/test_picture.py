@@ -208,7 +208,8 @@ async def test_an_old_picture_is_read_again_and_leaves_the_memory(node, monkeypa
     for _ in range(2):
         await picture_of(running("web"))
     assert node.read == ["web"] * 2
-    await asyncio.sleep(0.001)
+    for _ in range(5):
+        await asyncio.sleep(0)
     assert not pictures._shared
 
 

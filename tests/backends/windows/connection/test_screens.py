@@ -239,6 +239,17 @@ async def test_a_small_picture_sends_no_input_and_leaves_an_open_screen_alone():
         assert viewer.rows == 768
 
 
+async def test_a_small_picture_leaves_a_live_migration_alone():
+    async with screens() as lab:
+        lab.lab.run("live-migrate web to=N2")
+        assert (await small_picture(lab)).width == 320
+        assert lab.lab.engine.facts.role("web").target == "N2"
+        lab.lab.run("settle")
+        assert lab.lab.engine.facts.role("web").owner == "N2"
+        with pytest.raises(Refused, match="screen-left-node"):
+            await small_picture(lab)
+
+
 async def test_a_small_picture_never_takes_the_last_place(monkeypatch):
     monkeypatch.setattr(opening, "MAX_PER_NODE", 2)
     async with screens() as lab:

@@ -268,7 +268,7 @@ def test_get_requests_change_no_data(cluster: Cluster) -> None:
         root.get(reverse(name, args=args))
     for model in MODELS:
         root.get(reverse(f"admin:{model._meta.app_label}_{model._meta.model_name}_changelist"))
-    AuditEntry.objects.filter(event="audit-exported").delete()
+    AuditEntry.objects.filter(event__in=("audit-exported", "screen-picture-shown")).delete()
     assert stored() == before
 
 
