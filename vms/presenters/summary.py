@@ -60,18 +60,18 @@ def present_summary(subject: TabSubject, vm: VirtualMachine) -> Summary:
 
 def _headline(subject: TabSubject, vm: VirtualMachine) -> Headline:
     headline = role_headline(subject)
-    if vm.power is Power.RUNNING and vm.started_at:
-        headline = replace(headline, since=vm.started_at, is_uptime=True)
-    else:
+    if vm.power is not Power.RUNNING or vm.started_at is None:
         headline = with_last_change(subject, headline)
+    elif not subject.item.target:  # the line then names the present node
+        headline = replace(headline, since=vm.started_at, is_uptime=True)
     if vm.power is not Power.RUNNING:
         return headline
-    is_lost = vm.heartbeat is Heartbeat.LOST
-    if is_lost and headline.mark.tone == "calm":
-        headline = replace(headline, mark=replace(headline.mark, shape="warn", tone="warn"))
+    if vm.heartbeat is Heartbeat.LOST:
+        mark = replace(headline.mark, shape="warn", tone="warn") if headline.mark.tone == "calm" else headline.mark
+        text = replace(headline.text, after=f"{headline.text.after}, " + _("heartbeat lost"))
+        return replace(headline, mark=mark, text=text)
     heartbeat = _("not monitored") if vm.heartbeat is Heartbeat.NONE else values.word(HEARTBEATS, vm.heartbeat)
-    remark = Phrase(_("Heartbeat: %(state)s") % {"state": heartbeat}, tone="warn" if is_lost else "")
-    return replace(headline, remarks=(*headline.remarks, remark))
+    return replace(headline, remarks=(*headline.remarks, Phrase(_("Heartbeat: %(state)s") % {"state": heartbeat})))
 
 
 def _progress(subject: TabSubject, vm: VirtualMachine) -> Progress | None:

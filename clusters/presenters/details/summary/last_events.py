@@ -8,6 +8,8 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.operations import OPEN, Status
+from clusters.domain.states import RoleState
+from clusters.domain.values.role_statuses import RoleStatus
 from clusters.ledger.identities import since_beginning
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
@@ -17,6 +19,7 @@ from clusters.presenters.details.why import PastMove, changes_of, moves
 from clusters.presenters.past_records import operation_then, requested
 from clusters.presenters.words import states
 from clusters.presenters.words.durations import duration
+from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.verdict import METHODS
 
 MAX_EVENTS = 2
@@ -28,15 +31,21 @@ def last_events(subject: TabSubject, pause_ms: float | None = None) -> tuple[Las
     """Return the newest events, newest first. `pause_ms` is how long the last live migration paused the guest."""
     is_role = subject.kind == Role.kind
     moved = moves(subject.cluster, subject.kind, subject.id, subject.names, limit=MAX_EVENTS) if is_role else ()
-    found = [_of_move(move, None if place else pause_ms) for place, move in enumerate(moved)]
+    found = [
+        _of_move(move, None if place else pause_ms, "" if place else subject.item.owner)
+        for place, move in enumerate(moved)
+    ]
     found += _requests(subject, without={move.operation for move in moved})
     found += _changes(subject)
     return tuple(sorted(found, key=lambda event: event.at, reverse=True)[:MAX_EVENTS])
 
 
-def _of_move(move: PastMove, pause_ms: float | None) -> LastEvent:
+def _of_move(move: PastMove, pause_ms: float | None, owner: str) -> LastEvent:
+    """`owner` is the node that the headline names, if this is the newest move."""
     values = {"method": move.method.strip("–") or _("Move"), "source": move.source, "target": move.target}
-    if move.source and move.target:
+    if move.source and owner and move.target_id == owner:
+        what = _("%(method)s from %(source)s") % values
+    elif move.source and move.target:
         what = _("%(method)s from %(source)s to %(target)s") % values
     elif move.target:
         what = _("Assigned to %(target)s") % values
@@ -49,9 +58,10 @@ def _of_move(move: PastMove, pause_ms: float | None) -> LastEvent:
         text = _("%(what)s: %(cause)s, by %(who)s.") % why
     else:
         text = f"{what}: {move.cause}."
+    evidence = [] if move.from_console else [move.evidence]
     if pause_ms is not None and move.method == str(METHODS[Method.LIVE][1]):
-        text += " " + _("The guest paused for %(duration)s.") % {"duration": duration(pause_ms / 1000)}
-    return LastEvent(move.at, text, move.reason, "" if move.from_console else move.evidence)
+        evidence.append(_("The guest paused for %(duration)s.") % {"duration": duration(pause_ms / 1000)})
+    return LastEvent(move.at, text, move.reason, " ".join(evidence).strip())
 
 
 def _requests(subject: TabSubject, without: set[int | None]) -> Iterator[LastEvent]:
@@ -73,4 +83,6 @@ def _changes(subject: TabSubject) -> Iterator[LastEvent]:
     # A role reports a failure both as its state and as its status.
     own = changes.filter(what="status" if subject.kind == Role.kind else "state")
     for change in own.order_by("-at", "-id")[:MAX_EVENTS]:
-        yield LastEvent(change.at, f"{state_text(change)}.")
+        runs_again = change.after == RoleStatus.FAILED and subject.item.state is RoleState.ONLINE
+        text = _("Failed, and was started again.") if runs_again else f"{state_text(change)}."
+        yield LastEvent(change.at, text, evidence=sentence(change.evidence, subject.names))

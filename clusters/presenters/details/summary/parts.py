@@ -20,7 +20,6 @@ class Phrase:
     link: str = ""
     href: str = ""
     after: str = ""
-    tone: str = ""
 
 
 def linked(wording: str, link: str, href: str, **values: str) -> Phrase:

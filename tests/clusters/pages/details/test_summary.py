@@ -68,7 +68,15 @@ def test_a_healthy_machine_names_its_node_and_has_no_problem(watch):
 @pytest.mark.slow
 def test_a_failover_is_the_last_event(watch):
     watch.run("fail power N1", 10 * MINUTE)
-    assert re.search(r"from N1 to N\d: Failover\.", " ".join(event.text for event in summary().last_events))
+    assert re.search(r"from N1: Failover\.", " ".join(event.text for event in summary().last_events))
+
+
+@pytest.mark.slow
+def test_a_machine_that_was_restarted_does_not_read_as_failed(db, monkeypatch):
+    watch = LabWatch(monkeypatch, "simulator", SETUP)
+    watch.wait(HOUR)
+    watch.run("fail guest-crash web", 5 * MINUTE)
+    assert summary().last_events[0].text == "Failed, and was started again."
 
 
 @pytest.mark.slow
@@ -94,7 +102,8 @@ def test_a_migration_shows_its_progress_and_is_then_one_event(night):
     assert re.search(r"Live migrating to N3 .*Still on N1 .* \d+ % .*by \w+, T Cancel migration…", shown(summary()))
     night.after(5 * MINUTE, steps=10)
     (event,) = summary().last_events
-    assert re.fullmatch(r"Live migration from N1 to N3, requested by \w+\. The guest paused for .+\.", event.text)
+    assert event.text == "Live migration from N1, requested by root."
+    assert event.evidence.startswith("The guest paused for")
 
 
 @pytest.mark.slow
@@ -106,7 +115,7 @@ def test_a_node_names_its_roles_and_its_last_request(night):
 
 def test_a_lost_heartbeat_is_amber(cluster):
     body = changed_machine(cluster, heartbeat=Heartbeat.LOST)
-    assert (body.headline.mark.tone, "Heartbeat: Lost communication" in shown(body)) == ("warn", True)
+    assert (body.headline.mark.tone, ", heartbeat lost" in shown(body)) == ("warn", True)
 
 
 def test_each_of_many_addresses_and_volumes_stands_once(cluster):
