@@ -31,10 +31,8 @@ def last_events(subject: TabSubject, pause_ms: float | None = None) -> tuple[Las
     """Return the newest events, newest first. `pause_ms` is how long the last live migration paused the guest."""
     is_role = subject.kind == Role.kind
     moved = moves(subject.cluster, subject.kind, subject.id, subject.names, limit=MAX_EVENTS) if is_role else ()
-    found = [
-        _of_move(move, None if place else pause_ms, "" if place else subject.item.owner)
-        for place, move in enumerate(moved)
-    ]
+    found = [_of_move(move, pause_ms, subject.item.owner) for move in moved[:1]]
+    found += (_of_move(move, None, "") for move in moved[1:])
     found += _requests(subject, without={move.operation for move in moved})
     found += _changes(subject)
     return tuple(sorted(found, key=lambda event: event.at, reverse=True)[:MAX_EVENTS])
