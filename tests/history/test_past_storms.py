@@ -17,9 +17,20 @@ from tests.simulation.storm import create_cluster
 pytestmark = pytest.mark.django_db(transaction=True)
 
 LISTS = ("", "roles/", "nodes/?view=list", "nodes/?view=board", "disks/", "networks/", "events/", "operations/")
-NOT_COMPARED = ("seen", "data-over", "data-apart", "pane-header", "until", "why-disabled", "data-measured", "columns")
-"""The age of the data, the running clock, the heading of the tree, what only earlier moments have, readings, and the
-menu of columns, which offers readings only in the present."""
+NOT_COMPARED = (
+    "seen",
+    "data-over",
+    "data-apart",
+    "pane-header",
+    "until",
+    "why-disabled",
+    "data-measured",
+    "columns",
+    "picture",
+    "instead-of-readings",
+)
+"""The age of the data, the running clock, the heading of the tree, what only earlier moments have, readings, the
+picture of a screen, and the menu of columns, which offers readings only in the present."""
 PROGRESS = re.compile(r"%|Draining: \d+ of \d+ roles moved\.")
 """The history does not have the progress of operations."""
 IN_THE_PRESENT = {"then": "now", "This moment": "Now"}

@@ -29,7 +29,7 @@ def test_readings_of_one_process_are_shown_by_the_other(visitors: tuple[Visitor,
     nodes, node = _a_node_that_is_up(visitors[1])
     place = f"{nodes.replace('/nodes/', '/readings/node/')}{node}"
     until = time.monotonic() + WITHIN_SECONDS
-    while not re.search(r"CPU Usage, last hour: <b>\d+ %", visitors[1].get(place)):
+    while not re.search(r"CPU Usage, last [^:]+: \d+ %", visitors[1].get(place)):
         assert time.monotonic() < until
         time.sleep(1)
     assert "unknown" not in visitors[1].get(place)

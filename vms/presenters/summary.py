@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from clusters.domain.actions import registry
 from clusters.domain.items import Disk, Role, key_of
+from clusters.domain.states import DiskState
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.presenters.actions.links import action_url, properties_url
 from clusters.presenters.current_state import moment_of
@@ -16,21 +17,28 @@ from clusters.presenters.details.readings import readings_url
 from clusters.presenters.details.sizes import size_text
 from clusters.presenters.details.summary.last_events import last_events
 from clusters.presenters.details.summary.of_role import failover_group
-from clusters.presenters.details.summary.parts import Group, Headline, KeyFact, Phrase, Progress, Summary
-from clusters.presenters.details.summary.role_state import role_headline, role_problem, role_progress, with_last_change
+from clusters.presenters.details.summary.parts import Group, Headline, KeyFact, Phrase, Problem, Progress, Summary
+from clusters.presenters.details.summary.role_state import (
+    UNOBSERVED,
+    role_headline,
+    role_problem,
+    role_progress,
+    with_last_change,
+)
 from clusters.presenters.details.usage import usage_url
 from clusters.presenters.incidents.step_list import NextStep
 from clusters.presenters.lists.facts import Fact
-from clusters.presenters.words import replication, values
+from clusters.presenters.words import replication, states, values
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 from vms.domain.volumes import cluster_disks
 from vms.presenters.guest_facts import guest_facts
 from vms.presenters.machine_facts import MOVE_TYPES, hardware_facts
 from vms.presenters.machine_notes import machine_notes
-from vms.presenters.picture import present_picture
+from vms.presenters.picture import Picture, present_picture
 from vms.words.actions import HEARTBEATS, MIGRATIONS, OFFLINE_ACTIONS
 
 CANCEL = "cancel-migration"
+RESUME = "resume-machine"
 CANCELLABLE = (RoleStatus.LIVE_MIGRATING, RoleStatus.QUEUED)
 
 
@@ -41,6 +49,7 @@ def present_summary(subject: TabSubject, vm: VirtualMachine) -> Summary:
     volumes = [_volume(subject, disk) for disk in cluster_disks(subject.state, vm)]
     hardware = tuple(_hardware(subject, vm, volumes[1:]))
     failover = failover_group(subject, *_failover_facts(role, vm))
+    problem = role_problem(subject) or _pause(subject, vm)
     return Summary(
         slug=subject.slug,
         headline=_headline(subject, vm),
@@ -48,12 +57,13 @@ def present_summary(subject: TabSubject, vm: VirtualMachine) -> Summary:
         groups=(failover, Group(_("Hardware"), hardware, "memory")) if hardware else (failover,),
         last_events=last_events(subject, vm.blackout_ms),
         notes=machine_notes(subject, vm),
-        problem=role_problem(subject),
+        problem=problem,
         progress=_progress(subject, vm),
         properties=properties_url(subject.slug, [key]),
         readings=readings_url(subject.slug, key, role),
         usage=usage_url(subject.slug, key, role),
-        picture=present_picture(subject),
+        size=size_text(subject.state, role) if moment_of(subject.cluster) else "",
+        picture=_picture(subject, problem),
         picture_template="vms/screen/_picture.html",
     )
 
@@ -64,14 +74,33 @@ def _headline(subject: TabSubject, vm: VirtualMachine) -> Headline:
         headline = with_last_change(subject, headline)
     elif not subject.item.target:  # the line then names the present node
         headline = replace(headline, since=vm.started_at, is_uptime=True)
-    if vm.power is not Power.RUNNING:
+    if vm.power is not Power.RUNNING or subject.item.status in UNOBSERVED:
         return headline
-    if vm.heartbeat is Heartbeat.LOST:
+    # A guest without integration services never has contact.
+    if vm.heartbeat is Heartbeat.LOST or (vm.heartbeat is Heartbeat.NO_CONTACT and vm.guest_shutdown):
         mark = replace(headline.mark, shape="warn", tone="warn") if headline.mark.tone == "calm" else headline.mark
-        text = replace(headline.text, after=f"{headline.text.after}, " + _("heartbeat lost"))
+        text = replace(headline.text, after=f"{headline.text.after}, " + _("no heartbeat"))
         return replace(headline, mark=mark, text=text)
-    heartbeat = _("not monitored") if vm.heartbeat is Heartbeat.NONE else values.word(HEARTBEATS, vm.heartbeat)
+    shown = Heartbeat.OK if vm.heartbeat is Heartbeat.APPLICATIONS_HEALTHY else vm.heartbeat
+    heartbeat = _("not monitored") if shown is Heartbeat.NONE else values.word(HEARTBEATS, shown)
     return replace(headline, remarks=(*headline.remarks, Phrase(_("Heartbeat: %(state)s") % {"state": heartbeat})))
+
+
+def _pause(subject: TabSubject, vm: VirtualMachine) -> Problem | None:
+    if vm.power is not Power.PAUSED or subject.item.status != RoleStatus.PAUSED:
+        return None
+    return Problem(_("The guest does not run until the machine is resumed."), _step(subject, RESUME, _("Resume") + "…"))
+
+
+def _step(subject: TabSubject, action: str, label: str) -> NextStep:
+    href = action_url(registry.ACTIONS[action], subject.slug, [key_of(subject.item)])
+    return NextStep(label, "", label, href, is_action=True)
+
+
+def _picture(subject: TabSubject, problem: Problem | None) -> Picture | None:
+    """The tile offers no start beside a problem, which has its own step."""
+    picture = present_picture(subject)
+    return replace(picture, start="") if picture and problem else picture
 
 
 def _progress(subject: TabSubject, vm: VirtualMachine) -> Progress | None:
@@ -83,8 +112,7 @@ def _progress(subject: TabSubject, vm: VirtualMachine) -> Progress | None:
         progress = replace(progress, text=_("%(phase)s, %(left)s left") % left)
     if subject.item.status not in CANCELLABLE:
         return progress
-    href = action_url(registry.ACTIONS[CANCEL], subject.slug, [key_of(subject.item)])
-    return replace(progress, cancel=NextStep("", "", _("Cancel migration…"), href, is_action=True))
+    return replace(progress, cancel=_step(subject, CANCEL, _("Cancel migration…")))
 
 
 def _key_facts(vm: VirtualMachine, volumes: list[Fact]) -> tuple[KeyFact, ...]:
@@ -107,8 +135,11 @@ def _key_facts(vm: VirtualMachine, volumes: list[Fact]) -> tuple[KeyFact, ...]:
 
 
 def _volume(subject: TabSubject, disk: Disk) -> Fact:
+    volume = Fact(_("Volume"), disk.name, selected("storage", subject.slug, disk.id))
+    if disk.state is not DiskState.ONLINE:
+        return replace(volume, mark=states.mark(states.DISK, disk.state))
     free = "· " + _("%(free)s free") % {"free": values.size(disk.space.free_mb)} if disk.space else ""
-    return Fact(_("Volume"), disk.name, selected("storage", subject.slug, disk.id), hint=free)
+    return replace(volume, hint=free)
 
 
 def _failover_facts(role: Role, vm: VirtualMachine) -> Iterator[Fact]:
@@ -121,8 +152,6 @@ def _failover_facts(role: Role, vm: VirtualMachine) -> Iterator[Fact]:
 
 
 def _hardware(subject: TabSubject, vm: VirtualMachine, further_volumes: list[Fact]) -> Iterator[Fact]:
-    if moment_of(subject.cluster) and (size := size_text(subject.state, subject.item)):  # instead of the curves
-        yield Fact(_("Size"), size)
     yield from further_volumes
     yield from hardware_facts(subject.state, vm)
     yield from guest_facts(subject.state.cluster, vm, subject.item.name)

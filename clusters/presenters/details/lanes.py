@@ -13,6 +13,7 @@ from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.presenters.details import curves
 from clusters.presenters.details.curves import Values
+from clusters.presenters.details.sizes import lacks_memory
 from clusters.presenters.words import values
 from clusters.presenters.words.rates import MBIT, network_rate, requests_rate, storage_rate
 
@@ -59,7 +60,7 @@ def lanes(
             _("Processor"), now(values.percentage, latest.cpu, _processors(cpus)), cpu, 100, values.percentage
         )
     if _is_known(memory):
-        present = now(_memory, latest.memory_mb, _assigned(item))
+        present = now(_memory, latest.memory_mb, _assigned(item, latest))
         yield _limited(_("Memory"), present, memory, item.memory_mb or 0, _memory)
     if _is_known(read):
         present = now(storage_rate, latest.read_mb_s, _storage_hint(latest))
@@ -129,10 +130,12 @@ def _processors(cpus: int | None) -> str:
     return ngettext("of %(count)s processor", "of %(count)s processors", cpus) % {"count": cpus}
 
 
-def _assigned(item: Role | Node) -> str:
+def _assigned(item: Role | Node, latest: Reading) -> str:
     if item.memory_mb is None:
         return ""
     amount = {"amount": values.memory(item.memory_mb)}
+    if lacks_memory(item, latest):
+        return _("needed, but only %(amount)s assigned") % amount
     return _("needed, %(amount)s assigned") % amount if isinstance(item, Role) else _("in use, of %(amount)s") % amount
 
 

@@ -21,7 +21,7 @@ from clusters.ledger.readings.stored import recent
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 from clusters.presenters.details import curves
-from clusters.presenters.details.sizes import memory_text, processors_text
+from clusters.presenters.details.sizes import lacks_memory, memory_text, processors_text
 from clusters.presenters.lists.ranked_objects import CURRENT_FOR
 from clusters.presenters.words import values
 
@@ -43,6 +43,7 @@ class Curve:
     description: str
     size: str = ""
     verb: str = ""
+    is_short: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +104,7 @@ def readings(cluster: Cluster, key: Key, now: datetime) -> Readings | None:
     return Readings(
         curves=(
             replace(processor, size=processors_text(state_of(cluster), item) or _("Processor")),
-            replace(memory, size=memory_text(item) or _("Memory"), verb=verb),
+            replace(memory, size=memory_text(item) or _("Memory"), verb=verb, is_short=lacks_memory(item, latest)),
         ),
         width=curves.WIDTH * (len(minutes) - 1),
         period=period,

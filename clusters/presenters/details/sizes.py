@@ -3,6 +3,7 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from clusters.contract.backend import Reading
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
 from clusters.domain.state import State
@@ -29,3 +30,8 @@ def memory_text(item: Role | Node) -> str:
 def size_text(state: State, item: Role | Node) -> str:
     """Return both, for a page without readings."""
     return ", ".join(filter(None, (processors_text(state, item), memory_text(item))))
+
+
+def lacks_memory(item: Role | Node, latest: Reading) -> bool:
+    """Return whether a guest asks for more than it has. One that reports no demand seems to use exactly all."""
+    return isinstance(item, Role) and bool(item.memory_mb) and (latest.memory_mb or 0) > item.known_memory_mb

@@ -64,7 +64,7 @@ def test_late_details_are_updated(console: Console, cluster: int, page: Page) ->
     migrate_all(console, cluster, page)
     response.deliver()
     check_shown(page, name(page, 3))
-    expect(page.locator("#details .details-header .state")).to_contain_text("Live migrating")
+    expect(page.locator(".glance-headline")).to_contain_text("Live migrating")
 
 
 def test_late_rows_are_updated(console: Console, cluster: int, page: Page) -> None:
@@ -82,7 +82,7 @@ def test_the_selected_role_is_updated_after_filtering(console: Console, cluster:
     page.locator("input[data-filter]").fill(name(page, 3))
     expect(page.locator("#rows > .row")).to_have_count(1)
     migrate_all(console, cluster, page)
-    expect(page.locator("#details .details-header .state")).to_contain_text("Live migrating")
+    expect(page.locator(".glance-headline")).to_contain_text("Live migrating")
     assert "sel=" in page.url
 
 

@@ -29,7 +29,7 @@ def test_preferred_and_possible_owners_can_be_changed(lab: Lab, restored_setting
     assert scores(lab) == {"node1": "50"}
     admin.runs_action("roles/", "vm1", "set-preferred-owners", preferred_owners=["node2", "node3"])
     admin.sees_result("vm1", "Change properties", "Done")
-    admin.sees_on("roles/vm1", "Away from its preferred owners: node2, node3")
+    admin.sees_on("roles/vm1", "node2, node3", "(it runs elsewhere)")
     assert scores(lab) == {"node2": "50", "node3": "49"}
     admin.runs_resource_action("vm1", "set-possible-owners", possible_owners=["node1", "node2"])
     admin.sees_result("vm1", "Change resource", "Done")

@@ -42,7 +42,7 @@ def test_manually_attached_devices_are_shown_and_added_by_refreshing(
     admin.sees_on(f"roles/{third}", "Changed outside the cluster", "disk now vda", "vdb", f"network now {network}")
     admin.runs_action("roles/", third, "refresh-configuration")
     admin.sees_result(third, "Refresh configuration", "Done")
-    admin.sees_on(f"roles/{third}", "Owner Node")
+    admin.sees_on(f"roles/{third}", "Running on node3")
     admin.no_longer_sees("Changed outside the cluster")
     held = lab.run("exec", "node1", "cat", f"{FOLDER}/{third}.xml")
     assert "more.qcow2" in held

@@ -8,7 +8,6 @@ from clusters.domain.items import Role
 from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import Method
 from clusters.domain.operations import OPEN, Status
-from clusters.domain.states import RoleState
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.ledger.identities import since_beginning
 from clusters.presenters.current_state import moment_of
@@ -25,17 +24,25 @@ from clusters.presenters.words.verdict import METHODS
 MAX_EVENTS = 2
 MAX_REQUESTS = 2 * MAX_EVENTS + 1
 """Some of them are the moves themselves, or still open."""
+RUNS = (RoleStatus.RUNNING, RoleStatus.ONLINE)
 
 
 def last_events(subject: TabSubject, pause_ms: float | None = None) -> tuple[LastEvent, ...]:
-    """Return the newest events, newest first. `pause_ms` is how long the last live migration paused the guest."""
+    """Return the newest events, newest first, among them the last move.
+
+    `pause_ms` is how long the last live migration paused the guest.
+    """
     is_role = subject.kind == Role.kind
     moved = moves(subject.cluster, subject.kind, subject.id, subject.names, limit=MAX_EVENTS) if is_role else ()
     found = [_of_move(move, pause_ms, subject.item.owner) for move in moved[:1]]
     found += (_of_move(move, None, "") for move in moved[1:])
+    last_move = found[:1]
     found += _requests(subject, without={move.operation for move in moved})
     found += _changes(subject)
-    return tuple(sorted(found, key=lambda event: event.at, reverse=True)[:MAX_EVENTS])
+    newest = sorted(found, key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
+    if last_move and last_move[0] not in newest:
+        newest[-1:] = last_move
+    return tuple(newest)
 
 
 def _of_move(move: PastMove, pause_ms: float | None, owner: str) -> LastEvent:
@@ -81,6 +88,8 @@ def _changes(subject: TabSubject) -> Iterator[LastEvent]:
     # A role reports a failure both as its state and as its status.
     own = changes.filter(what="status" if subject.kind == Role.kind else "state")
     for change in own.order_by("-at", "-id")[:MAX_EVENTS]:
-        runs_again = change.after == RoleStatus.FAILED and subject.item.state is RoleState.ONLINE
-        text = _("Failed, and was started again.") if runs_again else f"{state_text(change)}."
+        runs_again = subject.kind == Role.kind and subject.item.status in RUNS
+        text = (
+            _("%(state)s. It runs again.") % {"state": state_text(change)} if runs_again else f"{state_text(change)}."
+        )
         yield LastEvent(change.at, text, evidence=sentence(change.evidence, subject.names))

@@ -27,6 +27,7 @@ from clusters.presenters.details.usage import usage_url
 from clusters.presenters.incidents.notes import incident_notes, move_back_notes
 from clusters.presenters.lists.facts import Fact, FactTable, Meter, Note, percent
 from clusters.presenters.lists.present_work import excused_nodes
+from clusters.presenters.lists.problems import down_roles
 from clusters.presenters.lists.summary import shown_roles
 from clusters.presenters.words import states, values
 from clusters.presenters.words.sentences import sentence
@@ -73,6 +74,7 @@ def node_summary(subject: TabSubject) -> NodeSummary:
         readings=readings_url(subject.slug, key),
         usage=usage_url(subject.slug, key),
         busiest="" if moment_of(subject.cluster) else f"{roles}&busiest",
+        size=size_text(subject.state, node) if moment_of(subject.cluster) else "",
     )
     return NodeSummary(drain, summary, roles, subject)
 
@@ -84,7 +86,8 @@ def _headline(subject: TabSubject) -> Headline:
     remarks = list(_connections(subject.state, node.id))
     if not roles:
         return Headline(mark, Phrase(mark.word), (Phrase(_("No roles")), *remarks))
-    online = sum(role.state is RoleState.ONLINE for role in roles)
+    down = {role.id for role in down_roles(subject.cluster)}
+    online = sum(role.state is RoleState.ONLINE and role.id not in down for role in roles)
     if online < len(roles):
         remarks.insert(0, Phrase(_("%(online)s of them online") % {"online": online}))
     count = ngettext("%(count)s role", "%(count)s roles", len(roles)) % {"count": len(roles)}
@@ -147,8 +150,6 @@ def _vote(node: Node) -> str:
 
 def _further_facts(subject: TabSubject) -> Iterator[Fact]:
     node: Node = subject.item
-    if moment_of(subject.cluster) and (size := size_text(subject.state, node)):
-        yield Fact(_("Size"), size)
     if node.until:
         yield Fact(_("Ends in"), at=node.until, show="left")
     if node.site:

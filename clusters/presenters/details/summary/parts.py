@@ -107,5 +107,6 @@ class Summary:
     readings: str = ""
     usage: str = ""
     busiest: str = ""
+    size: str = ""  # for an earlier moment, which has no readings
     picture: Any = None
     picture_template: str = ""

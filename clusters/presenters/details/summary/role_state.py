@@ -5,9 +5,11 @@ from dataclasses import replace
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from clusters.domain.items import Role
+from clusters.domain.incidents.incident import Incident as OpenIncident
+from clusters.domain.incidents.rules import RuleCode
+from clusters.domain.items import Node, Role
 from clusters.domain.states import RoleState
-from clusters.domain.values.role_statuses import MOVING_STATUSES, RoleStatus
+from clusters.domain.values.role_statuses import CHANGING, MOVING_STATUSES, RoleStatus
 from clusters.incidents.records import incident_of
 from clusters.models import Incident
 from clusters.presenters.details.details import TabSubject
@@ -26,6 +28,8 @@ from clusters.presenters.words.sentences import sentence
 
 ELSEWHERE = frozenset({RoleStatus.RUNNING_TWICE, RoleStatus.RUNNING_OUTSIDE, RoleStatus.UNKNOWN})
 """With these, the owner node does not say where the role runs."""
+UNOBSERVED = frozenset({RoleStatus.UNMONITORED, RoleStatus.UNKNOWN})
+"""With these, what the role has reported last may no longer be true."""
 
 
 def role_headline(subject: TabSubject) -> Headline:
@@ -66,20 +70,16 @@ def _is_down(subject: TabSubject) -> bool:
 def role_problem(subject: TabSubject) -> Problem | None:
     """Return what the cluster and the open incident say about a role that needs attention."""
     role: Role = subject.item
-    row = _incident(subject)
     is_down = _is_down(subject)
     information = sentence(role.information, subject.names) if is_down or role.severity >= 2 else ""
+    row = _incident(subject)
     if row is None:
-        step = _step_to_start(subject) if is_down else None
         text = information or (_("The role should be running.") if is_down else "")
-        return Problem(text, step) if text else None
+        return Problem(text, _step_to_start(subject) if is_down else None) if text else None
     incident = incident_of(row)
-    href = reverse("incident", args=[subject.slug, row.pk])
     title = f"{incident_title(incident, subject.names)}."
-    if not _is_own(subject, row):
-        return Problem(f"{title} {information}".strip(), _step_to_start(subject) if is_down else None, href)
-    steps = (step for step in next_steps(subject.cluster, incident, subject.names) if step.is_action)
-    return Problem(information or title, next(steps, None), href)
+    text = (information or title) if _is_own(subject, row) else f"{title} {information}".strip()
+    return Problem(text, _first_action(subject, incident), reverse("incident", args=[subject.slug, row.pk]))
 
 
 def _is_own(subject: TabSubject, row: Incident) -> bool:
@@ -87,14 +87,31 @@ def _is_own(subject: TabSubject, row: Incident) -> bool:
 
 
 def _incident(subject: TabSubject) -> Incident | None:
-    """Return the role's own open incident, or else the one that keeps it down."""
+    """Return the open incident that explains the role: its own, or that of its node or volume.
+
+    One whose cause has ended comes last. A change outside the cluster has its own note.
+    """
+    role: Role = subject.item
     causes = open_causes(subject.cluster)
-    own = (row for cause in causes for row in cause.rows if _is_own(subject, row))
-    of_others = (cause.rows[0] for cause in causes if any(role.id == subject.id for role in cause.down))
-    return next(own, None) or next(of_others, None)
+    rows = [row for cause in causes for row in cause.rows if _is_own(subject, row) and row.rule != RuleCode.DRIFT]
+    rows += (cause.rows[0] for cause in causes if any(down.id == role.id for down in cause.down))
+    if role.status in UNOBSERVED:
+        rows += (row for cause in causes for row in cause.rows if (row.kind, row.key) == (Node.kind, role.owner))
+    return min(rows, key=lambda row: row.cause_ended_at is not None, default=None)
+
+
+def _first_action(subject: TabSubject, incident: OpenIncident) -> NextStep | None:
+    """Return the incident's step for this role, or else that for its cause. A role that is starting needs none."""
+    if subject.item.severity == CHANGING:
+        return None
+    steps = next_steps(subject.cluster, incident, subject.names)
+    fitting = [step for step in steps if step.is_action and step.role in (subject.id, "")]
+    return min(fitting, key=lambda step: not step.role, default=None)
 
 
 def _step_to_start(subject: TabSubject) -> NextStep | None:
+    if subject.item.severity == CHANGING:
+        return None
     step = first_step(subject.cluster, subject.item, subject.names, assessed_at(subject.cluster))
     return step if step.is_action else None
 

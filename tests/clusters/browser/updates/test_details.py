@@ -48,7 +48,7 @@ def run_action(page: Page, action: str) -> None:
 def test_the_start_time_is_shown_while_the_machine_runs(sign_in: Callable[..., Page]) -> None:
     page = sign_in()
     page.goto(MACHINE)
-    start_time = page.locator("#details dt", has_text=re.compile("^Up since$"))
+    start_time = page.locator(".glance-remarks li", has_text=re.compile("^Up for"))
     expect(start_time).to_have_count(0)
     run_action(page, "start-role")
     expect(start_time).to_have_count(1)

@@ -100,7 +100,7 @@ def test_an_update_of_the_page_keeps_the_readings(
     for action, word in (("pause", "Paused"), ("resume", "Up")):
         choose(page, action)
         page.locator("#ask button.primary").click()
-        expect(page.locator(".details .details-header .state")).to_contain_text(word)
+        expect(page.locator(".glance-headline")).to_contain_text(word)
         assert page.evaluate("document.querySelector('.curves') === window.kept && window.kept.isConnected")
 
 

@@ -36,12 +36,12 @@ OBJECTS = {
 VARIANTS = ("nodes/?view=list", "roles/?sort=-name&sel={role}", "roles/{role}?tab=history", "roles/no-such-role")
 SETTLES_WITHIN_SECONDS = 30
 OUTLINE = """() => {
-  const MEASURED = '[data-readings], [data-processors], [data-use], [data-up-since], [data-face], time';
-  const SKIPPED = '#at, #announcements, .heartbeat, [name=csrfmiddlewaretoken]';
+  const MEASURED = '[data-readings], [data-processors], [data-use], [data-up-since], [data-picture], time';
+  const SKIPPED = '[data-face], #at, #announcements, .heartbeat, [name=csrfmiddlewaretoken]';
   const CHANGING = ['hx-headers', 'data-wall-time', 'data-cluster-time', 'data-changed'];
   const isCompared = (element, name) =>
     !CHANGING.includes(name) && !(element.matches('[data-seen-of]') && name !== 'data-show') &&
-    !(element.id === 'main' && name === 'tabindex');
+    !(element.matches('[data-picture]') && name === 'title') && !(element.id === 'main' && name === 'tabindex');
   const lines = (node) => {
     if (node.nodeType === Node.TEXT_NODE) return node.data.trim() ? [node.data.trim()] : [];
     if (node.nodeType !== Node.ELEMENT_NODE || node.matches(SKIPPED)) return [];

@@ -29,6 +29,12 @@ def test_the_current_use_is_shown_beside_the_size(recorder: SampleReadings) -> N
     assert labels(recorder.present()) == [("4 processors", "", "38 %"), ("48 GB memory", "needs", "41 GB")]
 
 
+@pytest.mark.parametrize(("demand_mb", "is_short"), [(49_152, False), (50_000, True)])
+def test_a_guest_that_needs_more_than_it_has_is_marked(recorder, demand_mb, is_short):
+    recorder.record_one(NOON, 38, demand_mb)
+    assert recorder.present().curves[1].is_short is is_short
+
+
 def test_a_node_shows_memory_in_use(recorder: SampleReadings) -> None:
     recorder.record_one(NOON, 20, 102_400, NODE)
     assert labels(recorder.present(key=NODE))[1] == ("384 GB memory", "uses", "100 GB")

@@ -15,7 +15,7 @@ from clusters.presenters.details.details import details
 from tests.clusters.incidents import test_plans
 from tests.clusters.incidents.levels.watch import HOUR, MINUTE, LabWatch
 from tests.support import sample_cluster
-from vms.domain.commands import LiveMigrate, ShutDownMachine
+from vms.domain.commands import LiveMigrate, PauseMachine, ResumeMachine, ShutDownMachine
 from vms.domain.hardware import VirtualDisk
 from vms.domain.items import Heartbeat, VirtualMachine
 
@@ -76,7 +76,7 @@ def test_a_machine_that_was_restarted_does_not_read_as_failed(db, monkeypatch):
     watch = LabWatch(monkeypatch, "simulator", SETUP)
     watch.wait(HOUR)
     watch.run("fail guest-crash web", 5 * MINUTE)
-    assert summary().last_events[0].text == "Failed, and was started again."
+    assert summary().last_events[0].text == "Failed. It runs again."
 
 
 @pytest.mark.slow
@@ -113,9 +113,40 @@ def test_a_node_names_its_roles_and_its_last_request(night):
     assert re.search(r"Paused, drained No roles .* T Drain, requested by", shown(summary("N1", "node").summary))
 
 
-def test_a_lost_heartbeat_is_amber(cluster):
-    body = changed_machine(cluster, heartbeat=Heartbeat.LOST)
-    assert (body.headline.mark.tone, ", heartbeat lost" in shown(body)) == ("warn", True)
+@pytest.mark.slow
+def test_a_machine_on_an_isolated_node_names_that_and_claims_no_heartbeat(db, monkeypatch):
+    watch = LabWatch(monkeypatch, "simulator", SETUP)
+    watch.wait(HOUR)
+    watch.run("fail isolate N1")
+    text = shown(summary())
+    assert ("Unmonitored on N1" in text, "Heartbeat" in text) == (True, False)
+    assert "N1" in summary().problem.text
+
+
+@pytest.mark.slow
+def test_a_machine_without_its_volume_marks_it_and_is_not_offered_a_start(watch):
+    watch.run("fail volume vol1", 2 * MINUTE)
+    body = summary()
+    assert (body.headline.mark.tone, body.key_facts[2].fact.mark.tone) == ("crit", "crit")
+    assert "start-role" not in render_to_string("clusters/details/_summary.html", {"body": body})
+
+
+@pytest.mark.slow
+def test_a_paused_machine_offers_resume_and_still_names_its_last_move(night):
+    for command in (LiveMigrate("web", "N3"), PauseMachine("web"), ResumeMachine("web"), PauseMachine("web")):
+        night.request(command)
+    body = summary()
+    assert "resume-machine" in body.problem.step.href
+    assert [event.text.split(",")[0] for event in body.last_events] == ["Pause", "Live migration from N1"]
+
+
+@pytest.mark.parametrize(
+    ("heartbeat", "has_services", "tone"),
+    [(Heartbeat.LOST, False, "warn"), (Heartbeat.NO_CONTACT, True, "warn"), (Heartbeat.NO_CONTACT, False, "calm")],
+)
+def test_a_missing_heartbeat_is_amber_unless_the_guest_cannot_have_one(cluster, heartbeat, has_services, tone):
+    body = changed_machine(cluster, heartbeat=heartbeat, guest_shutdown=has_services)
+    assert (body.headline.mark.tone, ", no heartbeat" in shown(body)) == (tone, tone == "warn")
 
 
 def test_each_of_many_addresses_and_volumes_stands_once(cluster):

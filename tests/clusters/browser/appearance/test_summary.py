@@ -1,0 +1,37 @@
+"""The first block of a summary fits a small screen, and its values keep their places."""
+
+import pytest
+from playwright.sync_api import expect
+
+pytestmark = pytest.mark.browser
+
+LAPTOP = (1366, 768)
+MEASURE = """() => {
+  const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+  const isInSight = (row) => {
+    const { top, bottom } = row.getBoundingClientRect();
+    return top >= box('.header-row').bottom - 1 && bottom <= box('#details').top + 1;
+  };
+  const rows = [...document.querySelectorAll('#rows > .row')].filter(isInSight).length;
+  return [box('#tab').bottom - box('.glance').bottom, rows];
+}"""
+
+
+@pytest.mark.parametrize("language", ["en", "nl"])
+def test_the_first_block_needs_no_scrolling_below_twelve_rows(sign_in, language):
+    page = sign_in(LAPTOP, language=language)
+    page.goto("/clusters/amsterdam/roles/?sort=name&sel=APP-PROD-01")
+    expect(page.locator(".curves b").first).to_be_visible()
+    expect(page.locator("#picture")).to_be_visible()
+    room, rows = page.evaluate(MEASURE)
+    assert (room >= 0, rows) == (True, 12)
+    assert page.evaluate("document.getElementById('tab').scrollWidth === document.getElementById('tab').clientWidth")
+
+
+def test_the_busiest_machines_of_a_node_come_first(sign_in):
+    page = sign_in(LAPTOP)
+    page.goto("/clusters/amsterdam/nodes/?view=list&sel=AMS-HV01")
+    figures = page.locator("#busiest .num")
+    expect(figures).to_have_count(6)
+    shown = [int(text.rstrip(" %")) for text in figures.all_text_contents()]
+    assert shown == sorted(shown, reverse=True)
