@@ -53,7 +53,8 @@ def test_closing_the_details_clears_the_selection_and_a_curve_leads_to_its_week(
     expect(page.locator("#details")).to_be_hidden()
     expect(page.locator('#rows [data-name="APP-PROD-01"]')).to_be_focused()
     page.keyboard.press("ArrowDown")
-    page.locator("#details").get_by_role("link", name="Week").click()
+    page.locator(".curves > a").first.click()
+    page.locator("#usage [data-span=week]").click()
     expect(page.locator("#usage [data-span=week]")).to_have_attribute("aria-pressed", "true")
     expect(page.locator("#usage .lane").nth(1)).to_be_in_viewport()
 

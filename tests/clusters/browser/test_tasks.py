@@ -53,7 +53,7 @@ def end_a_drain_that_does_not_finish(admin):
     )
     admin.sees("VM-0001 could not leave, so the drain stopped")
     admin.clicks_on("#drain .buttons button")
-    expect(admin.page.locator(".page-header")).to_contain_text("Up")
+    expect(admin.page.locator(".glance-headline")).to_contain_text("Up")
 
 
 def find_why_a_machine_moved(admin):

@@ -66,7 +66,7 @@ def test_open_pages_say_the_same_as_new_ones_after_a_node_has_failed(
     before = {place: page.evaluate(CONTENT) for place, page in pages.items()}
     fail_node()
     fresh.goto(f"{CLUSTER}nodes/{NODE}")
-    expect(fresh.locator("#main .page-header")).to_contain_text("Down")
+    expect(fresh.locator(".glance-headline")).to_contain_text("Down")
     for place, page in pages.items():
         for _ in range(100):
             fresh.goto(f"{CLUSTER}{place}")
