@@ -125,6 +125,8 @@ def branch(request: UserRequest, access: ClusterAccess) -> HttpResponse:
 def selection(request: UserRequest, access: ClusterAccess) -> HttpResponse:
     """Return details and actions of the selected objects as fragments."""
     at = positions.now([access.cluster.pk])  # lets the page recognise a frame that is newer than this answer
+    if not access.moment:  # so that the details can use what was computed since the last change
+        load_state_once(access.cluster)
     kind = request.GET.get("kind", "")
     listed = request.GET.get("list", kind)  # the board of nodes selects roles
     selected = selected_ids(request, access.cluster, kind, "sel")

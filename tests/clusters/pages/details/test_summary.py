@@ -168,3 +168,9 @@ def test_a_name_that_looks_like_a_placeholder_stays_text(cluster, bob):
     node = state_of(cluster).find(Node, state_of(cluster).find(VirtualMachine, "dc-02").owner)
     sample_cluster.store(cluster, instead=(replace(node, name="<i>%(link)s"),))
     assert ">&lt;i&gt;%(link)s</a>" in bob.get("/clusters/ams/roles/dc-02").text
+
+
+def test_a_selection_uses_the_problems_that_the_page_has_computed(bob, django_assert_max_num_queries):
+    bob.get("/clusters/ams/roles/")
+    with django_assert_max_num_queries(20):
+        assert "Running on" in bob.get("/clusters/ams/selection/?kind=role&sel=dc-02").text
