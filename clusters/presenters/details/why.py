@@ -69,9 +69,11 @@ def moves(
     cluster: Cluster, kind: str, key: str, names: Mapping[str, str], cause: str = "", limit: int = MAX_MOVES
 ) -> tuple[PastMove, ...]:
     """Return the last moves of an object, newest first."""
-    changes = transitions(cluster, kind, key, cause).order_by("-at", "-id")[:limit]
-    moved_at = transitions(cluster, kind, key).order_by("-at").values_list("at", flat=True)[: 2 * limit]
-    migrations = with_ends(_migrations(cluster, kind, key, 2 * limit), moved_at)
+    recent = list(transitions(cluster, kind, key).order_by("-at", "-id")[: 2 * limit])
+    changes = list(transitions(cluster, kind, key, cause).order_by("-at", "-id")[:limit]) if cause else recent[:limit]
+    if not changes:
+        return ()
+    migrations = with_ends(_migrations(cluster, kind, key, 2 * limit), (change.at for change in recent))
     return tuple(present_move(transition, names, method_at(migrations, transition.at)) for transition in changes)
 
 
