@@ -62,7 +62,7 @@ def find_why_a_machine_moved(admin):
     admin.begins_at(f"{AMSTERDAM}/roles/")
     admin.filters("PRINT-01")
     admin.clicks_on(admin.row("PRINT-01"))
-    admin.sees("Reason: “Test”", "#details", within_seconds=180)
+    admin.sees("requested by admin. Test", "#details", within_seconds=180)
 
 
 def migrate_one_machine(admin):

@@ -25,10 +25,11 @@ OTHERS = (
     "settings/SQL-PROD-01",
     "evacuate/CSV-PROD-01",
 )
-# Times, and the order of lines that users can move, may differ.
+# Times, what a page loads later, and the order of lines that users can move, may differ.
 CONTENT = """() => {
   const main = document.getElementById('main').cloneNode(true);
-  for (const part of main.querySelectorAll('time, noscript, .forecast-panel, [data-counts]')) part.remove();
+  const loadedLater = '.forecast-panel, [data-counts], [data-readings], #picture';
+  for (const part of main.querySelectorAll(`time, noscript, ${loadedLater}`)) part.remove();
   for (const list of main.querySelectorAll('[data-order]'))
     list.append(...[...list.children].sort((a, b) => a.dataset.name.localeCompare(b.dataset.name)));
   return main.textContent.replace(/\\s+/g, ' ');
