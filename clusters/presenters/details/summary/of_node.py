@@ -12,7 +12,7 @@ from clusters.domain.items import ClusterInfo, Interface, Node, VolumeAccess, ke
 from clusters.domain.placement.failover_load import failover_loads
 from clusters.domain.placement.host_memory import doubtful_mb
 from clusters.domain.state import State
-from clusters.domain.states import REDIRECTED_BY_DESIGN, AccessState, NetworkState, RoleState
+from clusters.domain.states import REDIRECTED_BY_DESIGN, AccessState, NetworkState, NodeState, RoleState
 from clusters.presenters.actions.links import properties_url
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
@@ -84,6 +84,8 @@ def _headline(subject: TabSubject) -> Headline:
     mark = excused_nodes(subject.cluster).get(node.id) or states.node_mark(node)
     roles = [role for role in shown_roles(subject.state) if role.owner == node.id]
     remarks = list(_connections(subject.state, node.id))
+    if not roles and node.state is NodeState.UNKNOWN:  # it may run roles whose owner is not known
+        return Headline(mark, Phrase(mark.word), tuple(remarks))
     if not roles:
         return Headline(mark, Phrase(mark.word), (Phrase(_("No roles")), *remarks))
     down = {role.id for role in down_roles(subject.cluster)}

@@ -93,10 +93,11 @@ def _incident(subject: TabSubject) -> Incident | None:
     """
     role: Role = subject.item
     causes = open_causes(subject.cluster)
-    rows = [row for cause in causes for row in cause.rows if _is_own(subject, row) and row.rule != RuleCode.DRIFT]
+    open_rows = [row for cause in causes for row in cause.rows]
+    rows = [row for row in open_rows if _is_own(subject, row) and row.rule != RuleCode.DRIFT]
     rows += (cause.rows[0] for cause in causes if any(down.id == role.id for down in cause.down))
     if role.status in UNOBSERVED:
-        rows += (row for cause in causes for row in cause.rows if (row.kind, row.key) == (Node.kind, role.owner))
+        rows += (row for row in open_rows if (row.kind, row.key) == (Node.kind, role.owner))
     return min(rows, key=lambda row: row.cause_ended_at is not None, default=None)
 
 

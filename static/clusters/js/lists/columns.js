@@ -12,7 +12,7 @@ window.clusterConsole.eachPage(({ listen }) => {
       box.checked = getComputedStyle(heads[box.dataset.column - 1]).display !== 'none';
   };
 
-  /* A click on a heading loads the page again, and that column may be beyond the right edge. */
+  /* A click on a heading shows the page anew, and that column may be beyond the right edge. */
   const sorted = document.querySelector('.header-row [aria-sort]');
   if (sorted && new URLSearchParams(location.search).has('sort'))
     sorted.scrollIntoView({ block: 'nearest', inline: 'nearest' });

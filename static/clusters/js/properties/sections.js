@@ -62,7 +62,7 @@
     const field = target === dialog && searched && dialog.querySelector('[data-find-setting]');
     if (field) find((field.value = searched));
   });
-  /* A pencil or an address names the setting that it changes. The focus comes last: htmx sets it, too. */
+  /* A button or an address names the setting that it changes. The focus comes last: htmx sets it, too. */
   document.addEventListener('htmx:afterSettle', ({ detail }) => {
     const form = detail.target === dialog && dialog.querySelector('form.properties');
     if (form) showSetting(detail.requestConfig?.elt?.dataset.setting ?? form.dataset.opensAt);

@@ -28,7 +28,7 @@ OTHERS = (
 # Times, what a page loads later, and the order of lines that users can move, may differ.
 CONTENT = """() => {
   const main = document.getElementById('main').cloneNode(true);
-  const loadedLater = '.forecast-panel, [data-counts], [data-readings], #picture';
+  const loadedLater = '.forecast-panel, [data-counts], #picture';
   for (const part of main.querySelectorAll(`time, noscript, ${loadedLater}`)) part.remove();
   for (const list of main.querySelectorAll('[data-order]'))
     list.append(...[...list.children].sort((a, b) => a.dataset.name.localeCompare(b.dataset.name)));

@@ -292,3 +292,16 @@ def test_a_phone_closes_the_tree_and_begins_at_the_top(sign_in):
     go_to(page, f"{CLUSTER}events/", "Cluster Events")
     expect(page.locator("#tree")).not_to_have_attribute("data-open", "")
     assert page.evaluate("scrollY") == 0
+
+
+def test_a_page_that_never_comes_says_that_it_waits_and_then_that_it_failed(sign_in):
+    page = sign_in()
+    page.add_init_script("""const later = window.setTimeout;
+        const SHORTER = { 10000: 300, 60000: 3000 };
+        window.setTimeout = (run, pause, ...values) => later(run, SHORTER[pause] ?? pause, ...values);""")
+    opened(page).route(f"**{DISKS}", lambda route: None)
+    link(page, DISKS).click()
+    for message in ("Still waiting for the console", "The console did not respond."):
+        expect(page.locator("#band")).to_contain_text(message, use_inner_text=True)
+    assert page.url.endswith(ROLES)
+    expect(link(page, DISKS)).not_to_have_attribute("aria-busy", "true")

@@ -9,6 +9,7 @@ from django.template.loader import render_to_string
 
 from clusters.domain.commands import PauseNode
 from clusters.domain.items import Disk, Node
+from clusters.domain.states import NodeState
 from clusters.models import Cluster
 from clusters.presenters.current_state import load_state_once, state_of
 from clusters.presenters.details.details import details
@@ -174,3 +175,9 @@ def test_a_selection_uses_the_problems_that_the_page_has_computed(bob, django_as
     bob.get("/clusters/ams/roles/")
     with django_assert_max_num_queries(20):
         assert "Running on" in bob.get("/clusters/ams/selection/?kind=role&sel=dc-02").text
+
+
+@pytest.mark.parametrize(("state", "is_said"), [(NodeState.UP, True), (NodeState.UNKNOWN, False)])
+def test_an_unknown_node_is_not_said_to_have_no_roles(cluster, state, is_said):
+    sample_cluster.store(cluster, instead=(Node("empty", "EMPTY", state=state),))
+    assert ("No roles" in shown(summary("EMPTY", "node").summary)) is is_said
