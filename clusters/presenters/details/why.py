@@ -1,15 +1,20 @@
 """Moves of an object, each with its cause, evidence and user."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import cache
+from typing import Any, TypeVar
 
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from clusters.domain.keys import Key
 from clusters.domain.observing.move_methods import MOVE_STATUSES, Method
+from clusters.ledger.identities import since_beginning
 from clusters.models import Cluster, Operation, Transition
+from clusters.models.query_internals import Prepared
+from clusters.presenters.current_state import moment_of
 from clusters.presenters.past_records import happened_to
 from clusters.presenters.words import values
 from clusters.presenters.words.actions import operation_label
@@ -17,6 +22,8 @@ from clusters.presenters.words.durations import duration
 from clusters.presenters.words.requesters import with_token
 from clusters.presenters.words.sentences import sentence
 from clusters.presenters.words.verdict import METHODS
+
+Row = TypeVar("Row")
 
 MAX_MOVES = 200
 MAX_MOVE_DURATION = timedelta(hours=1)
@@ -59,6 +66,25 @@ def changes_of(cluster: Cluster, kind: str, key: str) -> QuerySet[Transition]:
     return Transition.objects.filter(happened_to(cluster, Key(kind, key)), cluster=cluster, kind=kind, key=key)
 
 
+def read_changes(
+    cluster: Cluster, key: Key, narrow: Callable[[QuerySet[Transition], Key, int], QuerySet[Any, Row]], limit: int
+) -> list[Row]:
+    """Return what `narrow` selects from `changes_of`. Each selection in a list needs this, so its SQL is built once."""
+    if moment_of(cluster):
+        return list(narrow(changes_of(cluster, key.kind, key.id), key, limit))
+    return _prepared(narrow, key.kind, limit)(cluster.pk, key.id)
+
+
+@cache
+def _prepared(narrow: Callable[..., QuerySet[Any, Any]], kind: str, limit: int) -> Prepared[Any]:
+    def build(cluster_id: int, object_id: str) -> QuerySet[Any, Any]:
+        key = Key(kind, object_id)
+        changes = Transition.objects.filter(since_beginning(cluster_id, key), cluster_id=cluster_id)
+        return narrow(changes.filter(kind=kind, key=object_id), key, limit)
+
+    return Prepared(build)
+
+
 def transitions(cluster: Cluster, kind: str, key: str, cause: str = "") -> QuerySet[Transition]:
     """Return the changes of an object's owner node, for all causes or for one."""
     changes = changes_of(cluster, kind, key).filter(what="owner")
@@ -81,12 +107,15 @@ Migrations = tuple[tuple[datetime, datetime | None, str], ...]
 """Start, end and status of each migration, newest first. The end is None while it is in progress."""
 
 
+def _move_statuses(changes: QuerySet[Transition], key: Key, limit: int) -> QuerySet[Any, tuple[datetime, str, str]]:
+    found = changes.filter(Q(after__in=MOVE_STATUSES) | Q(before__in=MOVE_STATUSES), what="status")
+    return found.order_by("-at", "-id").values_list("at", "before", "after")[:limit]
+
+
 def _migrations(cluster: Cluster, kind: str, key: str, limit: int) -> Migrations:
-    changes = changes_of(cluster, kind, key).filter(what="status")
-    changes = changes.filter(Q(after__in=MOVE_STATUSES) | Q(before__in=MOVE_STATUSES)).order_by("-at", "-id")
     migrations: list[tuple[datetime, datetime | None, str]] = []
     end = None
-    for at, before, after in changes.values_list("at", "before", "after")[:limit]:
+    for at, before, after in read_changes(cluster, Key(kind, key), _move_statuses, limit):
         if after in MOVE_STATUSES:
             migrations.append((at, end, after))
         end = at if before in MOVE_STATUSES else None

@@ -6,12 +6,20 @@ from dataclasses import astuple, replace
 
 import pytest
 
+from clustermgr.backends.pacemaker.libvirt.readings import guest_addresses
+from clusters.contract.backend import Refused
 from clusters.domain.commands import MoveRole, StartRole
+from clusters.domain.operations import Phase
+from tests.lab import test_backend
 from tests.lab.cluster.plan import HOSTS, number
-from tests.lab.conftest import owner_node
+from tests.lab.conftest import UNLIMITED, owner_node
 from tests.lab.guest.debian_guest import MAX_SECONDS
+from tests.lab.machines.test_cloning import PATIENCE
+from tests.lab.machines.test_machine_actions import is_clean, machine
+from tests.lab.test_backend import ended, until
 from vms.domain import commands
 from vms.domain.items import OfflineAction
+from vms.screens.thumbnails import thumbnail
 
 pytestmark = [pytest.mark.lab, pytest.mark.timeout(2400)]  # the first test may build the image
 
@@ -52,6 +60,51 @@ async def test_a_live_migration_keeps_the_guest_on_the_network(lab, act, guest):
     with stays_well(guest, boots=False) as answered:
         assert (await act(commands.LiveMigrate("web", target))).owner == target
     assert answered.count(False) <= MAX_LOST_PINGS
+
+
+async def test_the_screen_has_a_picture_until_the_guest_has_shut_down(lab, connect, act, guest, tmp_path, monkeypatch):
+    async def read(name):
+        pixels = await backend.read_screen("web", (await backend.observe("")).state)
+        (tmp_path / f"{name}.png").write_bytes(thumbnail(pixels))
+        assert len(set(pixels.data[0::4])) > 1, "the screen has no text"
+
+    monkeypatch.setattr(test_backend, "MAX_OBSERVATIONS", PATIENCE)
+    backend, source, target = connect(), owner_node(lab, "web"), other_node(lab)
+    with stays_well(guest, boots=True):
+        await read("running")
+        lab.limit_migrations("web", source, "1")
+        await backend.submit("migrate", commands.LiveMigrate("web", target))
+        await until(backend, lambda seen: bool(machine(seen, "web").migration_progress))
+        await read("migrating")
+        lab.limit_migrations("web", source, UNLIMITED)
+        assert (await until(backend, ended("migrate")))[-1].tasks["migrate"].phase is Phase.SUCCEEDED
+        await until(backend, is_clean(lab))
+        await act(commands.ShutDownMachine("web"))
+        with pytest.raises(Refused, match="screen-not-on-node"):
+            await read("off")
+        await act(StartRole("web"))
+    await backend.close()
+
+
+async def test_the_address_stays_while_the_guest_agent_is_late(connect, guest, monkeypatch):
+    async def ask(*arguments):
+        replies.append(await ask_agent(*arguments))
+        return replies[-1]
+
+    monkeypatch.setattr(test_backend, "MAX_OBSERVATIONS", PATIENCE)
+    replies, ask_agent = [], guest_addresses._ask
+    monkeypatch.setattr(guest_addresses, "_ask", ask)
+    backend = connect()
+    await until(backend, lambda seen: machine(seen, "web").ip_addresses == (guest.address,))
+    guest.run("systemctl kill --signal=STOP qemu-guest-agent")
+    replies.clear()
+    try:
+        seen = await until(backend, lambda seen: None in replies)
+        seen.append(await backend.observe(""))
+    finally:
+        guest.run("systemctl kill --signal=CONT qemu-guest-agent")
+    assert {machine(one, "web").ip_addresses for one in seen} == {(guest.address,)}
+    await backend.close()
 
 
 async def test_a_quick_migration_sets_the_clock(lab, act, guest):

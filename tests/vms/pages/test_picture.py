@@ -12,6 +12,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from clustermgr.walls.models import Wall
 from clusters.contract.backend import Pixels, Refused
 from clusters.domain.faults import FaultType
 from clusters.domain.items import ActiveFault, key_of
@@ -27,6 +28,7 @@ from clusters.presenters.current_state import at_moment
 from clusters.presenters.details.details import find_subject
 from tests.fixtures.pages import _browser
 from tests.support import sample_cluster
+from tests.walls.live.test_screens import pair
 from vms.domain.items import Heartbeat, Power, VirtualMachine
 from vms.presenters.picture import present_picture
 from vms.presenters.simulated_screen import simulated_screen
@@ -99,6 +101,14 @@ def test_the_permission_is_checked_also_for_a_shared_picture(alice, bob, charlie
     assert "png" in alice.get(URL).json()
     Grant.objects.filter(user__username="alice").update(tier=Grant.Tier.READER)
     assert [client.get(URL).status_code for client in (alice, bob, charlie, Client())] == [403, 403, 404, 302]
+    assert audited() == [("alice", "DC-01")]
+
+
+def test_the_display_of_a_wall_gets_no_picture(alice, real):
+    display = pair(Wall.objects.create(name="Operations room", slug="room"))
+    assert "png" in alice.get(URL).json()
+    assert display.get("/wall/room/").status_code == 200
+    assert "login" in display.get(URL).headers["Location"]
     assert audited() == [("alice", "DC-01")]
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from clusters.domain.items import Role
@@ -10,11 +11,12 @@ from clusters.domain.observing.move_methods import Method
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.values.role_statuses import RoleStatus
 from clusters.ledger.identities import since_beginning
+from clusters.models import Transition
 from clusters.presenters.current_state import moment_of
 from clusters.presenters.details.details import TabSubject
 from clusters.presenters.details.summary.parts import LastEvent
 from clusters.presenters.details.usage_events import request_text, state_text, unrequested
-from clusters.presenters.details.why import PastMove, changes_of, moves
+from clusters.presenters.details.why import PastMove, moves, read_changes
 from clusters.presenters.past_records import operation_then, requested
 from clusters.presenters.words import states
 from clusters.presenters.words.durations import duration
@@ -83,11 +85,14 @@ def _requests(subject: TabSubject, without: set[int | None]) -> Iterator[LastEve
         yield LastEvent(operation.submitted_at, f"{text}.", operation.reason)
 
 
-def _changes(subject: TabSubject) -> Iterator[LastEvent]:
-    changes = unrequested(changes_of(subject.cluster, subject.kind, subject.id), Key(subject.kind, subject.id))
+def _newest_states(changes: QuerySet[Transition], key: Key, limit: int) -> QuerySet[Transition]:
     # A role reports a failure both as its state and as its status.
-    own = changes.filter(what="status" if subject.kind == Role.kind else "state")
-    for change in own.order_by("-at", "-id")[:MAX_EVENTS]:
+    own = unrequested(changes, key).filter(what="status" if key.kind == Role.kind else "state")
+    return own.order_by("-at", "-id")[:limit]
+
+
+def _changes(subject: TabSubject) -> Iterator[LastEvent]:
+    for change in read_changes(subject.cluster, Key(subject.kind, subject.id), _newest_states, MAX_EVENTS):
         runs_again = subject.kind == Role.kind and subject.item.status in RUNS
         text = (
             _("%(state)s. It runs again.") % {"state": state_text(change)} if runs_again else f"{state_text(change)}."

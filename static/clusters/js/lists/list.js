@@ -102,7 +102,7 @@
         requested = [...outdatedParts];
       if (!timer && !mustRepeat) outdatedParts.clear();
       if (requested.includes('actions')) areActionsCurrent = true;
-      for (const id of requested) replace(parts.getElementById(id));
+      replaceParts(parts, requested);
       if (requested.includes('details'))
         window.clusterConsole.catchUp?.(parts.getElementById('selection-at').dataset.position);
       lastState = stateOfSelection();
@@ -143,7 +143,12 @@
     });
     const now = document.getElementById(part.id);
     window.htmx.process(now);
-    window.htmx.trigger(now, 'htmx:afterSettle', {});
+    return now;
+  };
+  /* Listeners measure the page, so all parts are replaced before the first of them runs. */
+  const replaceParts = (source, ids) => {
+    const replaced = ids.map((id) => replace(source.getElementById(id)));
+    for (const part of replaced) if (part) window.htmx.trigger(part, 'htmx:afterSettle', {});
   };
   const load = (delay = 0, parts = ['details', 'actions']) => {
     for (const part of parts) outdatedParts.add(part);
@@ -387,7 +392,7 @@
       return;
     } /* otherwise, the next click would simulate a failure of the previous target */
     const fresh = new DOMParser().parseFromString(text, 'text/html');
-    for (const part of ['faults', 'forecast']) replace(fresh.getElementById(part));
+    replaceParts(fresh, ['faults', 'forecast']);
     checkSelection(); /* a frame may have arrived before this answer */
   };
   /* A filter changes only the rows and keeps the selection, also in the address. If all objects that matched the previous
