@@ -182,7 +182,7 @@ def find_redirected_volumes(admin):
     admin.has_requested("amsterdam", "redirect-on", "disk", "CSV-SQL-01")
     admin.begins_at("/")
     admin.clicks_on("#line-amsterdam [role=rowheader] a")
-    admin.sees("CSV-SQL-01: Redirected access")
+    admin.sees("The volume CSV-SQL-01 is in redirected access")
 
 
 def adopt_settings_changed_outside(admin):
@@ -208,7 +208,7 @@ def start_after_a_power_cut(admin):
     """Start all nodes and roles after a power cut"""
     admin.has_requested("utrecht", "stop-cluster", "cluster", "self", typed="UTR-CLUSTER01")
     admin.begins_at("/clusters/utrecht/")
-    admin.sees("0 of 2 up", within_seconds=180)
+    admin.sees("All roles have stopped.", within_seconds=180)
     admin.uses("start-cluster")
     admin.confirms()
 

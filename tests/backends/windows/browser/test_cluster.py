@@ -94,6 +94,8 @@ def test_failures_appear_on_open_pages_and_in_alerts(sign_in, lab, webhook):
 
     page.goto("/clusters/rtm/roles/")
     page.get_by_role("row").filter(has_text="dc01").dblclick()
+    expect(page.locator("#main")).to_have_attribute("data-one", re.compile("."))  # the list has the name, too
+    expect(page.locator("html[data-selection]")).to_have_count(0)
     while not any("Files" in steps[0][1] for node in lab.nodes.values() for steps in list(node.calls)):
         page.wait_for_timeout(200)  # only an open machine causes this read
     shows(page, "machine", "dc01")
