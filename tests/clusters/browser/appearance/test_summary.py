@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 pytestmark = pytest.mark.browser
 
 LAPTOP = (1366, 768)
+PANELS = ("Failover", "Hardware")
 MEASURE = """() => {
   const box = (selector) => document.querySelector(selector).getBoundingClientRect();
   const isInSight = (row) => {
@@ -35,3 +36,10 @@ def test_the_busiest_machines_of_a_node_come_first(sign_in):
     expect(figures).to_have_count(6)
     shown = [int(text.rstrip(" %")) for text in figures.all_text_contents()]
     assert shown == sorted(shown, reverse=True)
+
+
+def test_panels_beside_each_other_begin_at_the_same_height(sign_in):
+    page = sign_in((1920, 1080))
+    page.goto("/clusters/amsterdam/roles/APP-PROD-01")
+    panels = (page.locator(".summary .panel", has=page.get_by_role("heading", name=name)) for name in PANELS)
+    assert len({panel.bounding_box()["y"] for panel in panels}) == 1
