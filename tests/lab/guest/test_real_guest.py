@@ -12,7 +12,7 @@ from clusters.domain.commands import MoveRole, StartRole
 from clusters.domain.operations import Phase
 from tests.lab import test_backend
 from tests.lab.cluster.plan import HOSTS, number
-from tests.lab.conftest import UNLIMITED, owner_node
+from tests.lab.conftest import owner_node
 from tests.lab.guest.debian_guest import MAX_SECONDS
 from tests.lab.machines.test_cloning import PATIENCE
 from tests.lab.machines.test_machine_actions import is_clean, machine
@@ -76,8 +76,8 @@ async def test_the_screen_has_a_picture_until_the_guest_has_shut_down(lab, conne
         await backend.submit("migrate", commands.LiveMigrate("web", target))
         await until(backend, lambda seen: bool(machine(seen, "web").migration_progress))
         await read("migrating")
-        lab.limit_migrations("web", source, UNLIMITED)
-        assert (await until(backend, ended("migrate")))[-1].tasks["migrate"].phase is Phase.SUCCEEDED
+        await backend.cancel("migrate")  # a slow migration that ends can damage this guest: see `limit_migrations`
+        assert (await until(backend, ended("migrate")))[-1].tasks["migrate"].phase is Phase.CANCELLED
         await until(backend, is_clean(lab))
         await act(commands.ShutDownMachine("web"))
         with pytest.raises(Refused, match="screen-(not-on-node|machine-unknown)"):
