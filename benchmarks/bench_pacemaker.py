@@ -97,7 +97,8 @@ def output_for(text: str) -> tuple[dict[str, Any], dict[tuple[str, ...], Finishe
         crm_mon_s, status = program(MONITOR, file)
         cibadmin_s, configuration = program(CIB, file)
     figures = {"cib_mb": round(len(configuration.out) / 1e6, 1)}
-    output = {MONITOR: status, CIB: configuration, STAMP: _stamp(configuration), STATUS: _status(configuration)}
+    output: dict[tuple[str, ...], Finished] = {MONITOR: status, CIB: configuration}
+    output |= {STAMP: _stamp(configuration), STATUS: _status(configuration)}
     return {**figures, "crm_mon_s": crm_mon_s, "cibadmin_s": cibadmin_s}, output
 
 

@@ -7,20 +7,15 @@ import re
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from functools import cached_property
-from pathlib import Path
 
 from benchmarks.bench_pacemaker import output_for
+from benchmarks.support import prepared_corosync
 from benchmarks.support.cib import cib, with_operation
-from clustermgr.backends.pacemaker.observing.queries import MONITOR
+from benchmarks.support.prepared_hosts import PreparedHosts
+from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF, LINKS, MONITOR, QUORUM
 from clusters.contract.ssh.transport import Finished
 
-DEFINITION = (
-    "<domain><name>{0}</name><memory>1048576</memory><devices><disk><source file='/srv/{0}/disk.qcow2'/>"
-    "<target dev='vda'/></disk></devices></domain>"
-)
-NODE_INFO = "CPU(s): 64\nMemory size: 1073741824 KiB\n"
 TIMES = re.compile(r'(last_updated|last_update time)="[^"]*"')
-BUSY_NS_PER_SECOND = 100_000_000
 Output = dict[tuple[str, ...], Finished]
 
 
@@ -35,6 +30,9 @@ class PreparedCluster:
         self._now = now
         self._changes = 0
         self._output = self._running
+        self._corosync = {node: self._corosync_on(node) for node in self.nodes}
+        self._hosts = PreparedHosts(self._machines, self._machines_on, now)
+        self.unanswered: set[str] = set()
 
     @cached_property
     def _stopped(self) -> Output:
@@ -50,26 +48,24 @@ class PreparedCluster:
         }
 
     def answer(self, node: str, argv: Sequence[str], stdin: str = "") -> Finished:
+        """Return the result of a program. One that has no prepared answer fails, and is added to `unanswered`."""
         if tuple(argv) == MONITOR:
             now = self._now().isoformat(" ", "seconds")
             return Finished(0, TIMES.sub(rf'\1="{now}"', self._output[MONITOR].out), "")
-        if argv[-1] == "needs":
-            paths = "\n".join(line.removeprefix("path ") for line in stdin.splitlines() if line.startswith("path "))
-            parts = node, paths, *[""] * 5, "1 1 0:50 / /srv rw - nfs4 files:/vms rw", *[""] * 5
-            return Finished(0, "".join(f"{part}\0" + "0\0" for part in parts), "")
-        if "domstats" in argv:
-            return Finished(0, self._statistics(node), "")
-        if "nodeinfo" in argv:
-            return Finished(0, NODE_INFO, "")
-        if "dumpxml" in argv or argv[-1].endswith(".xml"):
-            return Finished(0, DEFINITION.format(Path(argv[-1]).stem), "")
-        if "as-root" in argv or argv[0] in ("df", "find", "mountpoint"):
-            return Finished(0, "9000 900" if "--output=size,used" in argv else "", "")
-        return self._output.get(tuple(argv), Finished(1, "", "not measured"))
+        if known := self._output.get(tuple(argv)) or self._corosync[node].get(tuple(argv)):
+            return known
+        if (text := self._hosts.answer(node, argv, stdin)) is not None:
+            return Finished(0, text, "")
+        self.unanswered.add(" ".join(argv))
+        return Finished(1, "", "not measured")
 
-    def _statistics(self, node: str) -> str:
-        busy_ns = int(self._now().timestamp() % 1_000_000 * BUSY_NS_PER_SECOND)
-        figures = f"  state.state=1\n  balloon.maximum=1048576\n  vcpu.current=1\n  vcpu.0.time={busy_ns}\n"
+    def _corosync_on(self, node: str) -> Output:
+        return {
+            QUORUM: Finished(0, prepared_corosync.quorum(self.nodes, node), ""),
+            LINKS: Finished(0, prepared_corosync.links(self.nodes, node), ""),
+            COROSYNC_CONF: Finished(0, prepared_corosync.configuration(self.nodes), ""),
+        }
+
+    def _machines_on(self, node: str) -> list[str]:
         here = self._machines[self.nodes.index(node) :: len(self.nodes)]
-        running = (name for name in here if name != "vm0" or self._changes % 2 == 0)
-        return "".join(f"Domain: '{name}'\n{figures}\n" for name in running)
+        return [name for name in here if name != "vm0" or self._changes % 2 == 0]
