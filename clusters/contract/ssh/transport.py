@@ -1,7 +1,7 @@
 """Runs programs on a node, and connects to its ports, locally or over SSH.
 
 A program is a list of arguments. SSH transfers a single command line, so the arguments are quoted once, there; a shell
-never interprets them.
+never interprets them. A `Query` shares a shell with others, and every other program gets a session of its own.
 """
 
 import asyncio
@@ -27,6 +27,8 @@ from clusters.contract.ssh.errors import (
 )
 from clusters.contract.ssh.ports import PortStream, open_local_port, open_port
 from clusters.contract.ssh.sessions import ENVIRONMENT, Process, Sessions, StillHanging, close_when_open, start_program
+from clusters.contract.ssh.shell import ReplyTooLong
+from clusters.contract.ssh.shell_pool import ShellPool
 
 T = TypeVar("T")
 Chunks = Callable[[bytes], Awaitable[None]]
@@ -36,6 +38,16 @@ MAX_LINE_BYTES = 4096  # of a permanent program
 CHUNK_BYTES = 256 * 1024
 FOLLOW_START_SECONDS = 10.0  # within which a permanent program must have started
 SIGNAL_CODES = range(129, 160)  # exit codes of programs that a signal ended; Pacemaker and virsh do not use them
+
+
+class Query(tuple[str, ...]):
+    """The arguments of a program that only reads and leaves no process behind. It is repeated if its shell ends."""
+
+    __slots__ = ()
+
+
+def query(*argv: str) -> Query:
+    return Query(argv)
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,6 +149,7 @@ class Ssh:
         self.address = address
         self._connection = Connection(node, address, through, secrets)
         self._sessions = Sessions(self._connection)
+        self._shells = ShellPool(node, self._sessions)
 
     async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
         """Run a program and wait for its end. The deadline includes connecting. The node ends the program after it."""
@@ -181,19 +194,34 @@ class Ssh:
 
     async def close(self) -> None:
         """Close the connection, and that to the jump host if nothing else uses it."""
+        await self._shells.close()
         await self._connection.close()
         await self._sessions.close()
 
     async def _run(self, argv: Sequence[str], deadline_s: float, stdin: str) -> Finished:
         try:
-            async with self._sessions.run(argv, deadline_s) as process:
-                return await _communicate(self.node, process, stdin)
+            if isinstance(argv, Query) and not stdin:
+                return await self._run_query(argv, deadline_s)
+            return await self._run_in_session(argv, deadline_s, stdin)
+        except ReplyTooLong as error:
+            raise TooMuchOutput(self.node, bytes=MAX_OUTPUT_BYTES) from error
         except StillHanging as hanging:
             raise TimedOut(self.node, program=argv[0], seconds=f"{deadline_s:.1f}") from hanging
         except asyncssh.ChannelOpenError as error:
             raise TooFewSessions(self.node) from error
         except (asyncssh.Error, OSError) as error:
             raise NotReached(self.node, reason=error_text(error)) from error
+
+    async def _run_query(self, argv: Query, deadline_s: float) -> Finished:
+        if result := await self._shells.run(argv, deadline_s, MAX_OUTPUT_BYTES):
+            return Finished(*result)
+        finished = await self._run_in_session(argv, deadline_s, "")
+        self._shells.grow()
+        return finished
+
+    async def _run_in_session(self, argv: Sequence[str], deadline_s: float, stdin: str) -> Finished:
+        async with self._sessions.run(argv, deadline_s) as process:
+            return await _communicate(self.node, process, stdin)
 
 
 async def within(deadline_s: float, work: Awaitable[T], node: str, argv: Sequence[str]) -> T:
