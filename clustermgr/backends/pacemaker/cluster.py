@@ -1,7 +1,7 @@
 """The connections to a Pacemaker cluster, its last observation, and the questions that it answers."""
 
 import asyncio
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -42,6 +42,12 @@ NOTIFYING_NODES = 2  # every node reports every change; the second takes over if
 
 def wall_time() -> datetime:
     return datetime.now(UTC)
+
+
+def _same_partition(answers: Mapping[str, View], chosen: ChosenView | None) -> set[str]:
+    """Return the nodes that answer and are members of the observed cluster. Only their logs show its changes."""
+    members = {node.name for node in chosen.view.monitor.nodes if node.online} if chosen else set()
+    return members & answers.keys()
 
 
 class ObservedCluster:
@@ -90,6 +96,7 @@ class ObservedCluster:
             chosen = choose_view(list(answers.values()), self._newest_config, not errors, self._executor.trusted_node)
             if chosen is None or with_several_owners(chosen.view) <= known:
                 break
+        self._notifications.take_silent(self.transports.keys() - _same_partition(answers, chosen))
         return answers, errors, chosen
 
     async def _store(self, chosen: ChosenView, answers: dict[str, View]) -> None:

@@ -206,6 +206,7 @@ class Libvirt:
             origin={**observation.origin, **origins(self._machines.values(), observation.state)},
             readings=self._traffic.complete(readings, subjects, by_id, self._now()),
         )
+        self._notifications.take_silent(errors)
         return self._paced(observation)
 
     async def _in_outage(self, observation: Observation, outage: Outage, unreachable: set[str]) -> Observation:
@@ -241,6 +242,7 @@ class Libvirt:
         domains = [member.domain for member in members]
         formats = configured_formats(domains) if all(domains) else None
         self._offers.notice_hosts(readers)
+        self._offers.notice_mounts(offered_items.mounts_of(state))
         self._offers.begin(offered_items.shared_volumes(state), readers, definition_files(members), formats)
         return state
 

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import named_format, read_image
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clusters.contract.backend import Refused
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 from clusters.domain.messages import say
 
 IMAGE_INFO = ("qemu-img", "info", "--force-share", "--output=json")
@@ -23,7 +23,7 @@ def configured_formats(domains: Iterable[Domain | None]) -> Mapping[str, str]:
 
 def info_command(path: str, kind: str) -> tuple[str, ...]:
     """Return the program that describes a disk image. Without `kind`, the content shows the format."""
-    return (*IMAGE_INFO, *(("-f", kind) if kind else ()), path)
+    return query(*IMAGE_INFO, *(("-f", kind) if kind else ()), path)
 
 
 async def format_of_unused(path: str, host: Transport) -> str:

@@ -226,14 +226,13 @@ def read_nodeinfo(text: str) -> tuple[int, int]:
     return int(cpus[1]) if cpus else 0, int(memory[1]) // 1024 if memory else 0
 
 
-def read_load(cpu: str, memory: str, at: datetime) -> Load:
+def read_load(text: str, at: datetime) -> Load:
     """Read the output of `virsh nodecpustats` and `virsh nodememstats`. Caches do not count as used memory."""
-    spent = _figures(cpu)
-    kib = _figures(memory)
-    busy = [spent.get("user"), spent.get("system")]
-    free = kib.get("free", 0) + kib.get("buffers", 0) + kib.get("cached", 0)
-    knows = {"total", "free"} <= kib.keys()
-    return Load(at, _sum(busy), _mb(max(0, kib["total"] - free)) if knows else None)
+    figures = _figures(text)
+    busy = [figures.get("user"), figures.get("system")]
+    free_kib = figures.get("free", 0) + figures.get("buffers", 0) + figures.get("cached", 0)
+    knows = {"total", "free"} <= figures.keys()
+    return Load(at, _sum(busy), _mb(max(0, figures["total"] - free_kib)) if knows else None)
 
 
 def _figures(text: str) -> dict[str, int]:

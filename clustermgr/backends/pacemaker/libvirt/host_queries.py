@@ -2,31 +2,40 @@
 
 import contextlib
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from clustermgr.backends.pacemaker.libvirt.checks.responses import Responses
+from clustermgr.backends.pacemaker.libvirt.definition_queries import read_definition, read_definitions
 from clustermgr.backends.pacemaker.libvirt.domain_stats import MigrationJob, read_domstats, read_job, read_nodeinfo
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.machines import Host
 from clustermgr.backends.pacemaker.libvirt.readings.blackouts import Blackouts
 from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import GuestAgents
-from clustermgr.backends.pacemaker.libvirt.readings.host_loads import RegularQuery, query_load, query_transferred
-from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, LONG_AGO, MAX_CONFIGURATIONS, read_machine
+from clustermgr.backends.pacemaker.libvirt.readings.host_loads import (
+    LOAD_AGE,
+    TRANSFERRED_AGE,
+    RegularQuery,
+    query_load,
+    query_transferred,
+)
+from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, LONG_AGO, MAX_CONFIGURATIONS
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_SECONDS
-from clusters.contract.ssh.errors import LibvirtStopped, ProgramFailed, TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.errors import LibvirtStopped, ProgramFailed, TimedOut, TransportError
+from clusters.contract.ssh.transport import Transport, query
 from vms.domain.items import Power
 
 # --nowait, because on the target of a migration domstats would wait until the migration has ended.
-DOMSTATS = (*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu")
+DOMSTATS = query(*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu")
 DEADLINE_SECONDS = 8.0
 EVENTS = ("timeout", str(MAX_RUN_SECONDS), *VIRSH_READ, "event", "--loop", "--all")
 SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
 NOT_CONNECTED = re.compile("failed to connect (socket to|to the hypervisor)", re.IGNORECASE)
 NOT_ALLOWED = re.compile("permission denied|access denied|authentication", re.IGNORECASE)
+UNREAD = LONG_AGO, None
+ALONE_FOR = timedelta(minutes=10)  # after a timeout, so that one machine does not hold up the definitions of all
 DEVICE_EVENTS = ("'device-added'", "'device-removed'", "'agent-lifecycle'")
 
 
@@ -42,10 +51,12 @@ class HostQueries:
         self.responses = Responses()
         self.blackouts = Blackouts()
         self.agents = GuestAgents(now)
-        self._loads = RegularQuery(query_load, now)
+        self._loads = RegularQuery(query_load, LOAD_AGE, now)
         # A query of its own: libvirt may have to wait for the storage of a disk.
-        self._transferred = RegularQuery(query_transferred, now)
+        self._transferred = RegularQuery(query_transferred, TRANSFERRED_AGE, now)
         self._running_domains: dict[str, dict[str, tuple[datetime, Domain | None]]] = {}  # by node and name
+        self._changes = 0  # of any definition
+        self._alone_until: dict[str, datetime] = {}  # by node
         self._now = now
 
     async def query(self, transport: Transport) -> Host:
@@ -53,12 +64,13 @@ class HostQueries:
         try:
             statistics = await _statistics(transport)
         except TransportError as error:
+            self.behind.discard(transport.node)
             self.responses.record_error(transport.node, error)
             raise
         self.responses.record_answer(transport.node)
         if transport.node not in self.sizes:
             self.sizes[transport.node] = read_nodeinfo(
-                (await transport.run((*VIRSH_READ, "nodeinfo"), DEADLINE_SECONDS)).out
+                (await transport.run(query(*VIRSH_READ, "nodeinfo"), DEADLINE_SECONDS)).out
             )
         jobs = {name: await _job(transport, name) for name in self.migrating.get(transport.node, ())}
         load = await self._loads.read(transport)
@@ -80,31 +92,56 @@ class HostQueries:
             addresses=addresses,
         )
 
-    async def _definitions(self, transport: Transport, machines: Iterable[str]) -> dict[str, Domain]:
-        """Return the definitions of its running machines. Each observation reads only some of them again."""
+    async def _definitions(self, transport: Transport, machines: Collection[str]) -> dict[str, Domain]:
+        """Return the definitions of its running machines. They are read again from time to time."""
         definitions = self._running_domains.setdefault(transport.node, {})
         for name in definitions.keys() - set(machines):
             del definitions[name]
-        now = self._now()
-        due = [name for name in machines if name not in definitions or now - definitions[name][0] > CONFIGURATION_AGE]
         self.behind.discard(transport.node)
-        if len(due) > MAX_CONFIGURATIONS:
-            self.behind.add(transport.node)
-            # Machines whose role has another owner come first: the UUID shows whether this is the same machine.
-            node_id = self.node_ids.get(transport.node, "")
-            due.sort(key=lambda name: name in definitions or self.owners.get(name, node_id) == node_id)
         with contextlib.suppress(TransportError):
-            for name in due[:MAX_CONFIGURATIONS]:
-                # Also if the host does not respond.
-                definitions[name] = self._now(), definitions.get(name, (LONG_AGO, None))[1]
-                argv = (*VIRSH_READ, "dumpxml", "--domain", name)
-                definitions[name] = self._now(), await read_machine(transport, argv)
+            if self._older_than(CONFIGURATION_AGE, transport.node, machines):
+                # Younger ones are taken along, so that they become due together.
+                await self._read_at_once(transport, self._older_than(CONFIGURATION_AGE / 2, transport.node, machines))
+                await self._read_alone(transport, self._older_than(CONFIGURATION_AGE, transport.node, machines))
         return {name: domain for name, (_, domain) in definitions.items() if domain}
+
+    def _older_than(self, age: timedelta, node: str, machines: Collection[str]) -> list[str]:
+        """Return the machines whose definitions are older, the urgent ones first."""
+        definitions = self._running_domains[node]
+        now = self._now()
+        names = [name for name in machines if name not in definitions or now - definitions[name][0] > age]
+        names.sort(key=lambda name: definitions.get(name, UNREAD)[0])
+        # New machines whose role has another owner come first: the UUID shows whether this is the same machine.
+        node_id = self.node_ids.get(node, "")
+        return sorted(names, key=lambda name: name in definitions or self.owners.get(name, node_id) == node_id)
+
+    async def _read_at_once(self, transport: Transport, names: Sequence[str]) -> None:
+        started_at = self._now()
+        if started_at < self._alone_until.get(transport.node, started_at):
+            return
+        changes = self._changes
+        try:
+            domains = await read_definitions(transport, names)
+        except TimedOut:
+            self._alone_until[transport.node] = self._now() + ALONE_FOR
+            raise
+        if changes == self._changes:  # otherwise one of them may be outdated already
+            self._running_domains[transport.node] |= {name: (started_at, domain) for name, domain in domains.items()}
+
+    async def _read_alone(self, transport: Transport, names: Sequence[str]) -> None:
+        definitions = self._running_domains[transport.node]
+        if len(names) > MAX_CONFIGURATIONS:
+            self.behind.add(transport.node)
+        for name in names[:MAX_CONFIGURATIONS]:
+            definitions[name] = self._now(), definitions.get(name, UNREAD)[1]  # also if the host does not respond
+            domain = await read_definition(transport, name)
+            definitions[name] = definitions[name][0], domain  # a change meanwhile has made it due again
 
     def read_event(self, line: str) -> bool:
         """Return whether devices have changed. The definitions of these machines are then read again."""
         self.agents.read_event(line)
         devices_changed = any(word in line for word in DEVICE_EVENTS)
+        self._changes += devices_changed
         for definitions in self._running_domains.values() if devices_changed else ():
             for name in [name for name in definitions if f" domain '{name}':" in line]:
                 definitions[name] = LONG_AGO, definitions[name][1]
@@ -112,6 +149,7 @@ class HostQueries:
 
     def forget(self, name: str) -> None:
         """Read the definition of that running machine again, because the console has changed it."""
+        self._changes += 1
         for definitions in self._running_domains.values():
             if name in definitions:
                 definitions[name] = LONG_AGO, definitions[name][1]
@@ -130,7 +168,7 @@ async def _statistics(transport: Transport) -> str:
 
 async def _job(transport: Transport, name: str) -> MigrationJob | None:
     """Return the progress of a migration. None if the host does not respond: the migration may have just ended."""
-    argv = (*VIRSH_READ, "domjobinfo", "--rawstats", "--domain", name)
+    argv = query(*VIRSH_READ, "domjobinfo", "--rawstats", "--domain", name)
     try:
         return read_job((await transport.run(argv, DEADLINE_SECONDS)).out)
     except TransportError:

@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MigrationChecks
+from clustermgr.backends.pacemaker.libvirt.definition_queries import domain_in, read_definition, read_definitions
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats, info_command
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
@@ -32,19 +33,20 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
 )
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, read_pools
 from clustermgr.backends.pacemaker.libvirt.readings.need_survey import Survey
-from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO, domain_in, read_machine
+from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER, Domain
 from clustermgr.backends.pacemaker.libvirt.xml.uefi_files import DESCRIPTIONS
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
 from clusters.contract.backend import Refused, Unreachable
 from clusters.contract.ssh.errors import ProgramMissing, TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 from vms.domain.items import FileType
 
 DEADLINE_SECONDS = 20.0
 MAX_AGE = timedelta(minutes=5)
 MAX_AGE_WITH_NEW_OBJECTS = timedelta(seconds=15)
-"""While a machine is new, or a shared volume has not been read yet: it is new, or it was not mounted."""
+"""While a machine is new, or a shared volume has not been read yet: it is new, or it was not mounted. A volume that
+stays unread after its last change counts as new only for MAX_AGE."""
 Formats = Mapping[str, str] | None
 """The formats of the disks of all roles by path, or None while a definition is unknown."""
 MAX_IMAGES = 5000  # that are read at once, one after the other
@@ -102,6 +104,8 @@ class Offers:
         self._known = frozenset[str]()  # the definition files of roles at the last reading
         self._outside: dict[str, set[str]] = {}  # by node: the names of its machines that are no roles
         self._responding: frozenset[str] | None = None
+        self._mounts: object = None
+        self._mounts_changed_at = now()
         self._transports = transports
         self._now = now
         self._read_at = LONG_AGO
@@ -124,6 +128,12 @@ class Offers:
             self.expire()
         self._responding = frozenset(responding)
 
+    def notice_mounts(self, mounts: Mapping[str, Collection[str]]) -> None:
+        """Take the nodes that have each shared volume mounted. After a change, an unread volume may be readable."""
+        if mounts != self._mounts:
+            self._mounts = mounts
+            self._mounts_changed_at = self._now()
+
     def notice_machines(self, node: str, outside: set[str]) -> None:
         """Read everything again if the node reports other machines outside the cluster than before."""
         if self._outside.get(node, outside) != outside:
@@ -142,8 +152,8 @@ class Offers:
             self._task.result()  # raises unexpected errors
             self._task = None
         self._formats = formats
-        is_complete = volumes.keys() <= self.volumes.keys() and self._known.issuperset(known)
-        max_age = MAX_AGE if is_complete else MAX_AGE_WITH_NEW_OBJECTS
+        has_new_volume = bool(volumes.keys() - self.volumes.keys()) and self._now() - self._mounts_changed_at < MAX_AGE
+        max_age = MAX_AGE_WITH_NEW_OBJECTS if has_new_volume or not self._known.issuperset(known) else MAX_AGE
         if self._task is None and self._now() - self._read_at > max_age:
             self._read_at, self._known = self._now(), frozenset(known)
             self._task = asyncio.create_task(self._read(dict(volumes), tuple(readers), self._known))
@@ -211,13 +221,14 @@ class Offers:
     async def _read_machines(self, host: Transport) -> Mapping[str, Domain]:
         """Return the machines that libvirt defines on the host. One that cannot be read keeps its last definition."""
         before = self.nodes.get(host.node, NodeOffer()).machines
-        listed = await host.run((*VIRSH_READ, "list", "--all", "--persistent", "--name"), DEADLINE_SECONDS)
+        listed = await host.run(query(*VIRSH_READ, "list", "--all", "--persistent", "--name"), DEADLINE_SECONDS)
         if listed.code != 0:
             return before
+        names = [name for name in listed.out.split("\n") if name][:MAX_MACHINES]
+        read = await read_definitions(host, names, "--inactive")
         machines = {}
-        for name in [name for name in listed.out.split("\n") if name][:MAX_MACHINES]:
-            argv = (*VIRSH_READ, "dumpxml", "--inactive", "--domain", name)
-            if found := await read_machine(host, argv) or before.get(name):
+        for name in names:
+            if found := read.get(name) or await read_definition(host, name, "--inactive") or before.get(name):
                 machines[name] = found
         return machines
 
@@ -237,7 +248,7 @@ class Offers:
         size_mb, used_mb = read_space(await _output(host, ("df", "--block-size=1M", "--output=size,used", "--", path)))
         # Also fails if only one folder cannot be read.
         levels = levels_to_list(path, self._formats or ())
-        found = await host.run(("find", path, "-maxdepth", str(levels), *FILES), DEADLINE_SECONDS)
+        found = await host.run(query("find", path, "-maxdepth", str(levels), *FILES), DEADLINE_SECONDS)
         if not size_mb or (found.code != 0 and not found.out) or not await _is_mounted(host, path):
             return False
         files = tuple(read_files(found.out))
@@ -257,7 +268,7 @@ class Offers:
         for file in [file for file in files if file.is_definition][:MAX_MACHINES]:
             domain = before.get(file.path)
             if self._changed.get(file.path) != file.changed:
-                finished = await host.run(("cat", "--", file.path), DEADLINE_SECONDS)
+                finished = await host.run(query("cat", "--", file.path), DEADLINE_SECONDS)
                 if finished.code == 0:
                     domain = domain_in(finished.out)
                     self._changed[file.path] = file.changed
@@ -293,10 +304,10 @@ class Offers:
 
 
 async def _is_mounted(host: Transport, folder: str) -> bool:
-    return (await host.run(("mountpoint", "--quiet", "--", folder), DEADLINE_SECONDS)).code == 0
+    return (await host.run(query("mountpoint", "--quiet", "--", folder), DEADLINE_SECONDS)).code == 0
 
 
 async def _output(host: Transport, argv: Sequence[str]) -> str:
     """Return the output of a program, or "" if it fails. Raises TransportError."""
-    finished = await host.run(argv, DEADLINE_SECONDS)
+    finished = await host.run(query(*argv), DEADLINE_SECONDS)
     return finished.out if finished.code == 0 else ""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused, Unreachable
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 
 WITH_PATHS = ("dir", "fs", "netfs", "vstorage", "logical")
 """Types of pools in whose folder each volume is a file, or a device, of that name."""
@@ -16,7 +16,7 @@ Pools = Mapping[str, str]
 
 async def read_pools(host: Transport) -> Pools:
     """Return the pools of a host, also the inactive ones. Raises Refused or Unreachable."""
-    argv = (*hosts.VIRSH_READ, "pool-list", "--all", "--name")
+    argv = query(*hosts.VIRSH_READ, "pool-list", "--all", "--name")
     names = filter(None, map(str.strip, (await hosts.output_of(host, argv)).splitlines()))
     return {name: await _folder(host, name) for name in names}
 
@@ -41,7 +41,7 @@ def common_pools(of_hosts: Iterable[Pools]) -> dict[str, str]:
 
 async def _folder(host: Transport, name: str) -> str:
     try:
-        top = parse_xml(await hosts.output_of(host, (*hosts.VIRSH_READ, "pool-dumpxml", "--pool", name)), "pool")
+        top = parse_xml(await hosts.output_of(host, query(*hosts.VIRSH_READ, "pool-dumpxml", "--pool", name)), "pool")
     except UnreadableOutput as unreadable:
         raise Refused(unreadable.message) from unreadable
     return top.findtext("target/path", "").strip().rstrip("/") if top.get("type") in WITH_PATHS else ""

@@ -9,17 +9,18 @@ A file is read on a host that has its volume mounted. A file that cannot be read
 
 import asyncio
 from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from functools import lru_cache, partial
+from functools import partial
+from hashlib import sha256
 from pathlib import PurePosixPath
 
-from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
-from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain, read_domain
-from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput
+from clustermgr.backends.pacemaker.libvirt.definition_queries import domain_in
+from clustermgr.backends.pacemaker.libvirt.folders import Folders
+from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clusters.contract.backend import Source
-from clusters.contract.ssh.errors import TimedOut, TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.errors import ProgramForbidden, ProgramMissing, TimedOut, TransportError
+from clusters.contract.ssh.transport import Transport, query
 from clusters.domain.messages import Message, say
 from vms.domain.libvirt_rules import READ_ONLY
 
@@ -28,12 +29,13 @@ WAIT_SECONDS = 2.0  # how long an observation waits for the storage
 SHORT_WAIT_SECONDS = 0.2  # while an earlier read has not ended yet
 RETRY_AFTER = timedelta(seconds=30)  # for a host that could not read the storage
 MAX_READERS = 2  # more would probably hang, too
-MAX_CONFIGURATIONS = 16
+MAX_CONFIGURATIONS = 16  # that one observation reads, each with a program of its own
+MAX_COMPARED = 256  # by one program
 CONFIGURATION_AGE = timedelta(seconds=60)
 UNREAD_AGE = timedelta(seconds=5)  # for a configuration that could not be read
-FOLDER_AGE = timedelta(minutes=10)
 LONG_AGO = datetime.min.replace(tzinfo=UTC)
 SAVED = ""  # stands for the list of saved machines among the paths
+UNREADABLE = "unreadable"  # stands for the digest of such a file
 
 Files = Callable[[], Collection[str]]
 """Returns the names of the memory files, which depend on the configurations."""
@@ -56,8 +58,8 @@ class Storage:
         self._saved: dict[str, bool] = {}
         self._missing: set[str] = set()  # files that do not exist in their folder, which was readable
         self._listed: dict[str, datetime] = {}  # by memory file
-        self._local: dict[str, tuple[datetime, bool]] = {}  # by folder
-        self._read_only: set[str] = set()  # folders in which the account cannot replace a file
+        self._digests: dict[str, str] = {}  # by path, of the last text
+        self._folders = Folders(now)
         self._failures: Counter[str] = Counter()  # by path, since the last success
         self._reading: dict[str, asyncio.Task[None]] = {}  # by host; late reads continue
         self._troubles: dict[str, tuple[datetime, TransportError]] = {}  # by host
@@ -80,17 +82,18 @@ class Storage:
 
     def is_local(self, folder: str) -> bool:
         """Return whether the folder is known to be on a disk of the node itself."""
-        return self._local.get(folder, (LONG_AGO, False))[1]
+        return folder in self._folders.local
 
     def remarks(self, path: str) -> tuple[Message, ...]:
         """Return that the console's account cannot replace this configuration, if that is known."""
-        folder = str(PurePosixPath(path).parent) if self._read_only else ""
-        return (say(READ_ONLY, folder=folder),) if folder in self._read_only else ()
+        folder = _folder_of(path) if self._folders.read_only else ""
+        return (say(READ_ONLY, folder=folder),) if folder in self._folders.read_only else ()
 
     def forget(self, path: str, text: str = "") -> None:
         """Read that configuration again, because it was replaced. Until then it is `text`, or unknown."""
         self._domains[path] = LONG_AGO, domain_in(text)
         self._changed[path] = self._now()
+        self._digests.pop(path, None)
 
     async def read(
         self, paths: Collection[str], memory_files: Files, hosts: Sequence[str], mounts: Mounts | None = None
@@ -102,13 +105,10 @@ class Storage:
         files = memory_files()
         self._mounts = mounts or {}
         self._discard_old(files, hosts)
-        oldest_first = sorted(dict.fromkeys(paths), key=self._due_at)
-        now = self._now()
-        due = [path for path in oldest_first if now >= self._due_at(path)]
-        self.is_behind = len(due) > MAX_CONFIGURATIONS
-        del due[MAX_CONFIGURATIONS:]
+        due, are_more_due = self._due_among(paths)
         late = bool(self._reading)
         free = [host for host in hosts if host not in self._reading and host not in self._troubles]
+        self.is_behind = are_more_due and any(host not in self._troubles for host in hosts)
         free.sort(key=lambda host: sum(host not in nodes for nodes in self._mounts.values()))
         for reader in dict.fromkeys(self._reader(path, free) for path in (*due, *files) if free):
             if len(self._reading) < MAX_READERS:
@@ -145,6 +145,19 @@ class Storage:
         for host in [host for host, task in self._reading.items() if task.done()]:
             self._reading.pop(host).result()
 
+    def _due_among(self, paths: Collection[str]) -> tuple[list[str], bool]:
+        """Return the files for one observation, oldest first, and whether more are due."""
+        oldest_first = sorted(dict.fromkeys(paths), key=self._due_at)
+        now = self._now()
+        new = [path for path in oldest_first if path not in self._digests and now >= self._due_at(path)]
+        known = [path for path in oldest_first if path in self._digests]
+        due = [path for path in known if now >= self._due_at(path)]
+        are_more_due = len(new) > MAX_CONFIGURATIONS or len(due) > MAX_COMPARED
+        if any(self._digests[path] != UNREADABLE for path in due):
+            # Younger ones are taken along, so that they become due together.
+            due = [path for path in known if now + CONFIGURATION_AGE / 2 >= self._due_at(path)]
+        return [*new[:MAX_CONFIGURATIONS], *due[:MAX_COMPARED]], are_more_due
+
     def _due_at(self, path: str) -> datetime:
         return self._domains.get(path, (LONG_AGO, None))[0]
 
@@ -169,58 +182,81 @@ class Storage:
         self._reading[host] = asyncio.create_task(work)
 
     async def _read_all(self, host: Transport, due: Sequence[str], files: Files, is_trusted: bool) -> None:
-        """Read the files one after the other until one fails. That one comes last the next time."""
+        """Read the changed files one after the other until one fails. That one comes last the next time."""
         started_at = self._now()
-        for path in sorted([*due, SAVED], key=lambda path: self._failures[path]):
-            try:
+        path = None
+        try:
+            changed = await self._changed_among(host, due)
+            for path in sorted([*changed[:MAX_CONFIGURATIONS], SAVED], key=lambda path: self._failures[path]):
                 if path == SAVED:
                     await self._list(host, tuple(files()), is_trusted)
                 else:
                     await self._read(host, path)
-            except TransportError as error:
+                del self._failures[path]
+        except TransportError as error:
+            if path is not None:
                 self._failures[path] += 1
-                self._troubles[host.node] = self._now() + RETRY_AFTER, error
-                return
-            del self._failures[path]
+            self._troubles[host.node] = self._now() + RETRY_AFTER, error
+            return
         self._troubles.pop(host.node, None)
         self._answered[host.node] = started_at
 
+    async def _changed_among(self, host: Transport, due: Sequence[str]) -> list[str]:
+        """Return the files that have to be read. One program finds those that are the same, or still unreadable.
+
+        After an error, each is read alone again, so that one file that hangs does not hold up the others.
+        """
+        if sum(path in self._digests for path in due) < 2:
+            return list(due)
+        started_at = self._now()
+        digests = {path: self._digests.pop(path) for path in due if path in self._digests}
+        try:
+            finished = await host.run(query("sha256sum", "--", *digests), DEADLINE_SECONDS)
+        except (ProgramMissing, ProgramForbidden):
+            return list(due)
+        lines = set(finished.out.split("\n"))
+        current = [path for path in digests if started_at >= self._changed[path]]
+        same = [path for path in current if f"{digests[path]}  {path}" in lines]
+        unreadable = [path for path in current if digests[path] == UNREADABLE and _is_named(path, finished.err)]
+        for path in same:
+            self._keep(path, self.configuration(path), digests[path], started_at)
+        for path in unreadable:
+            self._keep_unreadable(path, host.node, started_at)
+        await self._folders.locate(host, map(_folder_of, same))
+        return [path for path in due if path not in self._digests]
+
     async def _read(self, host: Transport, path: str) -> None:
         started_at = self._now()
-        finished = await host.run(("cat", "--", path), DEADLINE_SECONDS)
-        if started_at >= self._changed.get(path, started_at):
-            if finished.code == 0:
-                self._domains[path] = started_at + CONFIGURATION_AGE, domain_in(finished.out)
-                self._without.get(path, set()).discard(self.owners.get(path, ""))
-            else:
-                self._domains[path] = started_at + UNREAD_AGE, self.configuration(path)
-                tried = self._without.get(path, set())
-                self._without[path] = set() if host.node in tried else tried | {host.node}
-            self._changed[path] = started_at
+        self._digests.pop(path, None)
+        finished = await host.run(query("cat", "--", path), DEADLINE_SECONDS)
+        is_current = started_at >= self._changed.get(path, started_at)
         if finished.code == 0:
-            await self._locate(host, str(PurePosixPath(path).parent))
+            if is_current:
+                self._keep(path, domain_in(finished.out), sha256(finished.out.encode()).hexdigest(), started_at)
+            await self._folders.locate(host, [_folder_of(path)])
+        elif is_current:
+            self._keep_unreadable(path, host.node, started_at)
 
-    async def _locate(self, host: Transport, folder: str) -> None:
-        """Find out from time to time on which file system the folder is, and whether the account may write there."""
-        is_due = self._now() - self._local.get(folder, (LONG_AGO, False))[0] > FOLDER_AGE
-        if folder.startswith("/") and (is_due or folder in self._read_only):
-            found = await host.run(("find", "-H", folder, "-maxdepth", "0", "!", "-writable"), DEADLINE_SECONDS)
-            if found.out == f"{folder}\n":
-                self._read_only.add(folder)
-            elif found.code == 0:
-                self._read_only.discard(folder)
-        if is_due:
-            result = await host.run(("df", "--output=fstype", "--", folder), DEADLINE_SECONDS)
-            kinds = result.out.split()[1:] if result.code == 0 else []
-            self._local[folder] = self._now(), bool(kinds) and not SHARED_FILE_SYSTEMS & set(kinds)
+    def _keep(self, path: str, domain: Domain | None, digest: str, read_at: datetime) -> None:
+        self._domains[path] = read_at + CONFIGURATION_AGE, domain
+        self._digests[path] = digest
+        self._changed[path] = read_at
+        self._without.get(path, set()).discard(self.owners.get(path, ""))
+
+    def _keep_unreadable(self, path: str, host: str, read_at: datetime) -> None:
+        self._domains[path] = read_at + UNREAD_AGE, self.configuration(path)
+        self._digests[path] = UNREADABLE
+        self._changed[path] = read_at
+        tried = self._without.get(path, set())
+        self._without[path] = set() if host in tried else tried | {host}
 
     async def _list(self, host: Transport, files: Sequence[str], is_trusted: bool) -> None:
         if not files:
             return
         started_at = self._now()
         # List the folders too: a missing file means nothing if its folder is not mounted.
-        folders = {file: str(PurePosixPath(file).parent) for file in files}
-        result = await host.run(("ls", "-d", "--", *dict.fromkeys(folders.values()), *files), DEADLINE_SECONDS)
+        folders = {file: _folder_of(file) for file in files}
+        result = await host.run(query("ls", "-d", "--", *dict.fromkeys(folders.values()), *files), DEADLINE_SECONDS)
         existing = frozenset(result.out.splitlines())
         for file in [file for file in files if started_at >= self._listed.get(file, LONG_AGO)]:
             self._listed[file] = started_at
@@ -241,16 +277,10 @@ def _is_refused(folder: str, errors: str) -> bool:
     return any(folder in line and "Permission denied" in line for line in errors.splitlines())
 
 
-async def read_machine(host: Transport, argv: Iterable[str]) -> Domain | None:
-    """Return the definition that a program prints, or None if it is not readable. Raises TransportError."""
-    finished = await host.run(tuple(argv), DEADLINE_SECONDS)
-    return domain_in(finished.out) if finished.code == 0 else None
+def _is_named(path: str, errors: str) -> bool:
+    """Return whether `sha256sum` has an error for that file. It quotes unusual names."""
+    return f"sha256sum: {path}: " in errors or f"sha256sum: '{path}': " in errors
 
 
-@lru_cache(maxsize=2048)  # definitions are read again regularly, and seldom change
-def domain_in(text: str) -> Domain | None:
-    """Return the definition in a text, or None if it is none."""
-    try:
-        return read_domain(text)
-    except UnreadableOutput:
-        return None
+def _folder_of(path: str) -> str:
+    return str(PurePosixPath(path).parent)

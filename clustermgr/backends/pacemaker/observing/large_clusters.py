@@ -26,7 +26,7 @@ from clustermgr.backends.pacemaker.parsing.histories import History, deleted_sin
 from clustermgr.backends.pacemaker.parsing.monitor import Monitor, read_fencings, read_monitor
 from clustermgr.backends.pacemaker.parsing.short_cib import write_short_cib
 from clusters.contract.ssh.errors import AnswerUnreadable, ProgramFailed, ProgramForbidden, ProgramMissing, TimedOut
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 
 logger = logging.getLogger(__name__)
 
@@ -44,7 +44,7 @@ DEEP = ("cibadmin", "--query", "--xpath")
 CONFIGURATION = (*DEEP, "/cib/configuration")
 SHORT_MONITOR = ("env", "CIB_file=-", *MONITOR)
 FENCINGS = ("stonith_admin", "--history=*", "--verbose", "--output-as=xml")
-CLOCK = ("date", "+%s")
+CLOCK = query("date", "+%s")
 TIMED_OUT = "rc 124"
 REFUSALS = (AnswerUnreadable, ProgramFailed, ProgramForbidden, ProgramMissing, UnreadableOutput)
 
@@ -125,7 +125,7 @@ class LargeCluster:
     async def _check_size(self, transport: Transport) -> bool:
         """Return whether the cluster is large. It stays so: its records are missing only shortly after a restart."""
         if not self.is_large and _now() >= self._check_at:
-            argv = (*SHALLOW, size_path(MIN_RECORDS))
+            argv = query(*SHALLOW, size_path(MIN_RECORDS))
             finished = await transport.run(argv, DEADLINE_SECONDS)
             self.is_large = finished.code != NO_SUCH_OBJECT and "<cib" in successful_output(
                 transport.node, argv, finished
@@ -213,7 +213,7 @@ async def _query_monitor(transport: Transport, short: str) -> Monitor:
 
 
 async def _query(transport: Transport, argv: Sequence[str]) -> str:
-    return successful_output(transport.node, argv, await transport.run(argv, DEADLINE_SECONDS))
+    return successful_output(transport.node, argv, await transport.run(query(*argv), DEADLINE_SECONDS))
 
 
 def _now() -> float:

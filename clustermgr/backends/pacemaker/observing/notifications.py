@@ -74,13 +74,26 @@ class Notifications:
         self._argv = argv
         self._is_change = is_change
         self._max_nodes = len(self._transports) if max_nodes is None else min(max_nodes, len(self._transports))
+        self._is_limited = self._max_nodes < len(self._transports)
         self._tasks: list[asyncio.Task[None]] = []
         self._started_at: dict[str, float] = {}  # start of the programs that are running, by node
+        self._following: dict[str, asyncio.Task[int | None]] = {}  # by node
+        self._nodes = frozenset(transport.node for transport in self._transports)
+        self._silent = frozenset[str]()
 
     @property
     def is_complete(self) -> bool:
-        """Whether the program is running on enough nodes."""
-        return bool(self._max_nodes) and sum(map(self.is_connected, self._started_at)) == self._max_nodes
+        """Whether the program is running on enough of the nodes that can report changes."""
+        able = self._nodes - self._silent
+        return 0 < min(self._max_nodes, len(able)) <= sum(map(self.is_connected, able))
+
+    def take_silent(self, nodes: Iterable[str]) -> None:
+        """Take the nodes that report no changes now, such as one whose service is stopped. The program leaves them for
+        others, if there are any."""
+        self._silent = frozenset(nodes)
+        if any(transport.node not in self._silent for transport in self._transports) and self._is_limited:
+            for node in self._silent & self._started_at.keys():
+                self._following[node].cancel()
 
     def is_connected(self, node: str) -> bool:
         """Return whether the node sends notifications. A program that has just started may still fail."""
@@ -103,17 +116,28 @@ class Notifications:
         loop = asyncio.get_running_loop()
         retry_s = MIN_RETRY_SECONDS
         while True:
-            transport = self._transports.pop(0)
+            transport = self._take_node()
             started = loop.time()
+            following = self._following[transport.node] = asyncio.create_task(self._follow(transport, on_change))
             try:
-                code = await self._follow(transport, on_change)
+                await asyncio.wait([following])
             finally:
+                following.cancel()
+                await asyncio.gather(following, return_exceptions=True)
                 self._transports.append(transport)  # at the end, so that another node is next after a failure
             if loop.time() - started > WORKING_AFTER_SECONDS:
                 on_change()  # changes until the next program has started are not reported
-            has_worked = code == TIMEOUT_EXIT_CODE or loop.time() - started > WORKING_AFTER_SECONDS
+            has_worked = following.cancelled() or following.result() == TIMEOUT_EXIT_CODE
+            has_worked = has_worked or loop.time() - started > WORKING_AFTER_SECONDS
             retry_s = MIN_RETRY_SECONDS if has_worked else min(MAX_RETRY_SECONDS, 2 * retry_s)
             await asyncio.sleep(retry_s)
+
+    def _take_node(self) -> Transport:
+        """Return the next node. Silent ones come last."""
+        able = (transport for transport in self._transports if transport.node not in self._silent)
+        transport = next(able, self._transports[0])
+        self._transports.remove(transport)
+        return transport
 
     async def _follow(self, transport: Transport, on_change: Callable[[], None]) -> int | None:
         def on_line(line: str) -> None:

@@ -108,6 +108,7 @@ class Observer:
         self._cib_cache = CibCache()
         self._large_cluster = LargeCluster(len(nodes))
         self._corosync_settings: dict[str, CorosyncSettings] = {}
+        self._stamps: dict[str, Stamp | None] = {}  # of the last answers, by node
         self._last_node = ""  # the node that returned the last full view
         self._by_changes = False  # how the last full view was read
         self.duration_s = 0.0
@@ -116,9 +117,11 @@ class Observer:
     async def gather(self) -> tuple[dict[str, View], dict[str, TransportError]]:
         """Return views and errors by node name."""
         answers, errors = await self._fan_out.gather()
-        if errors:
+        stamps = {node: answer.stamp for node, answer in answers.items()}
+        if errors and stamps != self._stamps:
             self._cib_cache.clear()  # a node that was isolated may have another configuration with the same version
             self._large_cluster.clear()
+        self._stamps = stamps
         full_views = await self._full_views(_group_by_stamp(answers.values(), self._large_cluster.is_large))
         durations = (view.took for view in full_views.values() if isinstance(view, FullView))
         self.duration_s = max(durations, default=self.duration_s)

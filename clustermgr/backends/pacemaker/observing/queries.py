@@ -19,18 +19,18 @@ from clusters.contract.ssh.errors import (
     ServiceStopped,
     TransportError,
 )
-from clusters.contract.ssh.transport import Finished, Transport
+from clusters.contract.ssh.transport import Finished, Transport, query
 
 T = TypeVar("T")
 
-MONITOR = ("crm_mon", "-1", "--output-as=xml")
-CIB = ("cibadmin", "--query")
-STAMP = ("cibadmin", "--query", "--no-children")
-STATUS = ("cibadmin", "--query", "--scope=status")
-QUORUM = ("corosync-quorumtool", "-s")
-LINKS = ("corosync-cfgtool", "-s")
-COROSYNC_CONF = ("cat", "--", "/etc/corosync/corosync.conf")
-DEVICE = ("corosync-qdevice-tool", "-s")
+MONITOR = query("crm_mon", "-1", "--output-as=xml")
+CIB = query("cibadmin", "--query")
+STAMP = query("cibadmin", "--query", "--no-children")
+STATUS = query("cibadmin", "--query", "--scope=status")
+QUORUM = query("corosync-quorumtool", "-s")
+LINKS = query("corosync-cfgtool", "-s")
+COROSYNC_CONF = query("cat", "--", "/etc/corosync/corosync.conf")
+DEVICE = query("corosync-qdevice-tool", "-s")
 DEADLINE_SECONDS = 10.0
 # Exit codes of Pacemaker's programs (crm_exit_t)
 OK = 0

@@ -10,7 +10,7 @@ from clustermgr.backends.pacemaker.observing.queries import COROSYNC_CONF, OK, o
 from clustermgr.backends.pacemaker.parsing.votes import read_device
 from clustermgr.backends.pacemaker.state.overrides import Argv
 from clusters.contract.ssh.errors import ProgramFailed, TransportError
-from clusters.contract.ssh.transport import Finished, Transport
+from clusters.contract.ssh.transport import Finished, Transport, query
 from clusters.domain.messages import NOTHING, Message, say
 
 SYSTEMCTL = ("systemctl", "--no-ask-password")
@@ -18,7 +18,7 @@ START_COROSYNC = (*SYSTEMCTL, "start", "corosync")
 START_PACEMAKER = (*SYSTEMCTL, "--no-block", "start", "pacemaker")
 STOP_PACEMAKER = (*SYSTEMCTL, "--no-block", "stop", "pacemaker")
 STOP_COROSYNC = (*SYSTEMCTL, "--no-block", "stop", "corosync")  # systemd also stops the quorum device, which needs it
-STATES = ("systemctl", "is-active", "pacemaker", "corosync")
+STATES = query("systemctl", "is-active", "pacemaker", "corosync")
 STATES_DEADLINE_SECONDS = 5.0
 DENIED = re.compile("authentication required|access denied|permission denied", re.IGNORECASE)
 RIGHT = "org.freedesktop.systemd1.manage-units"

@@ -15,6 +15,7 @@ from clusters.contract.ssh.errors import NotReached, ProgramMissing
 from clusters.contract.ssh.transport import Finished, Local
 from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
 from tests.backends.pacemaker.ssh_node import Node, ssh_node
+from tests.support.jumping_time import tick
 
 CHANGED = "Nov 23 04:53:23 node1 pacemaker-based [63] (cib_perform_op) info: Diff: +++ 0.9.1 (null)"
 PINGED = "Nov 23 04:53:29 node1 pacemaker-based [63] (cib_process_ping) info: Reporting our current digest"
@@ -108,11 +109,34 @@ async def test_notifications_are_complete_once_they_have_run_for_some_time(
     monkeypatch.setattr(module, "STARTED_AFTER_SECONDS", 0.0)
     notifications = Notifications([RecordedNode(node) for node in NODES], ("tail",), reports_change, 2)
     notifications.begin(lambda: None)
-    for _ in range(3):
+    for _ in range(4):
         await asyncio.sleep(0)
     assert notifications.is_complete
     await notifications.close()
     assert not notifications.is_complete
+
+
+async def test_notifications_leave_a_node_that_reports_no_changes(idle_clock) -> None:
+    notifications = Notifications([RecordedNode(node) for node in NODES], ("tail",), reports_change, 2)
+    notifications.begin(lambda: None)
+    await tick(10)
+    notifications.take_silent(["node1"])
+    assert not notifications.is_complete
+    await tick(10)
+    assert [notifications.is_connected(node) for node in NODES] == [False, True, True]
+    assert notifications.is_complete
+    await notifications.close()
+
+
+@pytest.mark.parametrize(("silent", "is_complete"), [((), False), (("node2",), True), (("node1", "node2"), False)])
+async def test_only_nodes_that_can_report_changes_have_to(idle_clock, silent, is_complete) -> None:
+    nodes = [RecordedNode("node1"), RecordedNode("node2", error=NotReached("node2", reason="off"))]
+    notifications = Notifications(nodes, ("tail",), reports_change, 2)
+    notifications.begin(lambda: None)
+    await tick(10)
+    notifications.take_silent(silent)
+    assert notifications.is_complete is is_complete
+    await notifications.close()
 
 
 async def test_many_notifications_trigger_one_observation_after_a_pause() -> None:

@@ -9,7 +9,7 @@ import pytest
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.offer_parsing import read_files, read_image, read_space
-from clustermgr.backends.pacemaker.libvirt.offers import Offers
+from clustermgr.backends.pacemaker.libvirt.offers import MAX_AGE, MAX_AGE_WITH_NEW_OBJECTS, Offers
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import read_domain
 from clusters.contract.backend import Question
 from clusters.contract.ssh.transport import Finished
@@ -253,3 +253,19 @@ async def test_an_opened_form_finds_new_files_and_new_sizes() -> None:
         await backend._offers.finish()
         assert {file.name: file.size_mb for file in (await backend.observe("")).state.all(StoredFile)} == files
     await backend.close()
+
+
+async def test_a_volume_that_stays_unread_counts_as_new_only_until_its_mounts_have_lasted() -> None:
+    async def is_read_after(time: timedelta, mounted_on: set[str]) -> bool:
+        nonlocal now
+        now += time
+        version = offers.version
+        offers.notice_mounts({VOLUME: mounted_on})
+        offers.begin({"volume": VOLUME}, [], [])
+        await offers.finish()
+        return offers.version > version
+
+    now, soon = datetime(2026, 11, 22, tzinfo=UTC), MAX_AGE_WITH_NEW_OBJECTS + timedelta(seconds=1)
+    offers = Offers({}, lambda: now)
+    assert [await is_read_after(time, set()) for time in (soon, soon, MAX_AGE + soon, soon)] == [True] * 3 + [False]
+    assert await is_read_after(soon, {"node1"})

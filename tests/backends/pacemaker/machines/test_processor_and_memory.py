@@ -10,6 +10,7 @@ from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Load, read_domstats, read_load
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
+from clustermgr.backends.pacemaker.libvirt.readings.host_loads import LOAD
 from clustermgr.backends.pacemaker.libvirt.readings.usage import Count, Usage
 from clusters.contract.backend import Observation, Reading
 from clusters.contract.ssh.errors import TimedOut
@@ -43,8 +44,7 @@ class RecordedHosts:
                 **script("healthy"),
                 DOMSTATS: Finished(0, self._stats(f"vm{number}"), ""),
                 (*VIRSH_READ, "nodeinfo"): Finished(0, NODEINFO, ""),
-                (*VIRSH_READ, "nodecpustats"): Finished(0, f"user: {self.host_ns}\nsystem: 0\nidle: 7\n", ""),
-                (*VIRSH_READ, "nodememstats"): Finished(0, MEMORY, ""),
+                LOAD: Finished(0, f"user: {self.host_ns}\nsystem: 0\nidle: 7\n\n{MEMORY}", ""),
             }
             assert name == node.node
         return await self.backend.observe("")
@@ -104,8 +104,8 @@ def test_very_large_counters_are_read() -> None:
 
 
 def test_the_counters_of_a_host_are_read() -> None:
-    assert read_load(text("host.nodecpustats.txt"), MEMORY, NOON) == Load(NOON, 17_705_290_000_000, 2153)
-    assert read_load("", "error: not supported", NOON) == Load(NOON, None, None)
+    assert read_load(text("host.nodecpustats.txt") + MEMORY, NOON) == Load(NOON, 17_705_290_000_000, 2153)
+    assert read_load("error: not supported", NOON) == Load(NOON, None, None)
 
 
 async def test_the_first_observation_shows_memory_only(hosts: RecordedHosts) -> None:
@@ -136,7 +136,7 @@ async def test_the_use_of_an_unreachable_host_is_unknown(hosts: RecordedHosts) -
 async def test_a_host_without_counters_does_not_affect_others(hosts: RecordedHosts) -> None:
     class HostWithoutCounters(RecordedNode):
         async def run(self, argv: Sequence[str], deadline_s: float, stdin: str = "") -> Finished:
-            if argv[-1] == "nodecpustats":
+            if tuple(argv) == LOAD:
                 raise TimedOut("node1", program="virsh", seconds="0.5")
             return await super().run(argv, deadline_s, stdin)
 

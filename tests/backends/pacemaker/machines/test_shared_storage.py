@@ -9,8 +9,9 @@ import pytest
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt import storage as module
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.folders import FOLDER_AGE
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
-from clustermgr.backends.pacemaker.libvirt.storage import FOLDER_AGE, RETRY_AFTER, Storage
+from clustermgr.backends.pacemaker.libvirt.storage import RETRY_AFTER, Storage
 from clusters.contract.backend import Observation
 from clusters.contract.ssh.errors import TimedOut
 from clusters.contract.ssh.transport import Finished
@@ -258,5 +259,5 @@ async def test_a_host_that_does_not_return_one_definition_is_not_asked_for_other
     backend = Libvirt(Pacemaker([host]), lambda: cluster.now)
     await observe_quickly(backend)
     await observe_quickly(backend)
-    assert queried == ["vm1", "vm2"]
+    assert queried == ["vm2", "vm3"]  # their roles have other owners, which makes them urgent
     await backend.close()

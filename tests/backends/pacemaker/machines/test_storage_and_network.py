@@ -49,8 +49,8 @@ class RecordedHosts:
         self.backend = Libvirt(Pacemaker(self.nodes.values()), lambda: self.now)
 
     async def look(self, read: int, received: int) -> Observation:
-        """Observe five seconds later. These are the totals of each machine then."""
-        self.now += timedelta(seconds=5)
+        """Observe ten seconds later. These are the totals of each machine then."""
+        self.now += timedelta(seconds=10)
         for number, node in enumerate(self.nodes.values(), 1):
             answer = Finished(0, recorded(f"vm{number}", read=read, received=received), "")
             node.answers = {**script("healthy"), DOMSTATS: answer, TRANSFERRED: answer}
@@ -84,7 +84,7 @@ def test_the_speed_of_a_live_migration_is_read() -> None:
 
 async def test_the_second_observation_shows_storage_and_network(hosts: RecordedHosts) -> None:
     first = await hosts.look(read=1_000_000, received=0)
-    second = await hosts.look(read=591_000_000, received=260_000_000)
+    second = await hosts.look(read=1_181_000_000, received=520_000_000)
     assert (first.readings[VM].read_mb_s, first.readings[NODE].read_mb_s) == (None, None)
     assert (second.readings[VM].read_mb_s, second.readings[VM].received_mb_s) == (118.0, 52.0)
     assert (second.readings[NODE].read_mb_s, second.readings[NODE].written_mb_s) == (118.0, 0.0)
@@ -100,7 +100,7 @@ async def test_a_host_that_does_not_answer_in_time_keeps_its_other_readings(host
     hosts.nodes["node1"] = HostWithSlowStorage("node1")
     hosts.backend = Libvirt(Pacemaker(hosts.nodes.values()), lambda: hosts.now)
     await hosts.look(read=0, received=0)
-    observation = await hosts.look(read=5_000_000, received=0)
+    observation = await hosts.look(read=10_000_000, received=0)
     assert (observation.readings[VM].memory_mb, observation.readings[VM].read_mb_s) == (56, None)
     assert observation.readings[Key("role", "vm2")].read_mb_s == 1.0
     assert not any(source.error for source in observation.sources)

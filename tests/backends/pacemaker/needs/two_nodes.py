@@ -9,6 +9,7 @@ from tempfile import TemporaryDirectory
 
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clustermgr.backends.pacemaker.libvirt.readings.host_loads import LOAD
 from clustermgr.backends.pacemaker.libvirt.readings.need_reports import PROGRAM
 from clustermgr.backends.pacemaker.observing.queries import CIB, MONITOR
 from clusters.contract.backend import Question
@@ -88,7 +89,7 @@ class CaseHost(SchedulerNode):
         answers = {
             "domstats": "".join(f"Domain: '{name}'\n  state.state=1\n{sizes}\n" for name in self.running),
             "nodeinfo": f"CPU(s): 16\nMemory size: {128 * GB} KiB\n",
-            "nodememstats": f"total: {128 * GB} KiB\nfree: {(128 - self.own_gb - 4 * len(self.running)) * GB} KiB\n",
+            LOAD[-1]: f"total: {128 * GB} KiB\nfree: {(128 - self.own_gb - 4 * len(self.running)) * GB} KiB\n",
             "capabilities": f"<capabilities><host><cpu><arch>x86_64</arch><model>{model}</model><vendor>{vendor}"
             f"</vendor></cpu></host><guest><arch name='x86_64'><machine>{self.machine_type}</machine></arch></guest>"
             "</capabilities>",

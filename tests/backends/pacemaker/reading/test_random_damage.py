@@ -163,7 +163,7 @@ READERS: tuple[tuple[Callable[[str], Any], str], ...] = (
     (read_votes, QUORATE),
     (read_job, text("migrating.domjobinfo.txt")),
     (read_nodeinfo, "CPU(s):              2\nMemory size:         5597396 KiB\n"),
-    (lambda told: read_load(told, told, NOON), text("host.nodecpustats.txt") + text("host.nodememstats.txt")),
+    (lambda told: read_load(told, NOON), text("host.nodecpustats.txt") + text("host.nodememstats.txt")),
     (read_domstats, STATS),
 )
 

@@ -11,7 +11,7 @@ from datetime import datetime
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Stats, read_blackout
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clusters.contract.ssh.errors import TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 from clusters.domain.keys import Key
 from clusters.domain.log import Level, LogEntry
 from vms.domain.migration import LONG_BLACKOUT_MS
@@ -54,7 +54,7 @@ class Blackouts:
             for name in due[:MAX_QUERIES]:
                 arrivals[name].tries += 1
                 arrivals[name].blackout_ms = read_blackout(
-                    (await transport.run((*LAST_JOB, name), DEADLINE_SECONDS)).out
+                    (await transport.run(query(*LAST_JOB, name), DEADLINE_SECONDS)).out
                 )
         return {name: arrival.blackout_ms for name, arrival in arrivals.items() if arrival.blackout_ms is not None}
 

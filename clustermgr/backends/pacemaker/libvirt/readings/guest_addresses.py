@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clusters.contract.ssh.errors import TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 from clusters.domain.text.ip_addresses import usable_addresses
 
 # libvirt does not let read-only connections talk to agents.
@@ -99,7 +99,7 @@ class GuestAgents:
 async def _ask(transport: Transport, name: str, domain: Domain) -> tuple[str, ...] | None:
     """Return the addresses of the guest, or None without an answer."""
     try:
-        finished = await transport.run((*QUERY, name), DEADLINE_SECONDS)
+        finished = await transport.run(query(*QUERY, name), DEADLINE_SECONDS)
     except TransportError:
         return None
     macs = {adapter.mac.lower() for adapter in domain.hardware.adapters}

@@ -7,23 +7,29 @@ from typing import Generic, TypeVar
 from clustermgr.backends.pacemaker.libvirt.domain_stats import Load, Transferred, read_load, read_transferred
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clusters.contract.ssh.errors import TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 
 T = TypeVar("T")
 
 DEADLINE_SECONDS = 0.5  # observations do not wait longer for readings
-MAX_AGE = timedelta(seconds=5)
+LOAD_AGE = timedelta(seconds=5)  # the memory of a host decides verdicts
+TRANSFERRED_AGE = timedelta(seconds=10)  # readings are not stored more often
 PAUSE = timedelta(seconds=60)  # after a host has not responded
-TRANSFERRED = (*VIRSH_READ, "domstats", "--nowait", "--block", "--interface")
+LOAD = query(*VIRSH_READ, "nodecpustats; nodememstats")  # starting virsh costs more than its commands
+TRANSFERRED = query(*VIRSH_READ, "domstats", "--nowait", "--block", "--interface")
 
 
 class RegularQuery(Generic[T]):
     """The last answer of each host to a query that is repeated every few seconds. `now` is wall time."""
 
     def __init__(
-        self, query: Callable[[Transport, Callable[[], datetime]], Awaitable[T]], now: Callable[[], datetime]
+        self,
+        ask: Callable[[Transport, Callable[[], datetime]], Awaitable[T]],
+        max_age: timedelta,
+        now: Callable[[], datetime],
     ) -> None:
-        self._query = query
+        self._ask = ask
+        self._max_age = max_age
         self._now = now
         self._answers: dict[str, T] = {}  # by node name
         self._due: dict[str, datetime] = {}
@@ -37,19 +43,17 @@ class RegularQuery(Generic[T]):
         self._answers.pop(node, None)
         self._due[node] = now + PAUSE
         try:
-            answer = await self._query(transport, self._now)
+            answer = await self._ask(transport, self._now)
         except TransportError:
             return None
         self._answers[node] = answer
-        self._due[node] = now + MAX_AGE
+        self._due[node] = now + self._max_age
         return answer
 
 
 async def query_load(transport: Transport, now: Callable[[], datetime]) -> Load:
     """Return the load of a host. Raises TransportError."""
-    cpu = await transport.run((*VIRSH_READ, "nodecpustats"), DEADLINE_SECONDS)
-    memory = await transport.run((*VIRSH_READ, "nodememstats"), DEADLINE_SECONDS)
-    return read_load(cpu.out, memory.out, now())
+    return read_load((await transport.run(LOAD, DEADLINE_SECONDS)).out, now())
 
 
 async def query_transferred(
