@@ -35,6 +35,12 @@ START_WORK = "processor time until all nodes are read, s"
 RATIO_TARGETS = {START: 4, IDLE: 5, MEMORY: 1.4}  # for the size "many"
 SCRIPT_SIZE = (1, 4, 40)
 SCRIPT_SETTLE_SECONDS = 10
+COUNTERS = {
+    "script_characters": "characters of script",
+    "calls": "queries",
+    "opened_sessions": "new sessions",
+    "logons": "logons",
+}
 OF_FIRST_CLUSTER = "cluster_id = (SELECT id FROM clusters_cluster WHERE slug = 'bench001')"
 
 
@@ -73,10 +79,11 @@ def counted_script(checkout: Path) -> Iterator[Figures]:
         figures = {"characters of script at the start, mean": mean(n["script_characters"] for n in before.values())}
         yield figures
         after, seconds = lab.nodes(), time.monotonic() - began
-        for counter, label in (("script_characters", "characters of script"), ("opened_sessions", "new sessions")):
+        for counter, label in COUNTERS.items():
             hourly = [(after[node][counter] - before[node][counter]) * 3600 / seconds for node in after]
             figures[f"{label} in an idle hour, mean"] = mean(hourly)
             figures[f"{label} in an idle hour, most"] = max(hourly)
+        figures["open sessions, most"] = max(node["sessions"] for node in after.values())
         figures["extrapolated from, s"] = seconds
 
 

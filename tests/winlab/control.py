@@ -171,4 +171,5 @@ def _status(node: LabNode) -> dict[str, object]:
         name: getattr(node, name) for name in ("logons", "refused_logons", "opened_sessions", "script_characters")
     }
     now = {"service": node.service, "answers": node.is_answering()}
-    return now | {"sessions": len(node.sessions), "connections": len(node.connections)} | counts
+    sizes = {"sessions": len(node.sessions), "connections": len(node.connections), "calls": len(node.calls)}
+    return now | sizes | counts
