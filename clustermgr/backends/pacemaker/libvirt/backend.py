@@ -4,7 +4,6 @@ It wraps the backend for Pacemaker, and adds the virtual machines to its observa
 with `virsh`, over the connections of the Pacemaker backend. The commands for virtual machines are in `actions`.
 """
 
-import asyncio
 import contextlib
 from collections.abc import Callable, Container, Mapping
 from dataclasses import replace
@@ -27,7 +26,8 @@ from clustermgr.backends.pacemaker.libvirt.checks import migration_addresses
 from clustermgr.backends.pacemaker.libvirt.checks.plans import Plans
 from clustermgr.backends.pacemaker.libvirt.checks.responses import stop_refusal
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats
-from clustermgr.backends.pacemaker.libvirt.host_queries import EVENTS, HostQueries, is_relevant, with_present_machines
+from clustermgr.backends.pacemaker.libvirt.host_queries import HostQueries, is_relevant
+from clustermgr.backends.pacemaker.libvirt.host_watch import HostWatch
 from clustermgr.backends.pacemaker.libvirt.machines import (
     Host,
     Subject,
@@ -40,7 +40,6 @@ from clustermgr.backends.pacemaker.libvirt.machines import (
     memory_of_others,
     migrating_away,
     origins,
-    source_name,
     with_blackouts,
     with_machines,
     with_progress,
@@ -49,7 +48,6 @@ from clustermgr.backends.pacemaker.libvirt.managed_cluster import ManagedCluster
 from clustermgr.backends.pacemaker.libvirt.misplaced_machines import (
     MisplacedMachine,
     events,
-    find_misplaced,
     last_seen_outside,
 )
 from clustermgr.backends.pacemaker.libvirt.needs.cluster_needs import ClusterNeeds, LastSeen
@@ -66,19 +64,16 @@ from clustermgr.backends.pacemaker.libvirt.stopped_machines import StoppedMachin
 from clustermgr.backends.pacemaker.libvirt.storage import Storage
 from clustermgr.backends.pacemaker.libvirt.subjects import CompletedMachines, read_subjects
 from clustermgr.backends.pacemaker.libvirt.unwatched_machines import with_findings
-from clustermgr.backends.pacemaker.observing.fan_out import FanOut
 from clustermgr.backends.pacemaker.observing.last_limits import LastLimits
-from clustermgr.backends.pacemaker.observing.notifications import Notifications
-from clustermgr.backends.pacemaker.observing.queries import query_monitor
 from clustermgr.backends.pacemaker.observing.quiet import QuietPace
 from clustermgr.backends.pacemaker.whole_cluster.outage import Outage
 from clusters.contract.access_checks import Secrets
-from clusters.contract.backend import Answer, Observation, Pixels, Question, Refused, Source, Stream, Unreachable
+from clusters.contract.backend import Answer, Observation, Pixels, Question, Refused, Stream, Unreachable
 from clusters.contract.ssh.errors import TransportError
 from clusters.domain.commands import Command, SetMigrationNetworks
 from clusters.domain.items import Node, Role
 from clusters.domain.keys import Key
-from clusters.domain.messages import NOTHING, Message
+from clusters.domain.messages import Message
 from clusters.domain.operations import Task
 from clusters.domain.state import State
 from clusters.domain.values.impact import Impact
@@ -94,7 +89,6 @@ from vms.domain.commands import (
 )
 from vms.domain.items import OfflineAction, Power, VirtualMachine
 
-DEADLINE_SECONDS = 8.0
 NOW = partial(datetime.now, UTC)
 
 
@@ -111,8 +105,7 @@ class Libvirt:
         self._cluster = cluster
         self._now = now
         self._host_queries = HostQueries(now)
-        self._hosts_at_once: FanOut[Host] = FanOut(cluster.transports.values(), self._host_queries.query)
-        self._notifications = Notifications(cluster.transports.values(), EVENTS, self._read_event)
+        self._host_watch = HostWatch(cluster.transports, self._host_queries, self._read_event)
         self._storage = Storage(cluster.transports, now)
         self._offers = Offers(cluster.transports, now)
         self._host_shares = HostShares()
@@ -131,7 +124,6 @@ class Libvirt:
             cluster, self._offers, lambda: self._state, self._storage, self._host_queries.forget, guest_password
         )
         self._machines: dict[str, VirtualMachine] = {}
-        self._answered_at: dict[str, datetime] = {}
         self._usage = Usage()
         self._traffic = Traffic()
         self._restores = Restores()
@@ -168,7 +160,6 @@ class Libvirt:
         log = (*observation.log, *events(misplaced, self._misplaced, names, observation.at))
         log += tuple(self._restores.new_events(subjects, by_id))
         self._misplaced = misplaced
-        self._answered_at |= {node: host.at for node, host in hosts.items()}
         members = [member for subject in subjects for member in subject.members]
         state = await self._ask_in_background(subjects, members, by_id, state, readers)
         volumes = offered_items.shared_volumes(state)
@@ -202,29 +193,27 @@ class Libvirt:
             log=(*log, *self._host_queries.blackouts.new_events(roles, ids, observation.at)),
             state=state,
             tasks=self._jobs.with_tasks(tasks),
-            sources=(*observation.sources, *self._sources(errors), *self._storage.sources()),
+            sources=(*observation.sources, *self._host_watch.sources(errors), *self._storage.sources()),
             origin={**observation.origin, **origins(self._machines.values(), observation.state)},
             readings=self._traffic.complete(readings, subjects, by_id, self._now()),
         )
-        self._notifications.take_silent(errors)
         return self._paced(observation)
 
     async def _in_outage(self, observation: Observation, outage: Outage, unreachable: set[str]) -> Observation:
         """After a restart of the console, the cluster's state is the stored one, which has the machines."""
         state = outage.applied_to(self._state if self._state.nodes() else observation.state)
-        hosts, errors = await self._hosts_at_once.gather(unreachable)
-        self._answered_at |= {node: host.at for node, host in hosts.items()}
+        hosts, errors = await self._host_watch.gather(unreachable)
         ids = {node.name: node.id for node in state.nodes()}
         state = self._stopped.with_hosts(state, hosts_by_id(hosts, ids), self._roles)
         if state != self._state:
             self._state = self._cluster.harm_checks.confirmations.state = state
-        sources = (*observation.sources, *self._sources(errors))
+        sources = (*observation.sources, *self._host_watch.sources(errors))
         return replace(observation, state=self._state, tasks=self._jobs.with_tasks(observation.tasks), sources=sources)
 
     def _paced(self, observation: Observation) -> Observation:
-        version = self._cluster.builds
+        hosts_notify = self._host_watch.notifications.is_complete
         is_behind = self._storage.is_behind or bool(self._host_queries.behind)
-        return self._pace.paced(observation, version, hosts_notify=self._notifications.is_complete, is_behind=is_behind)
+        return self._pace.paced(observation, self._cluster.builds, hosts_notify=hosts_notify, is_behind=is_behind)
 
     async def _ask_in_background(
         self,
@@ -249,28 +238,17 @@ class Libvirt:
     async def _hosts(
         self, subjects: list[Subject], unreachable: set[str], ids: Mapping[str, str]
     ) -> tuple[dict[str, Host], dict[str, TransportError], dict[str, MisplacedMachine]]:
-        """Return the state of the hosts, their errors, and the machines that run in the wrong place.
-
-        If there seems to be a new such machine, cluster and hosts are queried again, because it may have been started
-        or moved between the two queries.
-        """
+        """Return the state of the hosts, their errors, and the machines that run in the wrong place."""
         view = self._cluster.view
         started_at = self._now()
         self._host_queries.owners = {one.domain_name: one.role.owner for subject in subjects for one in subject.members}
         self._host_queries.node_ids = ids
-        hosts, errors = await self._hosts_at_once.gather(unreachable)
+        hosts, errors = await self._host_watch.gather(unreachable)
         for node, host in hosts.items():
             self._offers.notice_machines(node, host.machines.keys() - self._host_queries.owners.keys())
-        found = find_misplaced(subjects, hosts_by_id(hosts, ids, started_at), view) if view else {}
-        if view and found.keys() - self._misplaced.keys():
-            try:
-                monitor = await query_monitor(self._cluster.transports[view.node], DEADLINE_SECONDS)
-                queries = (with_present_machines(host, self._cluster.transports[name]) for name, host in hosts.items())
-                queried = await asyncio.gather(*queries)
-                newest = hosts_by_id(dict(zip(hosts, queried, strict=True)), ids, started_at)
-            except TransportError:
-                return hosts, errors, {role: misplaced for role, misplaced in found.items() if role in self._misplaced}
-            found = find_misplaced(subjects, newest, replace(view, monitor=monitor))
+        if view is None:
+            return hosts, errors, {}
+        found = await self._host_watch.misplaced(subjects, hosts, view, ids, since=started_at, known=self._misplaced)
         return hosts, errors, found
 
     def _readers(self, unreachable: Container[str]) -> list[str]:
@@ -307,14 +285,6 @@ class Libvirt:
             {**tasks, **self._cluster.confirm_live_migrations(arrived)},
             {role: machine for role, machine in self._machines.items() if role not in off},
             {subject.role.id: subject.started for subject in subjects if subject.domain_name in booted},
-        )
-
-    def _sources(self, errors: Mapping[str, TransportError]) -> tuple[Source, ...]:
-        reasons = {node: error.message for node, error in errors.items()}
-        pushed = self._notifications.is_connected
-        return tuple(
-            Source(source_name(node), self._answered_at.get(node), reasons.get(node, NOTHING), pushed=pushed(node))
-            for node in self._cluster.transports
         )
 
     def _read_event(self, line: str) -> bool:
@@ -419,9 +389,9 @@ class Libvirt:
     def watch(self, wake: Callable[[], None]) -> None:
         """Wake the controller also after events of libvirt, which come earlier than those of the cluster."""
         self._cluster.watch(wake)
-        self._notifications.begin(self._cluster.observation_trigger.trigger)
+        self._host_watch.notifications.begin(self._cluster.observation_trigger.trigger)
 
     async def close(self) -> None:
-        readers = self._notifications, self._hosts_at_once, self._host_queries.agents, self._storage, self._offers
+        readers = self._host_watch, self._host_queries.agents, self._storage, self._offers
         for part in (self._jobs, self._plans, *readers, self._aborts, self._cluster):
             await part.close()

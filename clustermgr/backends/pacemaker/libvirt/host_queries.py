@@ -7,11 +7,11 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from clustermgr.backends.pacemaker.libvirt.checks.responses import Responses
-from clustermgr.backends.pacemaker.libvirt.definition_queries import read_definition, read_definitions
 from clustermgr.backends.pacemaker.libvirt.domain_stats import MigrationJob, read_domstats, read_job, read_nodeinfo
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.machines import Host
 from clustermgr.backends.pacemaker.libvirt.readings.blackouts import Blackouts
+from clustermgr.backends.pacemaker.libvirt.readings.definition_queries import read_definition, read_definitions
 from clustermgr.backends.pacemaker.libvirt.readings.guest_addresses import GuestAgents
 from clustermgr.backends.pacemaker.libvirt.readings.host_loads import (
     LOAD_AGE,

@@ -11,7 +11,6 @@ from datetime import datetime, timedelta
 from pathlib import PurePosixPath
 
 from clustermgr.backends.pacemaker.libvirt.checks.migration_check import MigrationChecks
-from clustermgr.backends.pacemaker.libvirt.definition_queries import domain_in, read_definition, read_definitions
 from clustermgr.backends.pacemaker.libvirt.disk_formats import configured_formats, info_command
 from clustermgr.backends.pacemaker.libvirt.hosts import VIRSH, VIRSH_READ
 from clustermgr.backends.pacemaker.libvirt.obstacles import SHARED_FILE_SYSTEMS
@@ -32,6 +31,11 @@ from clustermgr.backends.pacemaker.libvirt.offer_parsing import (
     read_space,
 )
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, common_pools, read_pools
+from clustermgr.backends.pacemaker.libvirt.readings.definition_queries import (
+    domain_in,
+    read_definition,
+    read_definitions,
+)
 from clustermgr.backends.pacemaker.libvirt.readings.need_survey import Survey
 from clustermgr.backends.pacemaker.libvirt.storage import LONG_AGO
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import TPM_FOLDER, Domain

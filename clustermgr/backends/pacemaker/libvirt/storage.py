@@ -15,8 +15,8 @@ from functools import partial
 from hashlib import sha256
 from pathlib import PurePosixPath
 
-from clustermgr.backends.pacemaker.libvirt.definition_queries import domain_in
-from clustermgr.backends.pacemaker.libvirt.folders import Folders
+from clustermgr.backends.pacemaker.libvirt.readings.definition_queries import domain_in
+from clustermgr.backends.pacemaker.libvirt.readings.folders import Folders
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
 from clusters.contract.backend import Source
 from clusters.contract.ssh.errors import ProgramForbidden, ProgramMissing, TimedOut, TransportError

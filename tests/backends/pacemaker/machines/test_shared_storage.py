@@ -9,8 +9,8 @@ import pytest
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt import storage as module
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
-from clustermgr.backends.pacemaker.libvirt.folders import FOLDER_AGE
 from clustermgr.backends.pacemaker.libvirt.host_queries import DOMSTATS
+from clustermgr.backends.pacemaker.libvirt.readings.folders import FOLDER_AGE
 from clustermgr.backends.pacemaker.libvirt.storage import RETRY_AFTER, Storage
 from clusters.contract.backend import Observation
 from clusters.contract.ssh.errors import TimedOut

@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clustermgr.backends.pacemaker.libvirt.definition_queries import read_definitions
-from clustermgr.backends.pacemaker.libvirt.folders import Folders
 from clustermgr.backends.pacemaker.libvirt.host_queries import ALONE_FOR, DOMSTATS, HostQueries
+from clustermgr.backends.pacemaker.libvirt.readings.definition_queries import read_definitions
+from clustermgr.backends.pacemaker.libvirt.readings.folders import Folders
 from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, MAX_CONFIGURATIONS, UNREAD_AGE, Storage
 from clusters.contract.ssh.errors import NotReached, ProgramMissing, TimedOut
 from clusters.contract.ssh.transport import Finished, Local, Query
