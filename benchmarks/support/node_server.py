@@ -17,11 +17,11 @@ import asyncssh
 
 from benchmarks.support.prepared_cluster import PreparedCluster
 from clusters.contract.ssh.sessions import ENVIRONMENT
-from clusters.contract.ssh.shell import RUN, SHELL
+from clusters.contract.ssh.shell import GREETING, RUN, SHELL
 
 HOST = "127.0.0.1"
 WORDS_OF_DEADLINE = 3  # timeout --signal=KILL SECONDS
-REQUEST = re.compile(rf"(?::|set -- (?P<program>.*); {re.escape(RUN)}); printf \S+ (?P<halves>\w+ \w+) .*\n")
+REQUEST = re.compile(rf"set -- (?P<program>.*); {re.escape(RUN)}; printf \S+ (?P<halves>\w+ \w+) .*\n")
 
 
 async def _run_session(
@@ -50,9 +50,10 @@ async def _be_shell(
     """Reply in three packets, as a real shell does at most."""
     while request := REQUEST.fullmatch(await process.stdin.readline()):
         code = 0
-        if request["program"]:
+        argv = shlex.split(request["program"])
+        if tuple(argv) != GREETING:
             counts["programs"] += 1
-            answer = cluster.answer(node, shlex.split(request["program"])[WORDS_OF_DEADLINE:])
+            answer = cluster.answer(node, argv[WORDS_OF_DEADLINE:])
             process.stdout.write(answer.out)
             code = answer.code
         mark = request["halves"].replace(" ", "")

@@ -180,6 +180,28 @@ async def test_a_connection_that_ends_in_the_middle_of_a_reply_gives_no_part_of_
     assert await has_shell(node)
 
 
+@pytest.mark.parametrize("turns", [0, 2, 5, 10])
+async def test_a_connection_that_ends_while_a_session_opens_is_no_refusal(node, tmp_path, turns):
+    connection = await node._connection.open()
+    change = asyncio.create_task(outcome(node, ("sh", "-c", f"echo ran >>{tmp_path}/runs")))
+    for _ in range(turns):
+        await asyncio.sleep(0)
+    connection.abort()
+    await change
+    await fill(node)
+    assert await has_shell(node)
+    assert await node.follow(["true"], lambda: None, str) in (0, -1)  # a limited server gets no notifications
+    assert not (tmp_path / "runs").exists() or (tmp_path / "runs").read_text() == "ran\n"
+
+
+async def test_a_key_without_a_terminal_keeps_its_shells(tmp_path):
+    async with real_sshd(tmp_path, "PermitTTY no\n") as ssh:
+        await fill(ssh)
+        with pytest.raises(NotReached):
+            await ssh.follow(["true"], lambda: None, str)
+        assert await has_shell(ssh)
+
+
 async def test_a_hanging_query_blocks_no_other(node, tmp_path):
     hanging = asyncio.create_task(node.run(query("sh", "-c", f"echo $$ >{tmp_path}/pid; exec sleep 300"), 50))
     pid = int(await appears(tmp_path / "pid"))

@@ -86,8 +86,9 @@ class Sessions:
         self._streams.add(opening)
         try:
             yield await asyncio.shield(opening)
-        except asyncssh.ChannelOpenError:
-            await self._give_up_lasting()
+        except asyncssh.ChannelOpenError as error:
+            if error.code != asyncssh.OPEN_REQUEST_PTY_FAILED:  # a key may have no right to a terminal
+                await self._give_up_lasting()
             raise
         finally:
             close_when_open(opening)
@@ -302,8 +303,18 @@ def start_program(
     connection: asyncssh.SSHClientConnection, argv: Sequence[str], terminal: str | None = None
 ) -> Opening:
     """Start a program. Await the result in a shield: a cancelled start would leave the session open."""
-    command = shlex.join([*ENVIRONMENT, *argv])
-    return asyncio.ensure_future(connection.create_process(command, encoding=None, term_type=terminal))
+    return asyncio.ensure_future(_create_process(connection, shlex.join([*ENVIRONMENT, *argv]), terminal))
+
+
+async def _create_process(connection: asyncssh.SSHClientConnection, command: str, terminal: str | None) -> Process:
+    """asyncssh reports a lost connection as a refused session. Only a refusal may be repeated, or limit the others."""
+    try:
+        return await connection.create_process(command, encoding=None, term_type=terminal)
+    except asyncssh.ChannelOpenError as error:
+        await asyncio.sleep(0)  # a connection that is closing counts as closed one turn later
+        if connection.is_closed():
+            raise asyncssh.ConnectionLost(error.reason) from error
+        raise
 
 
 def close_when_open(opening: Opening) -> None:

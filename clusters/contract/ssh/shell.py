@@ -14,6 +14,7 @@ import asyncssh
 from clusters.contract.ssh.sessions import Process
 
 SHELL = ("sh", "-s")
+GREETING = ("true",)
 CHUNK_BYTES = 256 * 1024
 CODE_DIGITS = 3
 MAX_GREETING_BYTES = 64 * 1024  # of what the login shell prints first
@@ -38,22 +39,24 @@ def can_run(argv: Sequence[str]) -> bool:
 
 
 async def greet(shell: Process) -> None:
-    """Wait until a new shell replies, and discard what it has printed until then. Raises NoReply or ReplyTooLong."""
-    await _request(shell, ":", MAX_GREETING_BYTES)
+    """Try a new shell, and discard what it has printed until then. Raises NoReply or ReplyTooLong."""
+    code, _out, _err = await _request(shell, GREETING, MAX_GREETING_BYTES)
+    if code != 0:
+        raise NoReply
 
 
 async def run_in(shell: Process, argv: Sequence[str], max_bytes: int) -> tuple[int, str, str]:
     """Return the exit code, the output and the errors of a program. Raises NoReply or ReplyTooLong."""
     if any(shell.collect_output()):
         raise NoReply
-    return await _request(shell, f"set -- {shlex.join(argv)}; {RUN}", max_bytes)
+    return await _request(shell, argv, max_bytes)
 
 
-async def _request(shell: Process, command: str, max_bytes: int) -> tuple[int, str, str]:
+async def _request(shell: Process, argv: Sequence[str], max_bytes: int) -> tuple[int, str, str]:
     halves = secrets.token_hex(8), secrets.token_hex(8)
     mark = "".join(halves).encode()
     try:
-        shell.stdin.write(f"{command}; {END.format(halves=' '.join(halves))}".encode())
+        shell.stdin.write(f"set -- {shlex.join(argv)}; {RUN}; {END.format(halves=' '.join(halves))}".encode())
     except BrokenPipeError as error:
         raise NoReply from error
     # Both are read at the same time: the session stands still while either has much unread data.
