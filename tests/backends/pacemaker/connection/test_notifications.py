@@ -128,6 +128,18 @@ async def test_notifications_leave_a_node_that_reports_no_changes(idle_clock) ->
     await notifications.close()
 
 
+@pytest.mark.parametrize(("max_nodes", "silent"), [(2, ["node1", "node3"]), (None, ["node1"])])
+async def test_notifications_stay_on_a_silent_node_if_no_other_needs_them(idle_clock, max_nodes, silent) -> None:
+    nodes = [RecordedNode("node1"), RecordedNode("node2"), RecordedNode("node3", error=NotReached("node3", reason=""))]
+    notifications = Notifications(nodes, ("tail",), reports_change, max_nodes)
+    notifications.begin(lambda: None)
+    await tick(10)
+    notifications.take_silent(silent)
+    await tick(0.1)
+    assert notifications.is_connected("node1")
+    await notifications.close()
+
+
 @pytest.mark.parametrize(("silent", "is_complete"), [((), False), (("node2",), True), (("node1", "node2"), False)])
 async def test_only_nodes_that_can_report_changes_have_to(idle_clock, silent, is_complete) -> None:
     nodes = [RecordedNode("node1"), RecordedNode("node2", error=NotReached("node2", reason="off"))]

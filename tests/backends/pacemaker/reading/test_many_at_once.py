@@ -235,3 +235,46 @@ async def test_a_host_that_fails_while_definitions_are_due_does_not_keep_the_fas
     with pytest.raises(NotReached):
         await queries.query(host)
     assert not queries.behind
+
+
+async def test_a_name_that_virsh_takes_for_the_id_of_another_machine_gets_no_definition_at_once():
+    host = Hypervisor("a", "1")
+    host.definitions["1"] = definition("a")
+    assert list(await read_definitions(host, ["a", "1"])) == ["a"]
+
+
+@pytest.mark.parametrize("program", ["sha256sum", "cat"])
+async def test_a_file_that_is_replaced_during_its_reading_is_read_again(tmp_path, monkeypatch, program):
+    async def run_and_replace(argv, deadline_s, stdin=""):
+        finished = await run(argv, deadline_s, stdin)
+        if argv[0] == program and str(path) in argv and "2" not in path.read_text():
+            files.clock.now += timedelta(seconds=1)
+            path.write_text(definition("vm", 2))
+            files.storage.forget(str(path))
+        return finished
+
+    files = Files(tmp_path)
+    path, run = files.paths[0], files.host.run
+    if program == "sha256sum":
+        await files.read()
+    monkeypatch.setattr(files.host, "run", run_and_replace)
+    assert (await files.read(MINUTE))[0][0] in (None, 2)
+    assert (await files.read())[0] == [2, 1, 1]
+
+
+async def test_files_that_were_read_at_different_times_become_due_together(tmp_path):
+    files = Files(tmp_path)
+    late = files.paths.pop()
+    await files.read()
+    files.paths.append(late)
+    await files.read(MINUTE / 3)
+    assert (await files.read(MINUTE * 2 / 3))[1] == ["sha256sum"]
+    assert (await files.read(MINUTE / 2))[1] == []
+
+
+async def test_a_folder_stays_read_only_while_it_cannot_be_tested():
+    node, folders = RecordedNode("node1", default=Finished(1, "", "Stale file handle")), Folders(Clock())
+    folders.read_only = {"/a", "/b", "/c"}
+    node.answers = {("find", "-H", "/b", "-maxdepth", "0", "!", "-writable"): Finished(0, "", "")}
+    await folders.locate(node, ["/a", "/b", "/c"])
+    assert folders.read_only == {"/a", "/c"}

@@ -18,7 +18,7 @@ from clusters.contract.backend import Question
 from clusters.contract.ssh.errors import NotReached
 from clusters.contract.ssh.transport import Finished
 from tests.backends.pacemaker.machines.test_libvirt import HEALTHY, cluster, machine_statistics
-from tests.backends.pacemaker.recordings import NODES, RecordedNode, script
+from tests.backends.pacemaker.recordings import NODES, RecordedNode, recorded_view, script
 from tests.support.jumping_time import tick
 
 
@@ -134,6 +134,17 @@ async def test_the_configuration_is_read_again_only_after_a_change_while_a_node_
         node.answers[CIB] = Finished(0, node.answers[CIB].out.replace('num_updates="', 'num_updates="1'), "")
     await observe(backend, 1)
     assert len(readings) == 2
+
+
+async def test_notifications_come_from_members_and_not_from_a_node_that_only_answers(idle_clock):
+    nodes = [RecordedNode(name, script("node-shutdown-clean")) for name in NODES]
+    (left,) = (node.name for node in recorded_view("node-shutdown-clean").monitor.nodes if not node.online)
+    backend = Pacemaker(sorted(nodes, key=lambda node: node.node != left))
+    backend.watch(lambda: None)
+    await tick(10)
+    assert not (await backend.observe("")).sources[0].pushed
+    assert (await observe(backend, 10)).sources[0].pushed
+    await backend.close()
 
 
 async def test_lost_notifications_keep_the_pace(quiet, monkeypatch):
