@@ -22,7 +22,7 @@ from clustermgr.backends.pacemaker.libvirt.readings.host_loads import (
 )
 from clustermgr.backends.pacemaker.libvirt.storage import CONFIGURATION_AGE, LONG_AGO, MAX_CONFIGURATIONS
 from clustermgr.backends.pacemaker.libvirt.xml.domain_xml import Domain
-from clustermgr.backends.pacemaker.observing.notifications import MAX_RUN_SECONDS
+from clustermgr.backends.pacemaker.observing.notifications import TIME_LIMIT
 from clusters.contract.ssh.errors import LibvirtStopped, ProgramFailed, TimedOut, TransportError
 from clusters.contract.ssh.transport import Transport, query
 from vms.domain.items import Power
@@ -30,7 +30,7 @@ from vms.domain.items import Power
 # --nowait, because on the target of a migration domstats would wait until the migration has ended.
 DOMSTATS = query(*VIRSH_READ, "domstats", "--nowait", "--state", "--balloon", "--vcpu")
 DEADLINE_SECONDS = 8.0
-EVENTS = ("timeout", str(MAX_RUN_SECONDS), *VIRSH_READ, "event", "--loop", "--all")
+EVENTS = (*TIME_LIMIT, *VIRSH_READ, "event", "--loop", "--all")
 SHOWN_EVENTS = ("'lifecycle'", "'migration-iteration'", "'job-completed'", "'reboot'", "'io-error'", "'control-error'")
 NOT_CONNECTED = re.compile("failed to connect (socket to|to the hypervisor)", re.IGNORECASE)
 NOT_ALLOWED = re.compile("permission denied|access denied|authentication", re.IGNORECASE)

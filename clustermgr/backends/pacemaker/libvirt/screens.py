@@ -6,7 +6,7 @@ from clustermgr.backends.pacemaker.libvirt import hosts
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_number, parse_xml
 from clusters.contract.backend import Refused, Stream
 from clusters.contract.ssh.errors import TransportError
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 from clusters.domain.items import Node
 from clusters.domain.messages import say
 from clusters.domain.state import State
@@ -21,7 +21,7 @@ async def open_screen(role: str, state: State, transports: Mapping[str, Transpor
         raise Refused(say("screen-machine-unknown"))
     transport = hosts.transport_of(node.name, transports)
     # The UUID, because libvirt may know the machine by another name than the cluster.
-    running = await hosts.run(transport, (*hosts.VIRSH_READ, "dumpxml", "--domain", machine.uuid))
+    running = await hosts.run(transport, query(*hosts.VIRSH_READ, "dumpxml", "--domain", machine.uuid))
     if running.code != 0:
         raise Refused(say("screen-not-on-node", node=node.name))
     port = vnc_port(running.out)

@@ -19,10 +19,12 @@ MAX_RUN_SECONDS = 900
 STARTED_AFTER_SECONDS = 0.5
 WORKING_AFTER_SECONDS = 5.0
 TIMEOUT_EXIT_CODE = 124  # of `timeout`, after MAX_RUN_SECONDS
+# Without --foreground, the program would have a process group of its own, and miss the loss of its terminal.
+TIME_LIMIT = ("timeout", "--foreground", str(MAX_RUN_SECONDS))
 # Pacemaker's log contains each change of configuration and status. Members of the group haclient may read it.
 LOG = "/var/log/pacemaker/pacemaker.log"
 # On some file systems the kernel does not notify `tail`, which then checks the file at this interval.
-FOLLOW_LOG = ("timeout", str(MAX_RUN_SECONDS), "tail", "--follow=name", "--lines=0", "--sleep-interval=0.1", "--", LOG)
+FOLLOW_LOG = (*TIME_LIMIT, "tail", "--follow=name", "--lines=0", "--sleep-interval=0.1", "--", LOG)
 
 
 def reports_change(line: str) -> bool:
