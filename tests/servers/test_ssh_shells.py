@@ -12,9 +12,11 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
+from clustermgr.backends.pacemaker import checks
+from clustermgr.backends.pacemaker.observing.notifications import TIME_LIMIT
 from clusters.contract.ssh import sessions, shell, shell_pool
 from clusters.contract.ssh import transport as module
-from clusters.contract.ssh.errors import NotReached, ProgramCutOff, TimedOut, TooMuchOutput, TransportError
+from clusters.contract.ssh.errors import NoTerminal, NotReached, ProgramCutOff, TimedOut, TooMuchOutput, TransportError
 from clusters.contract.ssh.transport import Finished, Ssh, query
 from tests.backends.pacemaker.openssh_server import needs_sshd, real_sshd
 from tests.servers.test_ssh_sessions import DEADLINE_SECONDS, SOON_SECONDS, SUCCESS, _count, _ends, error_types
@@ -197,7 +199,7 @@ async def test_a_connection_that_ends_while_a_session_opens_is_no_refusal(node, 
 async def test_a_key_without_a_terminal_keeps_its_shells(tmp_path):
     async with real_sshd(tmp_path, "PermitTTY no\n") as ssh:
         await fill(ssh)
-        with pytest.raises(NotReached):
+        with pytest.raises(NoTerminal):
             await ssh.follow(["true"], lambda: None, str)
         assert await has_shell(ssh)
 
@@ -320,3 +322,31 @@ async def test_no_shell_stays_after_the_console_is_killed(node):
     pid = int((await console.communicate())[0])
     assert console.returncode == -signal.SIGKILL
     assert await asyncio.to_thread(_ends, pid)
+
+
+@pytest.mark.parametrize("login_shell", ["dash", "bash"])
+async def test_no_program_for_notifications_stays_after_the_connection(tmp_path, login_shell):
+    """dash stays as the parent of its command, and so does any forced command that does not end with `exec`."""
+    lines = asyncio.Queue()
+    async with real_sshd(tmp_path, f'ForceCommand exec {login_shell} -c "$SSH_ORIGINAL_COMMAND; true"\n') as ssh:
+        program = (*TIME_LIMIT, "sh", "-c", "echo $$; exec sleep 300")
+        stream = asyncio.create_task(ssh.follow(program, lambda: None, lines.put_nowait))
+        pid = int(await lines.get())
+        (await ssh._connection.open()).abort()
+        await asyncio.gather(stream, return_exceptions=True)
+    assert await asyncio.to_thread(_ends, pid)
+
+
+@pytest.mark.parametrize(
+    ("setting", "code"),
+    [
+        ("", ""),
+        ('ForceCommand exec zsh -c "$SSH_ORIGINAL_COMMAND"', ""),
+        ('ForceCommand exec tcsh -c "$SSH_ORIGINAL_COMMAND"', "account-shell"),
+        ("PermitTTY no", "ssh-no-terminal"),
+    ],
+)
+async def test_the_test_of_the_account_names_an_unsuitable_login_shell_or_a_missing_terminal(tmp_path, setting, code):
+    async with real_sshd(tmp_path, f"{setting}\n") as ssh:
+        found = (await checks._check_account(ssh)).message.code
+    assert found == code if code else found in ("account-root", "account-plain", "account-in-haclient")

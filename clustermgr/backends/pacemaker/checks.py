@@ -5,14 +5,15 @@ If a test fails, the tests that depend on it are skipped. Nothing on the nodes i
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 
 from clustermgr.backends.pacemaker.observing.queries import query_node
 from clustermgr.backends.pacemaker.options import transports
 from clustermgr.backends.pacemaker.parsing.node_views import View
 from clusters.contract.access_checks import AccessFinding, AccessVerdict, Options, Secrets
-from clusters.contract.ssh.errors import TransportError
+from clusters.contract.ssh.errors import NoTerminal, TransportError
 from clusters.contract.ssh.transport import Local, Transport
-from clusters.domain.messages import Message, say
+from clusters.domain.messages import NOTHING, Message, say
 
 DEADLINE_SECONDS = 8.0
 REACH = "check-reach"
@@ -41,6 +42,7 @@ FAILED_TEST = {
 }
 # These errors show that the machine responded, so earlier tests have succeeded.
 MACHINE_RESPONDED = frozenset({"ssh-wrong-host-key", "ssh-host-key-changed", "ssh-refused", "ssh-key-refused"})
+AWKWARD_TEXT = "a!b\n\\\\c"  # csh and fish change it between single quotes
 VERSIONS = (
     ("crm_mon", "--version"),
     ("cibadmin", "--version"),
@@ -126,11 +128,28 @@ async def _check_account(transport: Transport) -> AccessFinding:
         groups = (await transport.run(("id", "-G", "-n"), DEADLINE_SECONDS)).out.split()
     except TransportError as error:
         return AccessFinding(ACCOUNT, AccessVerdict.FAILED, error.message)
+    if fault := await _session_fault(transport, user):
+        return AccessFinding(ACCOUNT, AccessVerdict.WARNING, fault)
     if user == "root":
         return AccessFinding(ACCOUNT, AccessVerdict.WARNING, say("account-root", node=transport.node))
     if "haclient" in groups:
         return AccessFinding(ACCOUNT, AccessVerdict.WELL, say("account-in-haclient", user=user, node=transport.node))
     return AccessFinding(ACCOUNT, AccessVerdict.WELL, say("account-plain", user=user, node=transport.node))
+
+
+async def _session_fault(transport: Transport, user: str) -> Message:
+    """Return what is wrong with the account's login shell or terminal, or NOTHING. Other tests report other errors."""
+    with suppress(TransportError):
+        if (await transport.run(("printf", "%s", AWKWARD_TEXT), DEADLINE_SECONDS)).out != AWKWARD_TEXT:
+            return say("account-shell", user=user, node=transport.node)
+    try:
+        async with asyncio.timeout(DEADLINE_SECONDS):
+            await transport.follow(("true",), lambda: None, lambda _line: None)
+    except NoTerminal as error:
+        return error.message
+    except (TransportError, TimeoutError):
+        pass
+    return NOTHING
 
 
 async def _check_name(transport: Transport) -> AccessFinding:

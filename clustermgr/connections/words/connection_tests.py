@@ -75,6 +75,10 @@ SSH = {
 
 FINDINGS = {
     "check-versions": lazy("%(pacemaker)s; libvirt %(libvirt)s"),
+    "account-shell": lazy(
+        "The login shell of %(user)s on %(node)s changes the arguments or the output of programs, so some checks "
+        "and actions fail. Give the account the shell /bin/sh."
+    ),
     "account-root": lazy(
         "The console logs in as root on %(node)s. To read the cluster, an account in the group haclient is enough."
     ),

@@ -102,6 +102,12 @@ class TooFewSessions(TransportError):
     code = "too-few-sessions"
 
 
+class NoTerminal(TransportError):
+    """The SSH server gives permanent programs no terminal (PermitTTY, authorized_keys)."""
+
+    code = "ssh-no-terminal"
+
+
 class ForwardingForbidden(TransportError):
     """The SSH server allows no connections to ports of the node (AllowTcpForwarding, PermitOpen, authorized_keys)."""
 

@@ -17,6 +17,7 @@ import asyncssh
 from clusters.contract.access_checks import Secrets
 from clusters.contract.ssh.connection import Address, Connection, error_text, no_secrets
 from clusters.contract.ssh.errors import (
+    NoTerminal,
     NotReached,
     ProgramCutOff,
     ProgramForbidden,
@@ -169,6 +170,8 @@ class Ssh:
         except TimeoutError as error:
             raise TimedOut(self.node, program=argv[0], seconds=f"{FOLLOW_START_SECONDS:.1f}") from error
         except (asyncssh.Error, OSError) as error:
+            if isinstance(error, asyncssh.ChannelOpenError) and error.code == asyncssh.OPEN_REQUEST_PTY_FAILED:
+                raise NoTerminal(self.node) from error
             raise NotReached(self.node, reason=error_text(error)) from error
 
     async def stream(self, argv: Sequence[str], received: Chunks, silence_s: float) -> Finished:

@@ -142,12 +142,13 @@ def test_tests_change_nothing_on_the_cluster(node: Node) -> None:
     run_tests(node)
     assert {line.split()[0] for line in node.commands} <= {
         "true", "id", "crm_mon", "cibadmin", "crm_resource", "crm_attribute", "corosync-quorumtool", "corosync-cfgtool",
-        "cat", "crm_node", "virsh", "sh",
+        "cat", "printf", "crm_node", "virsh", "sh",
     }  # fmt: skip
     assert not [
         line
         for line in node.commands
         if line.startswith(("cibadmin", "virsh", "sh"))
+        and line != "sh -s"  # for queries
         and not {"--query", "--readonly", "--version", "pkcheck"} & set(line.split())
     ]
 

@@ -387,6 +387,10 @@ CONNECTION_ERRORS = {
     "program-cut-off": lazy(
         "%(program)s was terminated on %(node)s before it reported its result. Check the cluster to see what was done."
     ),
+    "ssh-no-terminal": lazy(
+        "The SSH server of %(node)s gives the console no terminal, so this node cannot report changes, and the "
+        "cluster is read every second. Allow it with PermitTTY, or with the option pty of the key."
+    ),
     "too-few-sessions": lazy(
         "%(node)s does not allow enough simultaneous SSH sessions. Set MaxSessions to 10 or more in sshd_config on "
         "that node."
