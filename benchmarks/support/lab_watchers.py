@@ -112,7 +112,9 @@ def _costs(lab: Lab, servers: Mapping[str, Server], seconds: int) -> dict[str, d
     time.sleep(seconds)
     lines = lab.run(*ON_NODE2, "cat", SSHD_LOG)[known:].splitlines()
     address = lab.options()["nodes"]["node2"]["host"]
-    connections = subprocess.check_output(("ss", "--tcp", "--numeric", "--processes", "dst", address), text=True)
+    connections = subprocess.check_output(
+        ("ss", "--tcp", "--numeric", "--processes", "dst", address), text=True, timeout=30
+    )
     figures = {}
     for label, server in servers.items():
         (port,) = re.findall(rf":(\d+) +{re.escape(address)}:22 .*pid={server.pid},", connections)

@@ -319,8 +319,8 @@ async def test_no_shell_stays_after_the_console_is_killed(node):
     console = await asyncio.create_subprocess_exec(
         sys.executable, "-c", KILLED_CONSOLE, *arguments, stdout=asyncio.subprocess.PIPE
     )
-    pid = int((await console.communicate())[0])
-    assert console.returncode == -signal.SIGKILL
+    pid = int(await console.stdout.readline())
+    assert await asyncio.wait_for(console.wait(), DEADLINE_SECONDS) == -signal.SIGKILL
     assert await asyncio.to_thread(_ends, pid)
 
 

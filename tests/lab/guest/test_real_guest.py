@@ -80,7 +80,7 @@ async def test_the_screen_has_a_picture_until_the_guest_has_shut_down(lab, conne
         assert (await until(backend, ended("migrate")))[-1].tasks["migrate"].phase is Phase.CANCELLED
         await until(backend, is_clean(lab))
         await act(commands.ShutDownMachine("web"))
-        with pytest.raises(Refused, match="screen-(not-on-node|machine-unknown)"):
+        with pytest.raises(Refused, match=r"screen-(not-on-node|machine-unknown)"):
             await read("off")
         await act(StartRole("web"))
     await backend.close()
