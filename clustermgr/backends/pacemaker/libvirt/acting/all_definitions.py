@@ -19,7 +19,7 @@ from clustermgr.backends.pacemaker.libvirt.offline import state_file
 from clustermgr.backends.pacemaker.libvirt.pools import Pools, read_pools
 from clustermgr.backends.pacemaker.parsing.document import UnreadableOutput, parse_xml
 from clusters.contract.backend import Refused, Unreachable
-from clusters.contract.ssh.transport import Transport
+from clusters.contract.ssh.transport import Transport, query
 from clusters.domain.messages import Message, say
 
 COMMENT = re.compile(r"<!--.*?(?:-->|\Z)", re.DOTALL)
@@ -94,7 +94,7 @@ class AllDefinitions:
 
     async def _read_machine(self, host: Transport, is_running: bool, name: str) -> None:
         argv = (*hosts.VIRSH_READ, "dumpxml", *(() if is_running else ("--inactive",)), "--domain", name)
-        finished = await hosts.run(host, argv)
+        finished = await hosts.run(host, query(*argv))
         if (top := _parsed(finished.out)) is not None:
             self.machines.append(Described(name, top, host.node, is_running))
         elif not hosts.NO_SUCH_MACHINE.search(finished.err):
