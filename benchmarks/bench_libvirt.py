@@ -42,9 +42,11 @@ from benchmarks.support.quiet_consoles import measure_console
 from benchmarks.support.report import add_json, show
 from clustermgr.backends.pacemaker.backend import Pacemaker
 from clustermgr.backends.pacemaker.libvirt.backend import Libvirt
+from clusters.contract.backend import Answer, Question
 from clusters.contract.ssh.errors import NotReached
 from clusters.contract.ssh.transport import Finished
 from clusters.domain.items import Network
+from clusters.domain.values.unused_files import UNUSED_FILES
 from vms.domain.items import Power, VirtualMachine
 
 NODES = 4
@@ -119,7 +121,9 @@ async def require_health(backend: Libvirt, cluster: PreparedCluster, machines: i
     observation = await backend.observe("")
     state = observation.state
     found = state.all(VirtualMachine)
+    search = await backend.ask(Question(UNUSED_FILES, files=("/srv/vm0/disk.qcow2",)))
     assert not cluster.unanswered, cluster.unanswered
+    assert search == Answer(), search
     assert not any(source.error for source in observation.sources), observation.sources
     assert [machine.power for machine in found] == [Power.RUNNING] * machines
     assert all(machine.disks and not machine.unmet_needs for machine in found), found[0]

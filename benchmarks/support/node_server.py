@@ -84,7 +84,7 @@ async def _serve(cluster: PreparedCluster, folder: Path) -> None:
     files = {"key_file": str(folder / "id"), "known_hosts_file": str(folder / "known_hosts")}
     print(json.dumps({"user": "console", **files, "nodes": nodes}), flush=True)
     while await asyncio.to_thread(sys.stdin.readline):
-        print(json.dumps({**counts, "unanswered": len(cluster.unanswered)}), flush=True)
+        print(json.dumps({**counts, "unanswered": sorted(cluster.unanswered)}), flush=True)
 
 
 if __name__ == "__main__":

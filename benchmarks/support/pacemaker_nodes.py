@@ -21,8 +21,8 @@ class Nodes:
     options: dict[str, Any]
     process: subprocess.Popen[str]
 
-    def counts(self) -> dict[str, int]:
-        """Return the sessions and programs of all nodes so far, and how many kinds of programs had no answer."""
+    def counts(self) -> dict[str, Any]:
+        """Return the sessions and programs of all nodes so far, and the programs that had no answer."""
         assert self.process.stdin
         assert self.process.stdout
         print(file=self.process.stdin, flush=True)

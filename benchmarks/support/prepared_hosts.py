@@ -7,6 +7,7 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import PurePosixPath
 from uuid import NAMESPACE_DNS, uuid5
+from zlib import crc32
 
 DEFINITION = (
     "<domain type='kvm'><name>{0}</name><uuid>{1}</uuid><memory>1048576</memory><vcpu>1</vcpu>"
@@ -60,9 +61,11 @@ class PreparedHosts:
             commands = [shlex.split(one) for one in words[0].split(";")] if len(words) == 1 else [list(words)]
             outputs = [self._virsh(node, command) for command in commands]
             return None if None in outputs else "\n".join(map(str, outputs))
+        if argv[0] == "sh" and "read" in argv:
+            return "".join(f"0\0{_file(path)}\0" for path in argv[4:])
         if argv[0] == "sh":
             return _needs(node, argv[2], stdin) if argv[-1] == "needs" else ""
-        return self._storage(argv)
+        return self._search(argv) or self._storage(argv)
 
     def _virsh(self, node: str, command: Sequence[str]) -> str | None:
         seconds = int(self._now().timestamp()) % 1_000_000
@@ -76,6 +79,17 @@ class PreparedHosts:
             case ["nodecpustats"]:
                 return f"user: {seconds * BUSY_NS_PER_SECOND}\nsystem: 0\nidle: 0\n"
         return CONSTANT.get(command[0])
+
+    def _search(self, argv: Sequence[str]) -> str | None:
+        """Answer the search for unused files, which runs every few hours."""
+        match argv:
+            case ["find", *_, "search", "{}", "+"]:
+                return "".join(f"/srv/{name}/disk.qcow2\0/srv/{name}/{name}.xml\0" for name in self._machines)
+            case ["realpath", _, "--zero", "--", *paths]:
+                return "".join(f"{path}\0" for path in paths)
+            case ["stat", _, _, "--", *paths]:
+                return "".join(f"{path}\x0050\t{crc32(path.encode())}\t{GIB}\t-\t-\tregular file\0" for path in paths)
+        return None
 
     def _storage(self, argv: Sequence[str]) -> str | None:
         match argv:

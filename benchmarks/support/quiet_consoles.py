@@ -23,7 +23,7 @@ IDLE_SECONDS = 120
 SETTLE_SECONDS = 90
 PAGES = 40
 FAILING_SOURCES = "SELECT count(failing_since) FROM clusters_source"
-RUNNING_MACHINES = "SELECT count(*) FROM clusters_role WHERE status = 'running'"
+RUNNING_MACHINES = "SELECT count(*) FROM clusters_role WHERE status = 'running' AND key LIKE 'vm%'"
 ADD_CLUSTERS = """
 from clusters.operations import services
 for number in range(1, {count} + 1):
@@ -45,7 +45,7 @@ def measure_console(checkout: Path) -> Figures:
         for name in ("sessions", "programs"):
             figures[f"{name} a minute on a node"] = (after[name] - before[name]) * 60 / IDLE_SECONDS / CLUSTERS / NODES
         figures["memory afterwards, MB"] = server.process_status("VmRSS") / 1024
-        assert not after["unanswered"], "The nodes have no answer for a program."
+        assert not after["unanswered"], after["unanswered"]
         assert not count(server, FAILING_SOURCES), "The console sees a fault."
         assert count(server, RUNNING_MACHINES) == CLUSTERS * MACHINES
         visitor = Visitor(server)
