@@ -20,7 +20,7 @@ CLUSTERS = 20
 NODES = 4
 MACHINES = 100
 IDLE_SECONDS = 120
-SETTLE_SECONDS = 90
+SETTLE_SECONDS = 170  # the search for unused files, which runs every few hours, begins after two minutes
 PAGES = 40
 FAILING_SOURCES = "SELECT count(failing_since) FROM clusters_source"
 RUNNING_MACHINES = "SELECT count(*) FROM clusters_role WHERE status = 'running' AND key LIKE 'vm%'"
