@@ -349,4 +349,5 @@ async def test_no_program_for_notifications_stays_after_the_connection(tmp_path,
 async def test_the_test_of_the_account_names_an_unsuitable_login_shell_or_a_missing_terminal(tmp_path, setting, code):
     async with real_sshd(tmp_path, f"{setting}\n") as ssh:
         found = (await checks._check_account(ssh)).message.code
-    assert found == code if code else found in ("account-root", "account-plain", "account-in-haclient")
+    expected = {code} if code else {"account-root", "account-plain", "account-in-haclient"}
+    assert found in expected

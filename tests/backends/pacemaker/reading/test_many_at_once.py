@@ -278,3 +278,9 @@ async def test_a_folder_stays_read_only_while_it_cannot_be_tested():
     node.answers = {("find", "-H", "/b", "-maxdepth", "0", "!", "-writable"): Finished(0, "", "")}
     await folders.locate(node, ["/a", "/b", "/c"])
     assert folders.read_only == {"/a", "/c"}
+
+
+async def test_a_relative_folder_never_becomes_an_option_of_find():
+    node = RecordedNode("node1")
+    await Folders(Clock()).locate(node, ["-delete", "/a"])
+    assert [argv[2:-4] for argv in node.calls if argv[0] == "find"] == [("/a",)]

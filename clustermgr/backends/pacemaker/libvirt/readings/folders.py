@@ -22,12 +22,17 @@ class Folders:
     async def locate(self, host: Transport, folders: Iterable[str]) -> None:
         """Ask about the folders that are due, all at once. Raises TransportError."""
         named = list(dict.fromkeys(folders))
-        due = [one for one in named if one not in self._read_at or self._now() - self._read_at[one] > FOLDER_AGE]
-        tested = [one for one in named if one.startswith("/") and (one in due or one in self.read_only)]
+        due = [folder for folder in named if self._is_due(folder)]
+        # A read-only folder is tested each time, so that its warning ends soon after a repair.
+        doubtful = [folder for folder in named if folder in due or folder in self.read_only]
+        tested = [folder for folder in doubtful if folder.startswith("/")]  # `find` could take others for options
         if tested:
             await self._test_writing(host, tested)
         if due:
             await self._read_file_systems(host, due)
+
+    def _is_due(self, folder: str) -> bool:
+        return folder not in self._read_at or self._now() - self._read_at[folder] > FOLDER_AGE
 
     async def _test_writing(self, host: Transport, folders: Sequence[str]) -> None:
         found = await host.run(query("find", "-H", *folders, "-maxdepth", "0", "!", "-writable"), DEADLINE_SECONDS)
