@@ -3,6 +3,9 @@
 Companies sign their servers with an issuing authority below their root, and its certificate is the one that people
 have at hand. By default, OpenSSL accepts only chains that end with a self-signed certificate. Trust in an issuing
 authority does not extend to its root, or to the other authorities below that.
+
+From version 3.13 on, Python also demands that certificates follow RFC 5280 to the letter. Many private authorities do
+not, so a newer Python would cut the console off from clusters and receivers. The console checks the same on all.
 """
 
 import re
@@ -22,8 +25,9 @@ def verifying_context(authority: str = "") -> ssl.SSLContext:
 
 
 def accept_issuing_authorities(context: ssl.SSLContext) -> None:
-    """Let a chain end with any certificate that the context trusts."""
+    """Let a chain end with any certificate that the context trusts, also with one that lacks optional extensions."""
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
 
 
 def as_trust_anchors(certificates: str) -> str:

@@ -10,6 +10,7 @@ from functools import cache
 from pathlib import Path
 
 from clusters.contract.certificates import as_trust_anchors
+from clusters.credentials.urllib3_internals import check_as_before_python_3_13
 from clusters.domain.text.text_files import NotText, text_of
 
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[\w\s+/=]+-----END CERTIFICATE-----", re.ASCII)
@@ -24,6 +25,7 @@ def trusted_bundle() -> Iterator[str]:
     """
     from requests.utils import DEFAULT_CA_BUNDLE_PATH  # slow to load
 
+    check_as_before_python_3_13()
     chosen = os.environ.get("REQUESTS_CA_BUNDLE")
     system = ssl.get_default_verify_paths()
     usual = os.environ.get("CURL_CA_BUNDLE") or DEFAULT_CA_BUNDLE_PATH

@@ -4,11 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from tests.winlab.server.certificates import authority, certificate
+from tests.winlab.server.certificates import authority, certificate, plain_authority
 
 ROOT = authority("Company Root")
 ISSUING = authority("Company Issuing 1", ROOT)
 SIBLING = authority("Company Issuing 2", ROOT)
+PLAIN = plain_authority("Company Test Root")
 HOST = ["127.0.0.1"]
 
 CASES = {
@@ -17,6 +18,7 @@ CASES = {
     "without-chain": (ISSUING, replace(certificate(HOST, ISSUING), chain=""), True),
     "with-root": (ISSUING, replace(certificate(HOST, ISSUING), chain=ISSUING.pem + ROOT.pem), True),
     "root": (ROOT, certificate(HOST, ISSUING), True),
+    "without-key-usage": (PLAIN, certificate(HOST, PLAIN), True),  # Python 3.13 and later refuse it by default
     "signed-by-root": (ISSUING, certificate(HOST, ROOT), False),
     "same-name": (ISSUING, certificate(HOST, authority("Company Issuing 1", ROOT)), False),
     "other-host": (ISSUING, certificate(["other.example"], ISSUING), False),

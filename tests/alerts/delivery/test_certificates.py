@@ -90,7 +90,7 @@ def test_the_fault_of_a_certificate_is_named(send, stores, options, reason):
     assert reason in send(**options)
 
 
-@two_tiers("issuing", "sibling")
+@two_tiers("issuing", "sibling", "without-key-usage")
 def test_mail_needs_only_the_issuing_authority(stores, settings, trusted, shown, is_accepted):
     stores["system"].write_text(trusted)
     controller = MailController(shown.context)
@@ -105,14 +105,14 @@ def test_mail_needs_only_the_issuing_authority(stores, settings, trusted, shown,
 
 
 @pytest.mark.parametrize("variable", ["SSL_CERT_FILE", "REQUESTS_CA_BUNDLE"])
-@two_tiers("issuing", "sibling")
+@two_tiers("issuing", "sibling", "without-key-usage")
 def test_receivers_need_only_the_issuing_authority(send, stores, monkeypatch, variable, trusted, shown, is_accepted):
     (own := stores["system"].with_name("own.pem")).write_text(trusted)
     monkeypatch.setenv(variable, str(own))
     assert (send(shown=shown) == "") is is_accepted
 
 
-@two_tiers("issuing", "sibling")
+@two_tiers("issuing", "sibling", "without-key-usage")
 def test_openid_providers_need_only_the_issuing_authority(stores, trusted, shown, is_accepted):
     stores["system"].write_text(trusted)
     with ScriptedApi(shown.context) as provider, ProviderSession() as session:

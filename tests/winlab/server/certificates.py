@@ -61,6 +61,14 @@ def authority(name: str = "Contoso Root CA", root: Certificate | None = None) ->
     return Certificate(builder.sign(signing_key, hashes.SHA256()), key)
 
 
+def plain_authority(name: str) -> Certificate:
+    """Return a root as `openssl req -x509` makes it: without the key usage that RFC 5280 demands."""
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    builder = _builder(name, key, now - YEAR, now + YEAR).issuer_name(_name(name))
+    builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), True)
+    return Certificate(builder.sign(key, hashes.SHA256()), key)
+
+
 def certificate(names: Sequence[str], signer: Certificate | None = None, valid_days: int = 365) -> Certificate:
     """Return a certificate for these names and addresses. Without a signer it is self-signed.
 

@@ -24,7 +24,6 @@ def examine(connection: socket.socket, server: Server, ca_certificate: str) -> t
     """Return whether the certificate can be trusted, and a text about it. No password is sent."""
     context = verifying_context(ca_certificate)
     host = server.host.strip("[]")
-    context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the LDAP library is not that strict
     try:
         if server.uses_starttls:
             connection.sendall(STARTTLS_REQUEST)
