@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntEnum
+from itertools import pairwise
 
 PUNCTUATION = re.compile(r"[….,:;!?()“”\"]+")
 BEFORE_NODE = frozenset({"to", "naar"})
@@ -12,6 +13,13 @@ BEFORE_NAME = frozenset(
     "of on in from the a node cluster role machine vm disk van op in uit de het een knooppunt rol schijf".split()
 )
 """Words that users write before the name of an object."""
+ARTICLES = frozenset({"a", "an", "een"})
+KIND_WORDS = frozenset(
+    """
+    cluster disk host machine network node role server virtual vm volume knooppunt netwerk rol schijf virtuele
+    """.split()
+)
+"""After an indefinite article, these are no name, although many names begin with them: "delete a VM"."""
 MAX_WORDS = 12
 """A longer text is no request, because it has too many divisions."""
 
@@ -71,11 +79,23 @@ def _divide(words: Sequence[str]) -> Iterator[TypedRequest]:
     """Yield the divisions. The name may be last ("drain hv03"), first ("hv03 leegmaken") or between."""
     if len(words) > MAX_WORDS:
         return
+    indefinite = _indefinite_objects(words)
     for length in range(1, len(words)):
         for start in range(len(words) - length, -1, -1):
             end = start + length
+            if end - 1 in indefinite:
+                continue
             action = without_punctuation(" ".join((*words[:start], *words[end:])))
             yield TypedRequest(action, object_name(words[start:end]))
+
+
+def _indefinite_objects(words: Sequence[str]) -> set[int]:
+    """Return the places of the words in phrases such as "a virtual machine"."""
+    places: set[int] = set()
+    for place, (before, word) in enumerate(pairwise(words), start=1):
+        if without_punctuation(word) in KIND_WORDS and (before in ARTICLES or place - 1 in places):
+            places |= {place - 1, place}
+    return places
 
 
 def object_name(words: Sequence[str]) -> str:

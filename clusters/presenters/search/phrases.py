@@ -8,11 +8,9 @@ from django.utils import translation
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
-from clusters.domain.text.search_text import BEFORE_NAME, Match, match, without_punctuation
+from clusters.domain.text.search_text import ARTICLES, BEFORE_NAME, Match, match, without_punctuation
 from clusters.domain.text.synonyms import SYNONYMS
 
-ARTICLES = frozenset({"a", "an", "een"})
-"""Users leave them out: "apply checkpoint"."""
 MIN_PART = 3
 """A text with fewer letters finds only words that begin with it."""
 
@@ -41,6 +39,7 @@ def _in_all_languages(texts: Iterable[Promise | str]) -> Iterator[Phrase]:
                 shown = str(text).replace("%(what)s", "…").strip("… ")
                 words = without_punctuation(shown).split()
                 yield Phrase(" ".join(words), shown, language=language)
+                # Users leave articles out: "apply checkpoint".
                 yield Phrase(" ".join(word for word in words if word not in ARTICLES), shown, language=language)
 
 

@@ -41,3 +41,18 @@ def test_a_text_can_name_an_action_and_its_object(text: str, expected: TypedRequ
 
 def test_one_word_is_no_request() -> None:
     assert not list(requests("drain"))
+
+
+@pytest.mark.parametrize(
+    "text", ["delete a vm", "rename a vm?", "drain a node", "start a virtual machine", "een knooppunt leegmaken"]
+)
+def test_a_kind_after_an_indefinite_article_is_no_name(text: str) -> None:
+    assert {request.name for request in requests(text)} <= {"delete", "rename", "drain", "start", "leegmaken"}
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [("start a", "a"), ("start vm", "vm"), ("start the vm", "vm"), ("start a vm-01", "vm-01"), ("stop a vm db", "db")],
+)
+def test_a_name_may_begin_like_an_article_or_a_kind(text: str, name: str) -> None:
+    assert TypedRequest(text.split()[0], name) in requests(text)
