@@ -285,7 +285,7 @@ LOGGING = {
     "formatters": {"line": {"format": "{asctime} {levelname} {name}: {message}", "style": "{"}},
     "filters": {"repeated": {"()": "clustermgr.server.log_filter.RepetitionFilter"}},
     "handlers": {
-        "stderr": {"class": "logging.StreamHandler", "formatter": "line", "filters": ["repeated"]},
+        "stderr": {"()": "clustermgr.server.log_handler.LogHandler", "formatter": "line", "filters": ["repeated"]},
         "nowhere": {"class": "logging.NullHandler"},
     },
     # These libraries log addresses of alerts, which may contain keys, and all that is sent to Windows.

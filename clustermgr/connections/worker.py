@@ -15,6 +15,7 @@ from clusters.domain.messages import Message, say
 from clusters.ledger import processes
 from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.workers.claims import while_claimed
 from clusters.workers.loop import repeat
 from clusters.workers.run_claims import MAX_ATTEMPTS, RunClaims
@@ -57,7 +58,7 @@ class SelfTestWorker:
         except Exception as error:
             if is_outage(error):  # the run stays open, and begins again
                 raise
-            log.exception("cluster %s: its self-test has failed", row.cluster_id)
+            log.exception("cluster %s: its self-test has failed", log_name(row.cluster_id))
             return say("self-test-error")
 
     def _note_progress(self, percent: int) -> None:

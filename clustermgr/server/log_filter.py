@@ -7,7 +7,10 @@ MESSAGES_KEPT = 1000
 
 
 class RepetitionFilter(logging.Filter):
-    """Writes the same message once a minute, with the number of messages that were left out."""
+    """Writes the same message once a minute, with the number of messages that were left out.
+
+    Records with the same attribute `subject` count as the same message.
+    """
 
     def __init__(self) -> None:
         super().__init__()
@@ -19,13 +22,14 @@ class RepetitionFilter(logging.Filter):
             message = record.getMessage()
         except Exception:
             return True  # the handler reports the faulty message; here it would end the task that logs
-        last, left_out = self._written.get((record.name, message), (None, 0))
+        key = record.name, getattr(record, "subject", message)
+        last, left_out = self._written.get(key, (None, 0))
         if last is not None and 0 <= record.created - last < EVERY_SECONDS:
-            self._written[record.name, message] = last, left_out + 1
+            self._written[key] = last, left_out + 1
             return False
         if len(self._written) >= MESSAGES_KEPT:
             self._written.clear()
-        self._written[record.name, message] = record.created, 0
+        self._written[key] = record.created, 0
         if left_out:
             record.msg = f"{message} ({left_out} more since the last one)"
             record.args = ()

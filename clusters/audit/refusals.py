@@ -60,7 +60,8 @@ def store(refusals: Sequence[AuditRecord]) -> None:
                 if _is_within_limits(entry):
                     entries.store(entry)
     except ERRORS as error:  # the request is refused anyway
-        log.error("A refusal could not be stored in the audit log: %s", error)
+        # As text, so that the log does not merge this loss with the other messages about the outage.
+        log.error("A refusal could not be stored in the audit log: %s", str(error))
 
 
 def record_counts(now: datetime) -> None:

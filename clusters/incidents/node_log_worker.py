@@ -17,6 +17,7 @@ from clusters.domain.messages import Message, say
 from clusters.incidents.absences import absence_of, mark_incidents
 from clusters.ledger import ledger, notify
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.models import NodeAbsence
 from clusters.models.query_internals import Prepared
 from clusters.operations import connections
@@ -76,7 +77,7 @@ async def ask_for_log(row: NodeAbsence, backend: Backend) -> NodeLog | Message:
     except TimeoutError:
         return say("no-answer-in-time", seconds=READ_SECONDS)
     except Exception:
-        log.exception("cluster %s: the log of node %s could not be read", row.cluster_id, row.node)
+        log.exception("cluster %s: the log of node %s could not be read", log_name(row.cluster_id), row.node)
         return say("backend-failed")
     return answer.node_log or next(iter(answer.messages), say("backend-failed"))
 

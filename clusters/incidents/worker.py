@@ -16,6 +16,7 @@ from clusters.ledger import notify, processes
 from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
+from clusters.ledger.log_names import log_name
 from clusters.models import Ledger
 from clusters.models.query_internals import Prepared
 from clusters.workers.loop import Pause, repeat
@@ -99,12 +100,12 @@ class IncidentWorker:
         try:
             return evaluator.evaluate(head, thresholds, now)
         except LeaseLost:
-            log.info("cluster %s: another process evaluates its incidents", evaluator.cluster_id)
+            log.info("cluster %s: another process evaluates its incidents", log_name(evaluator.cluster_id))
         except Exception as error:
             if is_outage(error):  # no fault of this cluster, so its alerts must not wait
-                log.warning("cluster %s: its incidents could not be stored: %r", evaluator.cluster_id, error)
+                log.warning("cluster %s: its incidents could not be stored: %r", log_name(evaluator.cluster_id), error)
             else:
-                log.exception("cluster %s: its incidents could not be evaluated", evaluator.cluster_id)
+                log.exception("cluster %s: its incidents could not be evaluated", log_name(evaluator.cluster_id))
                 self._failed_at[evaluator.cluster_id] = now
         # A new evaluator reads again what is stored.
         del self._evaluators[evaluator.cluster_id]

@@ -16,6 +16,7 @@ from clusters.domain.requests.restarts import as_sent, operation_key, sent_key
 from clusters.ledger import interruptions, lease, processes, windows_reports
 from clusters.ledger.database.faults import ERRORS, is_outage
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.models import Blob, Ledger, Operation
 
 PREFIX = "journal/"  # followed by the id of the operation
@@ -62,7 +63,9 @@ class JournalStore:
                     if not is_outage(error):
                         raise
                     # Giving up would leave the work half done.
-                    log.warning("cluster %s: the journal of %s is saved later: %r", self._cluster_id, key, error)
+                    log.warning(
+                        "cluster %s: the journal of %s is saved later: %r", log_name(self._cluster_id), key, error
+                    )
                 await asyncio.sleep(RETRY_SECONDS)
 
     async def delete_ended(self) -> set[str]:

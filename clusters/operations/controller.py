@@ -28,6 +28,7 @@ from clusters.domain.times import pauses
 from clusters.ledger import interruptions, ledger, notify, snapshots, sources
 from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.ledger.pace import Pace
 from clusters.ledger.readings.recorder import Recorder
 from clusters.operations.decisions import Decision, advance_all, advance_without_time, is_progress_only
@@ -139,7 +140,7 @@ class Controller:
             return Attempt(started_at, None, say("no-answer-in-time", seconds=OBSERVE_SECONDS))
         except Exception:
             # A fault in one backend must not stop the other clusters, and must be in the log.
-            log.exception("cluster %s: the backend failed", self.cluster_id)
+            log.exception("cluster %s: the backend failed", log_name(self.cluster_id))
             return Attempt(started_at, None, say("backend-failed"))
 
     async def process(self, attempt: Attempt | None) -> int | None:
@@ -369,9 +370,11 @@ class Controller:
 
     def _log_failure(self, call: str, key: str, error: Exception) -> None:
         if isinstance(error, BackendError | TimeoutError):
-            log.warning("cluster %s: %s of %s did not reach the cluster: %r", self.cluster_id, call, key, error)
+            log.warning(
+                "cluster %s: %s of %s did not reach the cluster: %r", log_name(self.cluster_id), call, key, error
+            )
         else:
-            log.error("cluster %s: %s of %s failed", self.cluster_id, call, key, exc_info=error)
+            log.error("cluster %s: %s of %s failed", log_name(self.cluster_id), call, key, exc_info=error)
 
 
 def _without_times(observed: Sequence[Source]) -> tuple[Source, ...]:

@@ -26,6 +26,7 @@ from clusters.domain.requests.judged_forecasts import judged, next_loss_after
 from clusters.domain.requests.next_loss import FITS, PENDING, UNKNOWN, worse_next_loss
 from clusters.ledger import snapshots
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.ledger.snapshots import Snapshot
 from clusters.models import Inquiry
 from clusters.operations import inquiries
@@ -84,7 +85,7 @@ class Planner:
             unanswered = await in_database_thread(inquiries.unanswered, self.cluster_id)
         except Exception:
             # The database may be unavailable: the supervisor wakes the planner again.
-            log.exception("cluster %s: its open inquiries could not be read", self.cluster_id)
+            log.exception("cluster %s: its open inquiries could not be read", log_name(self.cluster_id))
             return
         for inquiry in unanswered:
             if inquiry.pk not in self._tasks:
@@ -119,7 +120,7 @@ class Planner:
         except TimeoutError:
             return UNKNOWN
         except Exception:
-            log.exception("cluster %s: the loss of one more node could not be calculated", self.cluster_id)
+            log.exception("cluster %s: the loss of one more node could not be calculated", log_name(self.cluster_id))
             return UNKNOWN
         finally:
             self._calculations -= 1
@@ -159,5 +160,5 @@ class Planner:
             case codec.Unreadable():
                 return say("request-not-supported", kind="forecast")
             case _:
-                log.error("cluster %s: a forecast failed", self.cluster_id, exc_info=error)
+                log.error("cluster %s: a forecast failed", log_name(self.cluster_id), exc_info=error)
                 return say("backend-failed")

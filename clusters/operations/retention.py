@@ -17,6 +17,7 @@ from clusters.access import failed_logins
 from clusters.domain.operations import OPEN, Status
 from clusters.domain.values.registries import Registry
 from clusters.ledger import change_counts, ledger, mapping, sources, stored_states, totals
+from clusters.ledger.log_names import log_name
 from clusters.models import (
     Approval,
     Change,
@@ -51,7 +52,7 @@ def clean_up(cluster_id: int, now: datetime) -> None:
         log.warning(
             "cluster %s: no old records are deleted before %s. The last clean-up was at %s and it is now %s:"
             " the console was off, or the clock of this machine is wrong",
-            *(cluster_id, *(f"{moment:%Y-%m-%d %H:%M}" for moment in (keep_until, last.cleaned_at, now))),
+            *(log_name(cluster_id), *(f"{moment:%Y-%m-%d %H:%M}" for moment in (keep_until, last.cleaned_at, now))),
         )
     Ledger.objects.filter(cluster_id=cluster_id).update(cleaned_at=now, keep_until=keep_until)
     if keep_until is None or now >= keep_until:
@@ -79,7 +80,9 @@ def delete_old_records(cluster_id: int, now: datetime) -> None:
     failed_logins.delete_before(first_day)
     if any(deleted.values()):
         counts = ", ".join(f"{count} {name}" for name, count in deleted.items())
-        log.warning("cluster %s: deleted records from before %s: %s", cluster_id, f"{first_day:%Y-%m-%d}", counts)
+        log.warning(
+            "cluster %s: deleted records from before %s: %s", log_name(cluster_id), f"{first_day:%Y-%m-%d}", counts
+        )
         _update_pages(cluster_id)
 
 

@@ -23,11 +23,12 @@ from django.utils import timezone
 from clusters.contract.backend import BackendError, Question
 from clusters.domain.items import Role
 from clusters.domain.keys import Key
-from clusters.ledger import lease, notify, processes, snapshots, stored_states
+from clusters.ledger import lease, log_names, notify, processes, snapshots, stored_states
 from clusters.ledger.database.cancellation import kept_cancellation
 from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.database.threads import in_database_thread
 from clusters.ledger.lease import LeaseLost
+from clusters.ledger.log_names import log_name
 from clusters.models import Cluster, Inquiry, Ledger
 from clusters.models.query_internals import Prepared
 from clusters.operations import connections, retention, sharing
@@ -35,6 +36,7 @@ from clusters.operations.controller import Controller
 from clusters.operations.planner import Planner
 from clusters.operations.sharing import Holder, Sharing
 from clusters.operations.starts import Starts
+from clusters.workers.current_cluster import CURRENT_CLUSTER
 from clusters.workers.loop import NO_PAUSE, Pause, repeat
 
 WRITE_SECONDS = 1.0  # between deferred writes, and between attempts to renew leases that are due
@@ -53,6 +55,7 @@ log = logging.getLogger(__name__)
 class Head:
     """What a poll reads of one cluster."""
 
+    slug: str
     number: int
     term: int
     has_inquiry: bool
@@ -123,6 +126,7 @@ class Supervisor:
         self._has_polled = True
         for cluster_id, head in heads.items():
             if cluster_id not in self._tasks:
+                log_names.remember(cluster_id, head.slug)
                 self._turns[cluster_id] = asyncio.Event()
                 self._tasks[cluster_id] = asyncio.create_task(self._supervise(cluster_id))
             if control := self._controls.get(cluster_id):
@@ -155,6 +159,7 @@ class Supervisor:
 
     async def _supervise(self, cluster_id: int) -> None:
         """Control one cluster whenever it is the turn of this process."""
+        CURRENT_CLUSTER.set(log_name(cluster_id))
         former: int | None = None
 
         async def take_turn() -> Pause:
@@ -166,10 +171,10 @@ class Supervisor:
                 if term is not None:
                     await self._control_under_lease(cluster_id, term)
             except LeaseLost:
-                log.warning("cluster %s: its settings have changed, or another process took over", cluster_id)
+                log.warning("cluster %s: its settings have changed, or another process took over", log_name(cluster_id))
             return Pause(RETRY_SECONDS)
 
-        failure = f"cluster {cluster_id}: its controller failed and starts again"
+        failure = f"cluster {log_name(cluster_id)}: its controller failed and starts again"
         await repeat(take_turn, seconds=RETRY_SECONDS_AFTER_ERROR, log=log, failure=failure)
 
     async def _control_under_lease(self, cluster_id: int, term: int) -> None:
@@ -210,7 +215,7 @@ class Supervisor:
             async with self._clean_up:  # one cluster after the other, because it may take long
                 await in_database_thread(retention.clean_up, cluster_id, timezone.now())
 
-        failure = f"cluster {cluster_id}: old records could not be deleted"
+        failure = f"cluster {log_name(cluster_id)}: old records could not be deleted"
         await repeat(clean_up, seconds=CLEAN_UP_SECONDS, log=log, failure=failure)
 
     async def _store_states_regularly(self, cluster_id: int) -> None:
@@ -221,7 +226,7 @@ class Supervisor:
                 is_behind = await in_database_thread(stored_states.store_next, cluster_id)
             return Pause(CATCH_UP_SECONDS) if is_behind else None
 
-        failure = f"cluster {cluster_id}: its state could not be stored"
+        failure = f"cluster {log_name(cluster_id)}: its state could not be stored"
         await repeat(store_next, seconds=STORE_STATE_SECONDS, first_pause=STORE_STATE_SECONDS, log=log, failure=failure)
 
     async def _stop(self, cluster_ids: list[int]) -> None:
@@ -308,17 +313,18 @@ def _heads(first: datetime, last: datetime) -> QuerySet[Any, Any]:
     enabled = Ledger.objects.filter(cluster__enabled=True)
     is_held = Q(lease_until__isnull=False, lease_until__range=(first, last))
     rows = enabled.annotate(has_inquiry=Exists(unanswered), is_held=ExpressionWrapper(is_held, BooleanField()))
-    return rows.values_list("cluster_id", "seq", "term", "has_inquiry", "lease_holder", "is_held")
+    return rows.values_list("cluster_id", "seq", "term", "has_inquiry", "lease_holder", "is_held", "cluster__slug")
 
 
 def _read_clusters() -> dict[int, Head]:
     """Return the heads of all enabled clusters."""
     values = _heads(*lease.valid_ends(lease.clock()))
     dead = {name for name in {row[4] for row in values} if processes.is_dead(name)}
-    return {
-        cluster_id: Head(seq, term, has_inquiry, Holder(name, not is_held) if name and name not in dead else Holder())
-        for cluster_id, seq, term, has_inquiry, name, is_held in values
-    }
+    heads = {}
+    for cluster_id, seq, term, has_inquiry, name, is_held, slug in values:
+        holder = Holder(name, not is_held) if name and name not in dead else Holder()
+        heads[cluster_id] = Head(slug, seq, term, has_inquiry, holder)
+    return heads
 
 
 def _acquire_lease(cluster_id: int, former: int | None) -> int | None:

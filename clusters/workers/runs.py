@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters.domain.times import pauses
 from clusters.ledger import processes, sources
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.models.query_internals import any_row_without
 from clusters.models.run import StoredRun
 from clusters.workers.loop import repeat
@@ -69,7 +70,7 @@ class RunWorker(Generic[Row]):
         try:
             return bool(self._step(row))
         except Exception:
-            log.exception("cluster %s: its %s could not be continued", row.cluster_id, self._model.__name__)
+            log.exception("cluster %s: its %s could not be continued", log_name(row.cluster_id), self._model.__name__)
             return False
 
 

@@ -25,6 +25,7 @@ from clusters.domain.state import State
 from clusters.domain.times import pauses
 from clusters.ledger import snapshots
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.models.query_internals import Prepared
 from clusters.operations.connections import CONTROLLED
 from clusters.workers.loop import repeat
@@ -120,7 +121,7 @@ async def _read(cluster: int, backend: Backend, roles: Sequence[Selected]) -> Me
     except TimeoutError:
         return say("no-answer-in-time", seconds=NODE_SECONDS)
     except Exception:
-        log.exception("cluster %s: the settings could not be read", cluster)
+        log.exception("cluster %s: the settings could not be read", log_name(cluster))
         return say("backend-failed")
 
 

@@ -15,6 +15,7 @@ from clusters.domain.messages import say
 from clusters.domain.values.traits import Trait
 from clusters.domain.values.unused_files import UNUSED_FILES
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.models import Cluster
 from clusters.presenters.current_state import state_of
 
@@ -56,7 +57,7 @@ async def check_files(cluster_id: int, backend: Backend, paths: tuple[str, ...],
         answer = Answer((say("no-answer-in-time", seconds=CHECK_SECONDS),))
     except Exception:
         # A fault in one backend must not keep the other clusters from their checks.
-        log.exception("cluster %s: its files could not be checked", cluster_id)
+        log.exception("cluster %s: its files could not be checked", log_name(cluster_id))
         answer = Answer((say("backend-failed"),))
     await in_database_thread(_store, cluster_id, paths, disks, answer, now)
 

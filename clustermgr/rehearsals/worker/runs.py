@@ -23,6 +23,7 @@ from clusters.domain.times import pauses
 from clusters.ledger import processes, snapshots, sources
 from clusters.ledger.database.faults import is_outage
 from clusters.ledger.database.threads import in_database_thread
+from clusters.ledger.log_names import log_name
 from clusters.models import Cluster
 from clusters.operations.services import Refused
 from clusters.presenters.current_state import snapshot_of
@@ -89,7 +90,7 @@ class RehearsalWorker:
         except Exception as error:
             if is_outage(error):  # the run stays open, and begins again
                 raise
-            log.exception("cluster %s: its rehearsals have failed", row.cluster_id)
+            log.exception("cluster %s: its rehearsals have failed", log_name(row.cluster_id))
             return say("drill-simulator-failed")
         return report
 

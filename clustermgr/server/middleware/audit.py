@@ -43,7 +43,8 @@ def record_requests(respond: Callable[[HttpRequest], HttpResponseBase]) -> Calla
                 try:
                     _note_refusal(request, response, source)
                 except ERRORS as error:
-                    log.error("A refusal could not be stored in the audit log: %s", error)
+                    # As text, so that the log does not merge this loss with the other messages about the outage.
+                    log.error("A refusal could not be stored in the audit log: %s", str(error))
             refusals.store(source.refusals or ())
         return response
 

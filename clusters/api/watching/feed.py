@@ -21,6 +21,7 @@ from clusters.api import open_responses
 from clusters.api.permits import Permit
 from clusters.api.watching.updates import Selection, Update, Wish, position_text, read_updates
 from clusters.ledger.database.faults import is_outage
+from clusters.ledger.log_names import log_name
 from clusters.ledger.positions import LedgerMark
 from clusters.live.hub import local_hub
 from clusters.live.viewers import pause_after
@@ -82,7 +83,7 @@ class Feed:
                     await self._serve()
                 except Exception as error:
                     # Without checked tokens, the streams get nothing. Later they get all that they have missed.
-                    log.warning("the streams of cluster %s could not be served: %r", self._cluster_id, error)
+                    log.warning("the streams of cluster %s could not be served: %r", log_name(self._cluster_id), error)
                     await asyncio.sleep(RETRY_SECONDS)
         finally:
             await self._hub.unwatch(self._woken.set)
@@ -166,7 +167,7 @@ def _read_possible(cluster_id: int, wishes: tuple[Wish, ...]) -> dict[Wish, Upda
         return read_updates(cluster_id, wishes)
     except Exception as error:
         if len(wishes) == 1 or is_outage(error):
-            log.warning("the changes of cluster %s could not be read: %r", cluster_id, error)
+            log.warning("the changes of cluster %s could not be read: %r", log_name(cluster_id), error)
             return {}
     half = len(wishes) // 2
     return _read_possible(cluster_id, wishes[:half]) | _read_possible(cluster_id, wishes[half:])

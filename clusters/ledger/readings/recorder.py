@@ -22,6 +22,7 @@ from clusters.domain.times import pauses
 from clusters.domain.values.replication import LastCopy
 from clusters.ledger.database.deferred_writes import DeferredWrites
 from clusters.ledger.lease import LeaseLost
+from clusters.ledger.log_names import log_name
 from clusters.ledger.readings import last_copies, peaks
 from clusters.ledger.readings.rows import Row, mean, pack, without
 from clusters.ledger.readings.spans import HOUR, PARTS, WEEK, Span
@@ -78,10 +79,10 @@ class Recorder:
             self._record(observation.readings, observation.state, now)
             self._record_copies(dict(observation.last_copies), now)
         except LeaseLost:
-            log.info("cluster %s: another process records the readings", self._cluster_id)
+            log.info("cluster %s: another process records the readings", log_name(self._cluster_id))
         except Exception:
             # Read the slots again next time, because the database may differ from them.
-            log.warning("cluster %s: its readings were not stored", self._cluster_id, exc_info=True)
+            log.warning("cluster %s: its readings were not stored", log_name(self._cluster_id), exc_info=True)
             self._slots = None
         # Also after an error, so that a busy database is left alone for a while. Adding the objects of a large cluster
         # takes seconds, but happens only once.

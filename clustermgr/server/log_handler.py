@@ -1,0 +1,71 @@
+"""Writes the log to standard error. An outage of the database is one message, and backends name their cluster."""
+
+import logging
+from copy import copy
+from http import HTTPStatus
+from math import inf
+
+from clusters.workers.current_cluster import CURRENT_CLUSTER
+
+OUTAGE = "The database cannot be used"
+RECENT_SECONDS = 10
+POOL = "psycopg.pool"
+POOL_NOTICES = ("discarding ", "reconnection attempt ")
+BACKENDS = ("clustermgr.backends.", "clusters.contract.")
+
+
+class LogHandler(logging.StreamHandler):  # type: ignore[type-arg]
+    """Every worker and request reports an outage in its own words. Only the level DEBUG keeps those messages."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._outage_at = -inf
+        self._refusal, self._refusal_at = "", -inf
+
+    def handle(self, record: logging.LogRecord) -> bool:
+        if logging.root.isEnabledFor(logging.DEBUG):
+            return super().handle(_with_cluster(record))
+        if outage := _outage_in(record):
+            return super().handle(self._outage_record(record, outage))
+        if self._is_effect_of_outage(record):
+            return False
+        return super().handle(_with_cluster(record))
+
+    def _outage_record(self, record: logging.LogRecord, outage: BaseException) -> logging.LogRecord:
+        """Return the message for all. Only the pool learns why the server refuses; the others see a timeout."""
+        self._outage_at = record.created
+        cause = " ".join(str(outage).split())
+        if record.name == POOL:
+            self._refusal, self._refusal_at = cause, record.created
+        elif record.created - self._refusal_at < RECENT_SECONDS:
+            cause = self._refusal
+        made = logging.LogRecord(__package__, logging.ERROR, __file__, 0, "%s: %s", (OUTAGE, cause), None)
+        made.created, made.subject = record.created, OUTAGE
+        return made
+
+    def _is_effect_of_outage(self, record: logging.LogRecord) -> bool:
+        if record.name == POOL:
+            return str(record.msg).startswith(POOL_NOTICES)
+        is_unavailable = getattr(record, "status_code", None) == HTTPStatus.SERVICE_UNAVAILABLE
+        return is_unavailable and record.created - self._outage_at < RECENT_SECONDS
+
+
+def _outage_in(record: logging.LogRecord) -> BaseException | None:
+    """Return the outage that has caused the message, or None."""
+    arguments = record.args if isinstance(record.args, tuple) else ()
+    errors = [one for one in (*(record.exc_info or ()), *arguments) if isinstance(one, BaseException)]
+    if not errors:
+        return None
+    # Here, because it loads the driver of the database, and Django sets up the log first.
+    from clusters.ledger.database.faults import outage_behind
+
+    return next(filter(None, map(outage_behind, errors)), None)
+
+
+def _with_cluster(record: logging.LogRecord) -> logging.LogRecord:
+    cluster = CURRENT_CLUSTER.get()
+    if not cluster or not record.name.startswith(BACKENDS) or str(record.msg).startswith("cluster "):
+        return record
+    named = copy(record)
+    named.msg = f"cluster {cluster}: {record.msg}"
+    return named
