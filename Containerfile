@@ -1,5 +1,6 @@
 # The images of the console and of the servers in compose.yaml (docs/run/container.md). The default target is the console.
-ARG BASE=docker.io/library/debian:12-slim
+# No line names a version of a package, so that Debian 12 still works as the base.
+ARG BASE=docker.io/library/debian:13-slim
 
 FROM ${BASE} AS common
 COPY --chmod=755 container/install-packages container/create-password /usr/local/bin/
@@ -15,11 +16,12 @@ FROM common AS database
 RUN --mount=type=secret,id=apt.conf \
     mkdir -p /etc/postgresql-common/createcluster.d \
     && echo "create_main_cluster = false" >/etc/postgresql-common/createcluster.d/none.conf \
-    && install-packages postgresql-15 \
+    && install-packages postgresql \
+    && ln -s /usr/lib/postgresql/* /usr/lib/postgresql/current \
     && rm -f /etc/ssl/private/ssl-cert-snakeoil.key \
     && install -d -o console -g console -m 700 /var/lib/database
 COPY --chmod=755 container/database/start /usr/local/bin/
-ENV PATH=/usr/lib/postgresql/15/bin:/usr/local/bin:/usr/bin:/bin PGDATA=/var/lib/database/15 PGHOST=/tmp
+ENV PATH=/usr/lib/postgresql/current/bin:/usr/local/bin:/usr/bin:/bin PGHOST=/tmp
 USER 10001:10001
 # After SIGTERM, PostgreSQL would wait for all clients.
 STOPSIGNAL SIGINT
@@ -45,8 +47,9 @@ CMD ["start"]
 
 
 FROM common AS runtime
+# ldap-utils brings the LDAP library, whose own package has the version in its name.
 RUN --mount=type=secret,id=apt.conf \
-    install-packages python3 ca-certificates tini postgresql-client-15 libldap-2.5-0 libldap-common libgssapi-krb5-2
+    install-packages python3 ca-certificates tini postgresql-client ldap-utils libldap-common libgssapi-krb5-2
 
 
 FROM runtime AS build

@@ -5,7 +5,7 @@ x-build: &build
   context: .
   dockerfile: Containerfile
   args:
-    BASE: ${CONSOLE_BASE:-docker.io/library/debian:12-slim}
+    BASE: ${CONSOLE_BASE:-docker.io/library/debian:13-slim}
 
 x-service: &service
   pull_policy: never  # the images are built here

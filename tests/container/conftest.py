@@ -7,15 +7,22 @@ import shutil
 import ssl
 from collections.abc import Iterator
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
 from tests.container.programs import attempt, run
 from tests.support.source_code import ROOT
 
-BASE, TAG = "localhost/clustermgr-test-base", "test"
-IMAGE = f"localhost/clustermgr:{TAG}"
-IMAGES = (IMAGE, *(f"localhost/clustermgr-{server}:{TAG}" for server in ("database", "redis", "proxy")))
+BASE, TAG = "localhost/clustermgr-test-base:trixie", "test"
+NAMES = {
+    "console": "localhost/clustermgr",
+    "database": "localhost/clustermgr-database",
+    "redis": "localhost/clustermgr-redis",
+    "proxy": "localhost/clustermgr-proxy",
+}
+IMAGES = tuple(f"{name}:{TAG}" for name in NAMES.values())
+IMAGE = IMAGES[0]
 PRIVATE_FILES = ("var/secret-key", ".venv/pyvenv.cfg", "console.env")
 LIMITS = (resource.RLIMIT_NOFILE, resource.RLIMIT_NPROC)
 CLONE_NEWNET = 0x40000000
@@ -39,15 +46,19 @@ def podman(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
 
 
 @pytest.fixture(scope="session")
-def base(podman: None, tmp_path_factory: pytest.TempPathFactory) -> str:
-    """Debian 12 as an image."""
-    if attempt("podman", "image", "exists", BASE).returncode:
-        folder = tmp_path_factory.mktemp("base")
-        run("debootstrap", "--variant=minbase", "bookworm", folder / "root")
-        run("tar", "-C", folder / "root", "--exclude=*.deb", "-cf", folder / "base.tar", ".")
-        run("podman", "import", folder / "base.tar", BASE)
-        shutil.rmtree(folder)
-    return BASE
+def base(podman: None) -> str:
+    return debian(BASE)
+
+
+def debian(image: str) -> str:
+    """Make an image of the release of Debian that its tag names, unless it exists."""
+    if attempt("podman", "image", "exists", image).returncode:
+        with TemporaryDirectory() as folder:
+            root, archive = Path(folder, "root"), Path(folder, "base.tar")
+            run("debootstrap", "--variant=minbase", image.rpartition(":")[2], root)
+            run("tar", "-C", root, "--exclude=*.deb", "-cf", archive, ".")
+            run("podman", "import", archive, image)
+    return image
 
 
 @pytest.fixture(scope="session")
@@ -69,14 +80,14 @@ def checkout(base: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
     for name in PRIVATE_FILES:
         (folder / name).parent.mkdir(exist_ok=True)
         (folder / name).write_text("private\n")
-    for target, image in zip(("console", "database", "redis", "proxy"), IMAGES, strict=True):
+    for target, image in zip(NAMES, IMAGES, strict=True):
         build(folder, target, image)
     return folder
 
 
-def build(folder: Path, target: str, image: str) -> None:
+def build(folder: Path, target: str, image: str, base: str = BASE) -> None:
     """Build with the certificate authorities that this computer trusts."""
-    options = ["--format=docker", "--pull-never", "--network=host", f"--build-arg=BASE={BASE}"]
+    options = ["--format=docker", "--pull-never", "--network=host", f"--build-arg=BASE={base}"]
     if authorities := ssl.get_default_verify_paths().cafile:
         options.append(f"--secret=id=ca.crt,src={authorities}")
     run("podman", "build", *options, "--target", target, "--tag", image, folder)

@@ -1,68 +1,23 @@
 """compose.yaml starts three processes, PostgreSQL, Redis and the proxy, as docs/run/container.md describes."""
 
-import ssl
+import gzip
+from urllib.request import Request, urlopen
 
 import pytest
 
 from tests.container.conftest import BASE, TAG
-from tests.container.programs import SECONDS, attempt, inspect, is_healthy, log, run
-from tests.container.visits import NODES, pause_a_node, shows_paused, sign_in, wait_for_page
+from tests.container.installation import PORT, PROCESSES, served_certificate, started
+from tests.container.programs import SECONDS, attempt, inspect, log, run
+from tests.container.visits import NODES, pause_a_node, shows_paused, wait_for_page
 from tests.processes.waiting import wait_until
 
 pytestmark = [pytest.mark.container, pytest.mark.timeout(3600)]
 
-PORT = 9443
-PROCESSES = ("console-1", "console-2", "console-3")
-
-
-class Installation:
-    """The containers of one folder."""
-
-    def __init__(self, folder):
-        self.folder = folder
-        self.trusted = folder / "trusted.pem"
-
-    def compose(self, *arguments):
-        return run("podman-compose", *arguments, folder=self.folder)
-
-    def container(self, service):
-        return f"{self.folder.name}-{service}"
-
-    def execute(self, service, *argv, stdin=""):
-        return run("podman", "exec", "-i", self.container(service), *argv, stdin=stdin)
-
-    def up(self):
-        self.compose("up", "-d")
-        self.wait()
-
-    def wait(self):
-        wait_until(
-            lambda: all(is_healthy(self.container(name)) for name in PROCESSES), "all processes are healthy", SECONDS
-        )
-        self.trusted.write_text(served_certificate())
-
-    def sign_in(self):
-        return sign_in(f"https://127.0.0.1:{PORT}", self.execute("console-1", "cat", "administrator-password"))
-
-
-def served_certificate():
-    return ssl.get_server_certificate(("127.0.0.1", PORT), timeout=60)
-
 
 @pytest.fixture(scope="module")
 def installation(checkout, private_network):
-    settings = {"BASE": BASE, "TAG": TAG, "NAME": "127.0.0.1", "PORT": PORT, "SETTINGS": "settings.env"}
-    (checkout / ".env").write_text("".join(f"CONSOLE_{name}={value}\n" for name, value in settings.items()))
-    (checkout / "settings.env").write_text("CLUSTERMGR_IDLE_HOURS=3\n")
-    installation = Installation(checkout)
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("SSL_CERT_FILE", str(installation.trusted))
-        try:
-            installation.up()
-            yield installation
-        finally:
-            attempt("podman-compose", "down", "--volumes", folder=checkout)
-            attempt("podman", "network", "rm", f"{checkout.name}_default")
+    with started(checkout, BASE, TAG) as installation:
+        yield installation
 
 
 def test_the_first_start_happens_once_and_all_processes_have_the_same_settings(installation):
@@ -91,6 +46,12 @@ def test_a_change_reaches_open_pages_and_survives_down_and_up(installation):
     assert served_certificate() == certificate
     wait_for_page(admin)
     assert shows_paused(admin.get(NODES), node)
+
+
+def test_the_proxy_compresses_pages(installation):
+    request = Request(f"https://127.0.0.1:{PORT}/accounts/login/", headers={"Accept-Encoding": "gzip"})
+    with urlopen(request, timeout=SECONDS) as answer:  # noqa: S310
+        assert b"<form" in gzip.decompress(answer.read())
 
 
 def test_the_proxy_finds_a_process_that_was_started_again(installation):
