@@ -1,5 +1,6 @@
-"""The systemd unit, the commands and the nginx site in docs/run/install.md work as documented."""
+"""The systemd unit, the commands and the nginx site in docs/run work as documented."""
 
+import gzip
 import http.client
 import os
 import re
@@ -13,6 +14,7 @@ from contextlib import closing
 import pytest
 
 from tests.servers.proxy import HOST, MANUAL, SITE, nginx, printed
+from tests.support.free_ports import free_port
 from tests.support.source_code import ROOT
 
 pytestmark = pytest.mark.servers
@@ -32,7 +34,8 @@ settings = dict(line.split("=", 1) for line in open(file).read().splitlines() if
 os.chdir(options["--working-directory"])
 os.execve(sys.argv[first], sys.argv[first:], os.environ | settings)
 """
-STARTS = re.findall(r"ExecStart=([^\n`]+)", MANUAL)
+STARTS = re.findall(r"ExecStart=([^\n`]+serve)[\n`]", MANUAL)
+TEMPLATE = printed("# /etc/systemd/system/console@.service")
 
 
 @pytest.fixture(scope="module")
@@ -83,13 +86,44 @@ def browser(proxy, computer, monkeypatch, only_this_computer):
     return proxy.visitor("admin", (computer / "srv/console/var/administrator-password").read_text().strip())
 
 
-@pytest.mark.parametrize("start", STARTS)
-def test_systemd_accepts_the_unit(computer, start):
-    unit = computer / "etc/systemd/system/console.service"
-    unit.write_text(UNIT.replace(STARTS[0], start))
-    command = ["systemd-analyze", "verify", "--man=no", f"--root={computer}", unit.name]
+def assert_accepted(computer, unit):
+    command = ["systemd-analyze", "verify", "--man=no", f"--root={computer}", unit]
     checked = subprocess.run(command, timeout=SECONDS, capture_output=True, text=True)
     assert (checked.returncode, checked.stderr) == (0, "")
+
+
+@pytest.mark.parametrize("start", STARTS)
+def test_systemd_accepts_the_unit(computer, start):
+    (computer / "etc/systemd/system/console.service").write_text(UNIT.replace(STARTS[0], start))
+    assert_accepted(computer, "console.service")
+
+
+def test_the_template_unit_has_all_of_the_single_one(computer):
+    (computer / "etc/systemd/system/console@.service").write_text(TEMPLATE)
+    assert_accepted(computer, "console@8001.service")
+    assert not [line for line in UNIT.splitlines() if line not in TEMPLATE]
+
+
+@pytest.mark.usefixtures("console")
+def test_an_instance_uses_its_own_port_also_if_the_settings_name_one(computer):
+    """systemd lets `EnvironmentFile` override `Environment`, so the unit cannot use the variable."""
+    port = free_port()
+    start = shlex.split(_below(computer, re.search(r"ExecStart=(.+)", TEMPLATE)[1].replace("%i", str(port))))
+    settings = dict(line.split("=", 1) for line in _below(computer, SETTINGS).splitlines())
+    environment = {"PATH": os.environ["PATH"], "PORT": "0", **settings}
+    with subprocess.Popen(start, stdout=subprocess.PIPE, env=environment, text=True) as server:
+        first_line = server.stdout.readline()
+        server.terminate()
+    assert f"127.0.0.1:{port}" in first_line
+
+
+def test_the_proxy_compresses_pages(browser, proxy):
+    headers = {"Accept-Encoding": "gzip", "Cookie": f"sessionid={browser.cookies['sessionid']}"}
+    context = ssl.create_default_context()
+    with closing(http.client.HTTPSConnection(HOST, proxy.https, context=context, timeout=SECONDS)) as connection:
+        connection.request("GET", "/clusters/amsterdam/roles/", headers=headers)
+        packed = connection.getresponse().read()
+    assert len(gzip.decompress(packed)) > 4 * len(packed)
 
 
 @pytest.mark.parametrize("start", STARTS)
