@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 from datetime import timedelta
 from io import StringIO
 
@@ -25,6 +26,7 @@ from clusters.ledger.database.threads import in_database_thread
 from clusters.models import Cluster, Credential
 from clusters.operations import services
 from clusters.workers.run_claims import ABANDONED, MAX_ATTEMPTS
+from tests.support.source_code import ROOT
 from tests.winlab.lab import Lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -175,8 +177,11 @@ def test_other_clusters_have_no_self_test(root):
 
 @pytest.mark.slow
 def test_command_prints_the_results_and_writes_the_recording(lab, tmp_path):
-    output = StringIO()
-    call_command("selftest", " hyper-v CLUSTER", "--listen", "0", "--output", str(tmp_path), stdout=output)
+    output, notes = StringIO(), StringIO()
+    options = "--listen", "0", "--output", str(tmp_path)
+    call_command("selftest", " hyper-v CLUSTER", *options, stdout=output, stderr=notes)
+    template = (ROOT / ".github/ISSUE_TEMPLATE/windows-report.md").read_text(encoding="utf-8")
+    assert f"“{re.search('name: (.+)', template)[1]}”" in notes.getvalue()
     (file,) = tmp_path.glob("self-test-*.json")
     assert "  Passed       Versions: Windows Server 2025 (build 26100)" in output.getvalue()
     assert output.getvalue().endswith(f"The anonymised recording is in {file}.\n")

@@ -59,6 +59,11 @@ class Command(BaseCommand):
         except OSError as error:
             raise _not_writable(path) from error
         self.stdout.write(_("The anonymised recording is in %(file)s.") % {"file": path})
+        request = _(
+            "The console is tested only against a simulation of Windows. Please send us the recording, also if all "
+            "tests have passed: open an issue with the template “Windows report” in the console’s repository."
+        )
+        self.stderr.write(request, str)
         if report.has_failed:
             sys.exit(1)
 

@@ -1,0 +1,152 @@
+# Tries the console's Windows code on a failover cluster of one node (docs/developers/tested.md).
+# Every step runs, whatever has failed before, and all reports are kept.
+name: Real Windows
+
+on: workflow_dispatch
+
+permissions:
+  contents: read
+
+jobs:
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 120
+    defaults:
+      run:
+        shell: powershell  # Windows PowerShell 5.1, as on the nodes of users
+    steps:
+      - name: Keep the line ends of the scripts for Linux
+        run: git config --global core.autocrlf false
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+
+      - name: Create the cluster
+        shell: pwsh
+        timeout-minutes: 15
+        run: |
+          New-Item -ItemType Directory -Path reports, var
+          Install-WindowsFeature -Name Failover-Clustering -IncludeManagementTools | Format-List
+          Import-Module FailoverClusters
+          New-WorkgroupCluster -Name Trial -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
+          Get-ClusterNode
+
+      - name: Add a role with a generic application
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          # Not Add-ClusterGenericApplicationRole, which needs a network name and an address.
+          Add-ClusterGroup -Name Pinger
+          Add-ClusterResource -Name Ping -Group Pinger -ResourceType 'Generic Application' |
+            Set-ClusterParameter -Multiple @{ CommandLine = 'ping.exe -t 127.0.0.1'; CurrentDirectory = "$env:SystemRoot\System32" }
+          Start-ClusterGroup -Name Pinger
+
+      - name: Add a virtual machine
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          Start-Service -Name vmms
+          New-VM -Name Machine -Generation 2 -MemoryStartupBytes 256MB -NoVHD | Start-VM
+          # Without shared storage, Windows may refuse this. The machine then runs outside the cluster.
+          Add-ClusterVirtualMachineRole -VMName Machine
+
+      - name: Run the recorder
+        if: ${{ !cancelled() }}
+        timeout-minutes: 15
+        run: |
+          foreach ($arguments in '-Path reports\recorder.json', '-Path reports\recorder-with-names.json -KeepNames') {
+            cmd /c "powershell -File clients\powershell\Export-ClusterRecording.ps1 $arguments >>reports\recorder.txt 2>&1"
+            if ($LASTEXITCODE) { $failure = $LASTEXITCODE }
+          }
+          Get-Content -Path reports\recorder.txt
+          exit [int]$failure
+
+      - name: Create an administrator, and an operator without rights on the node
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          $password = 'Aa-' + [guid]::NewGuid()
+          Set-Content -Path var\password -Value $password
+          Set-Content -Path var\node -Value $env:COMPUTERNAME -NoNewline
+          foreach ($name in 'trial-admin', 'trial-operator') {
+            New-LocalUser -Name $name -Password (ConvertTo-SecureString -String $password -AsPlainText -Force)
+          }
+          Add-LocalGroupMember -Group Administrators -Member trial-admin
+          New-LocalGroup -Name ConsoleOperators | Add-LocalGroupMember -Member trial-operator
+          # Otherwise a local administrator has no rights over the network.
+          Set-ItemProperty -Path HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System -Name LocalAccountTokenFilterPolicy -Value 1
+          Enable-PSRemoting -SkipNetworkProfileCheck -Force
+
+      # The console needs Linux. In WSL 2, the default gateway is the Windows computer.
+      - uses: Vampire/setup-wsl@v7
+        if: ${{ !cancelled() }}
+        timeout-minutes: 15
+        with:
+          distribution: Debian-13
+          additional-packages: ca-certificates iproute2 python3-venv
+      - name: Install the console, and write the JEA endpoint
+        if: ${{ !cancelled() }}
+        shell: wsl-bash {0}
+        timeout-minutes: 20
+        run: |
+          python3 -m venv /opt/console
+          /opt/console/bin/pip install --quiet --constraint requirements.txt . ./clients/ccon
+          ln -s /opt/console/bin/clustermgr /opt/console/bin/ccon /usr/local/bin
+          ip route show default | cut -d ' ' -f 3 >var/address
+          clustermgr writeendpoint var/endpoint --operators '.\ConsoleOperators' --shutdowns
+
+      - name: Try the console without the JEA endpoint
+        if: ${{ !cancelled() }}
+        shell: wsl-bash {0}
+        timeout-minutes: 20
+        run: >-
+          .ci/real-windows/try-console reports/direct Pinger --node "$(cat var/node)=$(cat var/address)"
+          --user "$(cat var/node)\\trial-admin" --password-file var/password
+
+      - name: Install the JEA endpoint
+        if: ${{ !cancelled() }}
+        timeout-minutes: 10
+        run: |
+          cmd /c 'powershell -ExecutionPolicy Bypass -File var\endpoint\install.ps1 >reports\install.txt 2>&1'
+          Get-Content -Path reports\install.txt
+
+      - name: Try the console with the JEA endpoint
+        if: ${{ !cancelled() }}
+        shell: wsl-bash {0}
+        timeout-minutes: 20
+        run: >-
+          .ci/real-windows/try-console reports/endpoint Pinger --node "$(cat var/node)=$(cat var/address)"
+          --user "$(cat var/node)\\trial-operator" --password-file var/password --endpoint
+
+      - name: End the process of the Cluster service, and keep the events
+        if: ${{ !cancelled() }}
+        timeout-minutes: 5
+        run: |
+          $began = Get-Date
+          Stop-Process -Name clussvc -Force
+          Start-Sleep -Seconds 120  # Windows restarts the service by itself
+          Get-WinEvent -FilterHashtable @{ LogName = 'System', 'Microsoft-Windows-FailoverClustering/Operational'; StartTime = $began } |
+            ForEach-Object { $_.ToXml() } | Set-Content -Path reports\events-after-crash.txt -Encoding UTF8
+
+      - uses: actions/upload-artifact@v7
+        if: ${{ always() }}
+        with:
+          name: reports
+          path: reports
+
+  # In its own job, so that the recordings are checked also if WSL has failed.
+  recordings:
+    needs: windows
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: reports
+          path: reports
+      - run: pipx install .
+      - run: .ci/real-windows/open-recordings reports
