@@ -6,6 +6,7 @@ from tests.bulk.browser import pages
 from tests.pictures.camera import MAX_SCENE_SECONDS, Film, photograph
 
 MACHINE = "APP-PROD-07"
+SELECTED = "SQL-PROD-01"
 FAILING_NODE = "AMS-HV03"
 CAUSE = "without a shutdown"
 CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
@@ -18,6 +19,7 @@ def follow_tour(page):
     photograph(page, "start")
     page.goto("/clusters/amsterdam/", wait_until="networkidle")
     photograph(page, "overview")
+    _select_a_machine(page)
     _bulk_edit(page)
     _wall(page)
     _first_step(page, "Drain a node")
@@ -44,6 +46,15 @@ def _first_step(page, name):
     page.goto("/")
     with page.expect_navigation(wait_until="networkidle"):
         page.locator(".first-steps").get_by_role("button", name=name).click()
+
+
+def _select_a_machine(page):
+    page.goto("/clusters/amsterdam/roles/")
+    page.locator(f'#rows > .row[data-id="{SELECTED}"] .name').click()
+    expect(page.locator("#picture")).to_contain_text(SELECTED)
+    page.mouse.move(0, 0)
+    page.wait_for_load_state("networkidle")
+    photograph(page, "machine")
 
 
 def _bulk_edit(page):

@@ -78,11 +78,17 @@ def test_the_cells_of_tables_are_short() -> None:
 
 
 def test_the_tree_has_the_folders_of_the_product_and_no_others() -> None:
-    parents = (*PRODUCT, "clusters/domain", "clusters/presenters", "clustermgr/server", "clustermgr/backends")
-    patterns = [f"{parent}/*/__init__.py" for parent in (*parents, "clustermgr/backends/*")]
+    patterns = [f"{parent}/*/__init__.py" for parent in (*PRODUCT, "clusters/domain", "clustermgr/backends")]
     folders = {path.parent for pattern in patterns for path in ROOT.glob(pattern)}
     assert not folders - _tree().keys()
     assert not [folder for folder in _tree() if not folder.is_dir()]
+
+
+def test_the_folders_below_the_tree_describe_themselves() -> None:
+    parents = ("clusters/presenters", "clustermgr/server", "clustermgr/backends/*")
+    files = [path for parent in parents for path in ROOT.glob(f"{parent}/*/__init__.py")]
+    assert files
+    assert not [path for path in files if not ast.get_docstring(ast.parse(path.read_text(encoding="utf-8")))]
 
 
 def test_the_files_in_the_tree_exist() -> None:

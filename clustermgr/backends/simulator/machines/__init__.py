@@ -1,4 +1,4 @@
-"""The tables of a simulated cluster with virtual machines."""
+"""Simulated virtual machines: their commands, migrations and replicas. This file joins their tables."""
 
 from clustermgr.backends.simulator.cluster.faults import no_immediate_effect
 from clustermgr.backends.simulator.engine.engine import Tables

@@ -8,6 +8,7 @@ from clusters.domain.text.questions import MANUAL_TERMS
 from clusters.presenters.documents.index import manual_index
 
 RESET = "access#reset-a-forgotten-password-or-a-lost-second-factor"
+SIGN_IN = "sign-in#a-person-cannot-sign-in-with-a-local-sso-or-active-directory-account"
 
 
 def results(client, text):
@@ -70,6 +71,28 @@ def test_the_first_section_answers_the_question(alice, text, section):
     ],
 )
 def test_a_task_of_the_first_week_has_its_section(alice, text, section):
+    assert sections(alice, text)[0] == section
+
+
+@pytest.mark.slow_variants
+@pytest.mark.parametrize(
+    ("text", "section"),
+    [
+        ("restart a VM that hangs", "machines#restart-a-machine-that-hangs"),
+        ("delete a VM", "machines#remove-or-delete-a-machine"),
+        ("rename a VM", "machines#rename-a-machine"),
+        ("make a disk bigger", "machines#make-a-disk-bigger"),
+        ("vm won't start after failover", "machines#a-machine-cannot-start-or-stays-off-after-a-failover"),
+        ("node keeps getting fenced", "alerts#a-node-keeps-getting-fenced-or-quarantined"),
+        ("not getting alert emails", "alerts#you-are-not-getting-alerts-or-e-mails"),
+        ("cluster shows unreachable but it's up", "clusters#a-cluster-is-up-but-shows-as-unreachable"),
+        ("rotate the cluster password", "clusters#rotate-the-password-or-key-of-a-cluster"),
+        ("colleague can't log in with AD account", SIGN_IN),
+        ("console is slow", "monitoring#the-console-is-slow"),
+        ("RPO", "replication#how-old-is-a-replica-rpo"),
+    ],
+)
+def test_a_symptom_has_its_section(alice, text, section):
     assert sections(alice, text)[0] == section
 
 
