@@ -6,7 +6,7 @@ from tests.bulk.browser import pages
 from tests.pictures.camera import MAX_SCENE_SECONDS, Film, photograph
 
 MACHINE = "APP-PROD-07"
-SELECTED = "SQL-PROD-01"
+SELECTED = "WEB-PROD-05"  # has just been live migrated
 FAILING_NODE = "AMS-HV03"
 CAUSE = "without a shutdown"
 CONFIRM = "#ask .dialog-footer .btn:not([data-close])"
