@@ -14,7 +14,10 @@ class FilesHook(BuildHookInterface):
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         docs = Path(self.root) / "docs"
-        for document in (*docs.glob("*/*.md"), *docs.glob("screenshots/*.png")):
+        pages = list(docs.glob("*/*.md"))
+        if not pages:
+            raise FileNotFoundError(f"{docs} has no manual, which Help and the search need.")
+        for document in (*pages, *docs.glob("screenshots/*.png")):
             build_data["force_include"][str(document)] = f"clustermgr/docs/{document.parent.name}/{document.name}"
         sys.path.insert(0, self.root)
         from clustermgr.server import novnc

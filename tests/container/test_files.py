@@ -42,7 +42,8 @@ def test_a_build_gets_all_that_the_package_needs_and_no_private_files():
     included = {rule[1:] for rule in rules if rule.startswith("!")}
     wheel = tomllib.loads(text("pyproject.toml"))["tool"]["hatch"]["build"]["targets"]["wheel"]
     assert first == "*"
-    assert {*wheel["packages"], *wheel["force-include"]} <= included
+    assert {*wheel["packages"], *wheel["force-include"], "docs"} - included == {"docs/monitoring"}
+    assert not [name for name in included if "*" in name]
     assert not [name for name in included if name.startswith((".", "*", "var"))]
 
 

@@ -86,6 +86,8 @@ def test_one_process_with_sqlite_keeps_its_data_in_the_volume(volume):
     password = run("podman", "exec", NAME, "cat", "administrator-password")
     admin = sign_in("http://127.0.0.1:8000", password)
     assert "RFB" in admin.get("/static/novnc/core/rfb.js")
+    assert "/help/pictures/start.png" in admin.get("/help/tour/")
+    assert "/help/windows/" in admin.get("/find/?q=kerberos")
     node = pause_a_node(admin)
     assert password not in log(NAME)
 
