@@ -20,7 +20,7 @@ RUN --mount=type=secret,id=apt.conf \
     && ln -s /usr/lib/postgresql/* /usr/lib/postgresql/current \
     && rm -f /etc/ssl/private/ssl-cert-snakeoil.key \
     && install -d -o console -g console -m 700 /var/lib/database
-COPY --chmod=755 container/database/start /usr/local/bin/
+COPY --chmod=755 container/database/start container/database/discard /usr/local/bin/
 ENV PATH=/usr/lib/postgresql/current/bin:/usr/local/bin:/usr/bin:/bin PGHOST=/tmp
 USER 10001:10001
 # After SIGTERM, PostgreSQL would wait for all clients.

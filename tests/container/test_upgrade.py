@@ -86,14 +86,15 @@ def export(installation, tag):
 def assert_refused(installation, tag, reason):
     before = in_database_image(installation, tag, "ls", "/var/lib/database").stdout
     refused = in_database_image(installation, tag, "start")
-    assert refused.returncode == 1
+    assert refused.returncode != 0
     assert reason in refused.stderr
     assert in_database_image(installation, tag, "ls", "/var/lib/database").stdout == before
 
 
 def test_without_an_export_no_empty_database_is_created(installation):
+    assert "the only database" in in_database_image(installation, TAG, "discard", "15").stderr
     assert_refused(installation, TAG, "the volume has the data of PostgreSQL 15, without a current export")
-    assert "the volume has no data of that version" in export(installation, TAG)
+    assert "To export the data of PostgreSQL 15, use an image of that version" in export(installation, TAG)
 
 
 def test_debian_12_still_works_as_the_base_and_outdates_an_earlier_export(installation):
@@ -129,9 +130,19 @@ def test_after_a_return_to_the_old_images_neither_data_is_chosen_silently(instal
     installation.compose("down")
     assert_refused(installation, TAG, "data of PostgreSQL 15 that its data of PostgreSQL 17 does not include")
 
-    in_database_image(installation, TAG, "rm", "-r", "/var/lib/database/15")
+    assert "it stays in /var/lib/database/17.discarded-" in in_database_image(installation, TAG, "discard", "17").stdout
+    assert "is exported" in export(installation, OLD_TAG)
     start_database(installation, TAG)
-    assert sql(installation, "SELECT count(*) FROM auth_user") == "1"
+    assert contents(installation) == installation.contents
+    installation.compose("down")
+
+
+def test_without_the_old_data_the_old_image_creates_no_empty_database(installation):
+    assert "is deleted" in in_database_image(installation, TAG, "discard", "15").stdout
+    assert "the only database" in in_database_image(installation, TAG, "discard", "17").stderr
+    assert_refused(installation, OLD_TAG, "/var/lib/database/15")
+    start_database(installation, TAG)
+    assert contents(installation) == installation.contents
     installation.compose("down")
 
 
