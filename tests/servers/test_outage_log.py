@@ -11,6 +11,7 @@ from tests.support.console_process import Console, Visitor
 
 pytestmark = [pytest.mark.servers, pytest.mark.thorough]
 
+BACK = "The database can be used again."
 NODES = "/clusters/amsterdam/nodes/"
 PATHS = (NODES, "/", "/health/", "/incidents/", "/clusters/amsterdam/roles/", "/admin/")
 
@@ -34,7 +35,8 @@ def test_an_outage_takes_one_line_a_minute(tmp_path):
             statuses = [status(admin, path) for path in PATHS]  # each waits for the database
         postgresql.start()
         wait_until(lambda: status(admin, NODES) == 200, "the console is back")
-        lines = one.errors[before:].splitlines()
+        wait_until(lambda: BACK in one.errors, "the log says that the database is back")
+        lines = [line for line in one.errors[before:].splitlines() if BACK not in line]
     assert statuses.count(503) >= 4
     assert [line for line in lines if OUTAGE not in line] == []
     assert 1 <= len(lines) <= 3  # more than one only on a very slow computer

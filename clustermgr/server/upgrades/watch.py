@@ -39,6 +39,7 @@ class Watch:
         self._address = ""
         self._share_at = 0.0
         self._has_recorded_database = False
+        self._lacks_database = False
 
     def prepare_pages(self) -> None:
         """Call this before the first page is served, because other processes must have its static files, too."""
@@ -84,6 +85,11 @@ class Watch:
                 self._share()
         except ERRORS as error:
             log.warning("this process could not record its sign of life: %s", error)
+            self._lacks_database = True
+        else:
+            if self._lacks_database:
+                log.warning("The database can be used again.")
+            self._lacks_database = False
 
     def _share(self) -> None:
         if monotonic() >= self._share_at:
