@@ -30,6 +30,13 @@ jobs:
           Import-Module FailoverClusters
           New-WorkgroupCluster -Name Trial -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
           Get-ClusterNode
+      - name: Create the cluster in the older way, if that has failed
+        if: ${{ !cancelled() }}
+        timeout-minutes: 15
+        run: |
+          if ((Get-Service -Name ClusSvc).Status -ne 'Running') {
+            New-Cluster -Name Trial -Node $env:COMPUTERNAME -NoStorage -AdministrativeAccessPoint None -Force
+          }
 
       - name: Add a role with a generic application
         if: ${{ !cancelled() }}
@@ -47,8 +54,11 @@ jobs:
         run: |
           Start-Service -Name vmms
           New-VM -Name Machine -Generation 2 -MemoryStartupBytes 256MB -NoVHD | Start-VM
-          # Without shared storage, Windows may refuse this. The machine then runs outside the cluster.
-          Add-ClusterVirtualMachineRole -VMName Machine
+      - name: Make it highly available
+        if: ${{ !cancelled() }}
+        continue-on-error: true  # Windows may refuse this without shared storage
+        timeout-minutes: 5
+        run: Add-ClusterVirtualMachineRole -VMName Machine
 
       - name: Run the recorder
         if: ${{ !cancelled() }}
@@ -72,6 +82,7 @@ jobs:
             New-LocalUser -Name $name -Password (ConvertTo-SecureString -String $password -AsPlainText -Force)
           }
           Add-LocalGroupMember -Group Administrators -Member trial-admin
+          New-LocalGroup -Name ConsoleReaders
           New-LocalGroup -Name ConsoleOperators | Add-LocalGroupMember -Member trial-operator
           # Otherwise a local administrator has no rights over the network.
           Set-ItemProperty -Path HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System -Name LocalAccountTokenFilterPolicy -Value 1
@@ -93,7 +104,7 @@ jobs:
           /opt/console/bin/pip install --quiet --constraint requirements.txt . ./clients/ccon
           ln -s /opt/console/bin/clustermgr /opt/console/bin/ccon /usr/local/bin
           ip route show default | cut -d ' ' -f 3 >var/address
-          clustermgr writeendpoint var/endpoint --operators '.\ConsoleOperators' --shutdowns
+          clustermgr writeendpoint var/endpoint --readers '.\ConsoleReaders' --operators '.\ConsoleOperators' --shutdowns
 
       - name: Try the console without the JEA endpoint
         if: ${{ !cancelled() }}

@@ -2,11 +2,15 @@
 
 import json
 import os
+import re
+import shlex
 import subprocess
 import sys
+from io import StringIO
 
 import pytest
 import yaml
+from django.core.management import call_command
 
 from tests.backends.windows.lab_fixture import winlab  # noqa: F401 (a fixture)
 from tests.powershell import test_runner
@@ -52,6 +56,16 @@ def run(tmp_path):
         return subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=SECONDS)
 
     return script
+
+
+def test_the_step_that_writes_the_endpoint_names_only_groups_that_exist(tmp_path, monkeypatch):
+    scripts = "\n".join(step.get("run", "") for step in STEPS)
+    _program, *arguments = shlex.split(re.search(r"clustermgr writeendpoint .+", scripts)[0])
+    monkeypatch.chdir(tmp_path)
+    call_command(*arguments, stdout=StringIO())
+    assert (tmp_path / "var/endpoint/install.ps1").is_file()
+    groups = [word.removeprefix(".\\") for word in arguments if word.startswith(".\\")]
+    assert groups == re.findall(r"New-LocalGroup -Name (\w+)", scripts)
 
 
 @pytest.mark.thorough
