@@ -8,6 +8,7 @@ from clusters.domain.text.questions import MANUAL_TERMS
 from clusters.presenters.documents.index import manual_index
 
 RESET = "access#reset-a-forgotten-password-or-a-lost-second-factor"
+NO_START = "machines#a-machine-fails-to-start-or-does-not-start-after-a-failover"
 SIGN_IN = "sign-in#a-person-cannot-sign-in-with-a-local-sso-or-active-directory-account"
 
 
@@ -82,7 +83,12 @@ def test_a_task_of_the_first_week_has_its_section(alice, text, section):
         ("delete a VM", "machines#remove-or-delete-a-machine"),
         ("rename a VM", "machines#rename-a-machine"),
         ("make a disk bigger", "machines#make-a-disk-bigger"),
-        ("vm won't start after failover", "machines#a-machine-cannot-start-or-stays-off-after-a-failover"),
+        ("vm won't start after failover", NO_START),
+        ("VM will not start", NO_START),
+        ("live migration is stuck", "actions#cancel-a-migration-or-another-operation"),
+        ("delete a cluster", "clusters#remove-or-delete-a-cluster"),
+        ("delete a disk", "clusters#remove-or-delete-a-disk"),
+        ("database does not start after upgrade", "container#troubleshooting"),
         ("node keeps getting fenced", "alerts#a-node-keeps-getting-fenced-or-quarantined"),
         ("not getting alert emails", "alerts#you-are-not-getting-alerts-or-e-mails"),
         ("cluster shows unreachable but it's up", "clusters#a-cluster-is-up-but-shows-as-unreachable"),
